@@ -1,4 +1,4 @@
-// Corrections: better tags for a song, shown in the whole house without touching a file. Each field has its own
+// Corrections: better tags for a song, shown in the whole network without touching a file. Each field has its own
 // register, so two people can correct different fields at once. The newest correction counts. A tombstone brings back
 // the file's tag. A correction is stored under the id of one encoding, and applies to the whole album track.
 //

@@ -41,6 +41,6 @@ export const hidden = defineMarks({
       marks.put(who, things, (now) => now),
 
     unhide: (who: NamedProfile, things: readonly HideableThing[]): Promise<Acknowledgement> =>
-      marks.takeBack(who, things),
+      marks.remove(who, things),
   }),
 });

@@ -21,7 +21,7 @@ export interface History {
   readonly rest: readonly unknown[];
 }
 
-export const NEVER_ASKED: History = { counts: true, clearedAt: 0, rest: [] };
+export const DEFAULT_HISTORY: History = { counts: true, clearedAt: 0, rest: [] };
 
 const check = checker('BAD_OPERATION');
 
@@ -48,7 +48,7 @@ export function decodeHistory(value: Value): History {
   return Array.isArray(rest[0]) ? { ...history, clearing: clearingFromTuple(rest[0]), rest: rest.slice(1) } : history;
 }
 
-/** The newest word counts. What one machine cleared stays cleared, whatever another one wrote meanwhile. */
+/** Last write wins, except that cleared plays stay cleared whatever another computer wrote meanwhile. */
 export function mergeHistory(winners: Winners): History | undefined {
   const current = newest(winners, decodeHistory)?.record;
   if (current === undefined) return undefined;

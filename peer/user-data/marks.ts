@@ -1,5 +1,5 @@
-// Marks: what a person says of a song, an album or an artist. Stars, ratings and hidden things are marks. The newest
-// word counts, whichever machine wrote it. A tombstone takes the mark back.
+// Marks: a person's likes, ratings and hidden flags on songs, albums and artists. Last write wins, whichever computer
+// wrote it. A tombstone removes the mark.
 //
 // A recording may have marks under several of its ids, and the newest one counts. A tombstone ends only the mark under
 // its own id: in older versions, unliking the MP3 of a song after liking its FLAC meant tidying up a duplicate.
@@ -45,7 +45,7 @@ export interface MarkKind<Actions> {
   readonly kind: string;
   /** Checks the number of a mark. Default: a wall time. */
   check?(number: unknown): number;
-  /** What stands behind the number in the first mark of a song. Default: nothing. */
+  /** The fields that follow the number in a song's first mark. Default: none. */
   readonly restOfSongs?: readonly unknown[];
   /** The number as the event log shows it. */
   facts(number: number): Facts;
@@ -146,8 +146,8 @@ export class Marks {
     });
   }
 
-  /** Takes marks back. A tombstone of this machine also ends a mark that another machine wrote, because it is newer. */
-  takeBack(who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> {
+  /** Removes marks. A tombstone of this machine also ends a mark that another machine wrote, because it is newer. */
+  remove(who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> {
     return this.#write(who, things, () => null);
   }
 

@@ -1,4 +1,4 @@
-// The party of the house: songs that people added, and their votes. The house has one party, which nobody owns. Its
+// The party: songs that people added, and their votes. A network has one party, which nobody owns. Its
 // queue is played like any other one (queues/), and this file knows what comes next in it.
 //
 // `party-song/<song>`           -> [name of who added it, added-at wall ms, waits, Lamport time of its last turn,
@@ -7,7 +7,7 @@
 // `party-link/now`              -> [id of the party, key that lets guests in, name of who started it, …]
 // `party-guest/<profile>`       -> [name, id of the party, songs that may wait at once, is out, …]
 //
-// After a cut, everything that both sides added is there, and all votes count. Requests play before filler. Within each
+// After a partition, everything that both sides added is there, and all votes count. Requests play before filler. Within each
 // group, songs with more votes come first, and ties go to the song that was added first.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';

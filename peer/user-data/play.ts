@@ -26,7 +26,7 @@ import {
   type History,
   historyKey,
   mergeHistory,
-  NEVER_ASKED,
+  DEFAULT_HISTORY,
   parseHistoryKey,
 } from './history.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './base/merge.ts';
@@ -73,7 +73,7 @@ interface Grouped {
   readonly changed: Set<SongId>;
 }
 
-/** One person's plays or skips by recording, cached until the recordings change. */
+/** A person's plays or skips by recording, cached until the recordings change. */
 const grouped = new WeakMap<TimesOfSongs, Grouped>();
 
 function setTimes(all: AllTimes, { profile, song }: Listening, times: Times | undefined): void {
@@ -158,7 +158,7 @@ function isClearedIn(history: History, operation: Operation): boolean {
 }
 
 /** Times of all plays of a song. @param winners of all plays (or all skips) of one song by one profile */
-export function timesHeard(winners: Winners, history: History = NEVER_ASKED): Times | undefined {
+export function timesHeard(winners: Winners, history: History = DEFAULT_HISTORY): Times | undefined {
   const byKey = new Map<string, Operation[]>();
   for (const winner of winners) byKey.set(winner.key, [...(byKey.get(winner.key) ?? []), winner]);
   const times: WallClock[] = [];
@@ -303,7 +303,7 @@ class Plays {
   }
 
   historyOf(profile: Profile): History {
-    return this.#heard().histories.get(profile) ?? NEVER_ASKED;
+    return this.#heard().histories.get(profile) ?? DEFAULT_HISTORY;
   }
 
   /** Whether this is a play or skip that its person has cleared. The log does not tell of it any more. */

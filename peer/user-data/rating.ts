@@ -44,9 +44,9 @@ export const ratings = defineMarks({
     /** Number of all things that a person rated. */
     count: (profile: Profile): number => marks.of(profile).length,
 
-    /** Rates a thing. @param rating null takes the rating back
+    /** Rates a thing. @param rating null removes the rating
      *  @throws PeerError NOT_FOUND for a song that nobody has */
     rate: (who: NamedProfile, thing: Thing, rating: Rating | null): Promise<Acknowledgement> =>
-      rating === null ? marks.takeBack(who, [thing]) : marks.put(who, [thing], () => rating),
+      rating === null ? marks.remove(who, [thing]) : marks.put(who, [thing], () => rating),
   }),
 });

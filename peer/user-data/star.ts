@@ -47,6 +47,6 @@ export const stars = defineMarks({
     star: (who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> =>
       marks.put(who, things, (now, before) => before ?? now),
 
-    unstar: (who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> => marks.takeBack(who, things),
+    unstar: (who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> => marks.remove(who, things),
   }),
 });

@@ -1,4 +1,4 @@
-// The index of everything that people made in one network, merged over all machines and kept in memory. A start builds
+// The index of all user data in one network, merged over all computers and kept in memory. A start builds
 // the index from the registers. Later changes read only the changed units again (a unit is what is merged together, see
 // kind.ts). Playlists of a forgotten machine stay: `forget` hides music only.
 import { setImmediate } from 'node:timers/promises';
@@ -33,7 +33,7 @@ export interface PeopleOptions extends Pick<
   /** Default: every song id is a recording of its own. */
   readonly recordings?: () => SongRelations;
   readonly store: Pick<OperationStore, 'held' | 'registers'>;
-  /** Everybody on the LAN writes in an open network. So it shows no accounts, whatever lies there. Default: closed. */
+  /** Anyone on the LAN can write to an open network, so its account registers are ignored. Default: false. */
   readonly open?: boolean;
   /** Counts that earlier starts saved. Without them each start counts everything. */
   readonly summaries?: Summaries;
@@ -237,7 +237,7 @@ class PeopleIndex {
     return this.#stale.get(name) as Stale;
   }
 
-  /** Reads the registers of a key range, unit by unit. Rows of one unit lie side by side. */
+  /** Reads the registers of a key range, unit by unit. The rows of a unit are adjacent. */
   async *#units(name: KindName, prefix: string): AsyncGenerator<Winners> {
     const writers = this.#writers.get(name);
     let unit: string | undefined;

@@ -23,7 +23,7 @@ import type { Move } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';
 import { exchangeStates, keysWithState, stateOf } from '../../../storage/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
-import { isAnything, type Made, madeIn } from './user-data-counts.ts';
+import { hasUserData, type UserDataCounts, countUserDataIn } from './user-data-counts.ts';
 import { USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
 import { Summaries } from '../../user-data/summaries.ts';
 import { Replica } from '../../replication/replica.ts';
@@ -63,13 +63,13 @@ export class FormerNetworks {
   /** Merges the state under `from` into the one under `to`. A repeated call finds nothing to do.
    *  @param open hash of the open key of this name
    *  @returns what people had made under `from` */
-  async merge({ from, to }: Move, { open }: { readonly open: string }): Promise<Made> {
+  async merge({ from, to }: Move, { open }: { readonly open: string }): Promise<UserDataCounts> {
     if ((from === open || to === open) && (await this.#hasAccounts(from)))
       return this.#mergeWithoutAccounts({ from, to }, { open });
     const states = [await this.#open(from), await this.#open(to)] as const;
     let [there, here] = states;
     try {
-      const made = await madeIn({ store: there.store, summaries: summariesOf(there) });
+      const made = await countUserDataIn({ store: there.store, summaries: summariesOf(there) });
       // the smaller state goes into the larger one; mostly the new key has no state yet
       if (weightOf(there) > weightOf(here)) {
         await exchangeStates(this.#options.database, from, to);
@@ -88,12 +88,12 @@ export class FormerNetworks {
 
   /** Copies what people made from another house's network. Settings stay there, since each house has its own.
    *  @returns how much people had made there; undefined when none of it was new */
-  async copy({ from, to }: Move, songs?: BroughtSongs): Promise<Made | undefined> {
+  async copy({ from, to }: Move, songs?: BroughtSongs): Promise<UserDataCounts | undefined> {
     const { store: there } = await this.#look(from);
     const here = await this.#open(to);
     try {
       const isNew = await retell(there, here, { except: new Set(['setting', ...ACCOUNT_KINDS]), songs });
-      return isNew ? await madeIn({ store: there }) : undefined;
+      return isNew ? await countUserDataIn({ store: there }) : undefined;
     } finally {
       await here.replica.close();
     }
@@ -102,7 +102,7 @@ export class FormerNetworks {
   /** Merges what people made, except their accounts. These stay in a closed network, for its next key or the way back,
    *  and vanish from an open one. Machines announce their songs again, but one that is lost never will, so the
    *  descriptions of the songs that are copied here come along. */
-  async #mergeWithoutAccounts({ from, to }: Move, { open }: { readonly open: string }): Promise<Made> {
+  async #mergeWithoutAccounts({ from, to }: Move, { open }: { readonly open: string }): Promise<UserDataCounts> {
     const [there, here] = [await this.#open(from), await this.#open(to)];
     const { networks } = there.replica;
     try {
@@ -110,7 +110,7 @@ export class FormerNetworks {
       if (here.replica.networks.size === 0 && first !== undefined) await here.replica.enter(first);
       if ([...networks].some((id) => !here.replica.networks.has(id))) await uniteIds(here.replica, networks);
       await retell(there.store, here, { except: ACCOUNT_KINDS, copiedBy: this.#options.self() });
-      const made = await madeIn({ store: there.store, summaries: summariesOf(there) });
+      const made = await countUserDataIn({ store: there.store, summaries: summariesOf(there) });
       await there.replica.close();
       if (from === open) await there.store.clear();
       return made;
@@ -145,11 +145,11 @@ export class FormerNetworks {
   }
 
   /** How much people made under a key; undefined when they made nothing. */
-  async made(key: string): Promise<Made | undefined> {
+  async made(key: string): Promise<UserDataCounts | undefined> {
     const state = await this.#open(key);
     try {
-      const made = await madeIn({ store: state.store, summaries: summariesOf(state) });
-      return isAnything(made) ? made : undefined;
+      const made = await countUserDataIn({ store: state.store, summaries: summariesOf(state) });
+      return hasUserData(made) ? made : undefined;
     } finally {
       await state.replica.close();
     }

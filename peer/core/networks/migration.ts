@@ -11,7 +11,7 @@ import { cachesFolder, moveNetworkCache, type NetworkCacheOptions } from '../../
 import type { CurrentNetwork } from './current.ts';
 import type { FormerNetworks } from './former.ts';
 import type { LeftBehind } from './left-behind.ts';
-import { isAnything, type Made } from './user-data-counts.ts';
+import { hasUserData, type UserDataCounts } from './user-data-counts.ts';
 import { type NetworkMove, takeAlong } from '../settings/pending-migrations.ts';
 import type { Settings } from '../settings/settings.ts';
 
@@ -28,7 +28,7 @@ export interface BelongingsOptions {
 export class Belongings {
   readonly #options: BelongingsOptions;
   /** How much that people made came along with the latest move. */
-  came: Made | undefined;
+  came: UserDataCounts | undefined;
   /** The number of songs that came along as copies with the latest move. */
   songsCame = 0;
   #looking: Promise<void> = Promise.resolve();
@@ -95,7 +95,7 @@ export class Belongings {
   }
 
   /** Copies the user data of another household's network, and the songs that exist only as copies on this computer. */
-  async #bring(move: NetworkMove): Promise<Made | undefined> {
+  async #bring(move: NetworkMove): Promise<UserDataCounts | undefined> {
     const { former, leftBehind, caches } = this.#options;
     const songs = await leftBehind.toBring(move);
     const files = new Set(songs.map(({ description }) => description.file));
@@ -111,7 +111,7 @@ export class Belongings {
     const { former, log, settings } = this.#options;
     const made = await (move.copy ? this.#bring(move) : former.merge(move, keys));
     if (!move.copy) await settings.saveHouse(move);
-    if (!made || !isAnything(made)) return;
+    if (!made || !hasUserData(made)) return;
     this.came = made;
     log('came-along', { ...made });
   }

@@ -1,8 +1,8 @@
-// How much people made, for the line that says what came along with a change of networks.
+// Counts user data, for the message that reports a migration to another network.
 import { openPeople, type People, type PeopleOptions } from '../../user-data/user-data.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 
-export interface Made {
+export interface UserDataCounts {
   readonly playlists: number;
   readonly stars: number;
   readonly ratings: number;
@@ -14,10 +14,11 @@ export interface Made {
 
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, number) => total + number, 0);
 
-export const isAnything = ({ people: _, ...things }: Made): boolean => Object.values(things).some((count) => count > 0);
+export const hasUserData = ({ people: _, ...things }: UserDataCounts): boolean =>
+  Object.values(things).some((count) => count > 0);
 
-/** What lies in a state that nobody goes on with. */
-export async function madeIn(state: Pick<PeopleOptions, 'store' | 'summaries'>): Promise<Made> {
+/** Counts the user data in the store of a former network. */
+export async function countUserDataIn(state: Pick<PeopleOptions, 'store' | 'summaries'>): Promise<UserDataCounts> {
   let failure: unknown;
   const people = openPeople({
     self: '' as PeerId, // only used for writing
@@ -32,10 +33,10 @@ export async function madeIn(state: Pick<PeopleOptions, 'store' | 'summaries'>):
   people.load();
   await people.settled();
   if (failure !== undefined) throw failure;
-  return countMade(people);
+  return countUserData(people);
 }
 
-export function countMade({ profiles, playlists, stars, ratings, corrections, plays }: People): Made {
+export function countUserData({ profiles, playlists, stars, ratings, corrections, plays }: People): UserDataCounts {
   const all = profiles.all().map(({ profile }) => profile);
   return {
     playlists: playlists.all().length,

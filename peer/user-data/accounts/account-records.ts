@@ -21,7 +21,7 @@ import type { WallClock } from '../../../lib/time.ts';
 import { profileNamed } from '../base/profile.ts';
 
 export type AccountId = string & { readonly __brand: 'AccountId' };
-/** One password of a music app. */
+/** A music app's password. */
 export type AppId = string & { readonly __brand: 'AppId' };
 export type LoginId = string & { readonly __brand: 'LoginId' };
 
@@ -59,7 +59,7 @@ export const appDayKey = (account: AccountId, app: AppId): string => `app-day/${
 export const logoutKey = (account: AccountId, login: LoginId): string => `logout/${account}/${login}`;
 
 /** Parts of a key that names an account, and maybe something of it. */
-export interface OfAccount {
+export interface AccountKeyParts {
   readonly account: AccountId;
   readonly part: string | undefined;
 }
@@ -67,7 +67,7 @@ export interface OfAccount {
 /** @param parts how many ids follow the kind */
 export const parserOf =
   (kind: string, parts: 1 | 2) =>
-  (key: string): OfAccount | undefined => {
+  (key: string): AccountKeyParts | undefined => {
     const [first, account, part, more] = key.split('/');
     if (first !== kind || !isHalfId(account) || more !== undefined) return undefined;
     if (parts === 1 ? part !== undefined : !isHalfId(part)) return undefined;

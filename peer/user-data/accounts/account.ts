@@ -1,7 +1,7 @@
 // Accounts: the people of a closed network, with their passwords and those of their music apps. Every machine has all of
 // them, so every machine can let people in.
 //
-// Rules after a cut: a removed account stays out, whatever the other side changed. The latest password counts. Of two
+// After a partition, a removed account stays out, whatever the other side changed. The latest password counts. Of two
 // accounts with one name the first keeps it, and the other one is shown with a number.
 import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
 import { hashPassword, verifyPassword } from '../../../lib/crypto/passwords.ts';
@@ -38,7 +38,7 @@ import {
   encodeRemoval,
   type LoginId,
   logoutKey,
-  type OfAccount,
+  type AccountKeyParts,
   OVER,
   parserOf,
   passwordKey,
@@ -50,7 +50,7 @@ export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;
   /** Unlike that of any other account. */
   readonly name: string;
-  /** Under which the person's playlists and stars lie. */
+  /** The profile that owns the person's playlists and likes. */
   readonly profile: Profile;
   /** Name that the person wanted, if somebody else had it first. */
   readonly wanted: string | undefined;
@@ -169,7 +169,7 @@ class Accounts {
     return undefined;
   }
 
-  /** What changes with the password, so that older logins end. */
+  /** Changes with the password, which invalidates older logins. */
   passwordOf(id: AccountId): Uint8Array | undefined {
     return this.#shown().passwords.get(id);
   }
@@ -221,7 +221,7 @@ class Accounts {
     return this.#change(id, ({ name }) => [{ key: passwordKey(id), value: encodePassword({ hash, name }) }]);
   }
 
-  /** What the person made stays. @throws PeerError NOT_FOUND */
+  /** Keeps the person's user data. @throws PeerError NOT_FOUND */
   remove(id: AccountId): Promise<Acknowledgement> {
     return this.#change(id, ({ name }) => [this.#removal(id, name)]);
   }
@@ -283,7 +283,8 @@ class Accounts {
 
 // --- registers
 
-const register = (options: Register<Shown, OfAccount>): Register<Shown> => defineRegister<Shown, OfAccount>(options);
+const register = (options: Register<Shown, AccountKeyParts>): Register<Shown> =>
+  defineRegister<Shown, AccountKeyParts>(options);
 
 export const accounts = defineKind({
   registers: {

@@ -1,4 +1,4 @@
-// Covers that people chose for the whole house. Each picture is cut into pieces, and each piece is a register. So every
+// Covers that people chose for the whole network. Each picture is cut into pieces, and each piece is a register. So every
 // machine has the picture, and none has to stay on for it. The id is a hash of the picture, as for all covers.
 //
 // `picture/<cover>/<number of the piece>` -> bytes

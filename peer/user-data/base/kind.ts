@@ -8,12 +8,12 @@ import type { Writer } from './writer.ts';
 export interface Kind<Data, Actions, Name extends string = string> {
   /** Registers of this kind, by the first part of their keys. The index reads them in this order. */
   readonly registers: Readonly<Record<Name, Register<Data>>>;
-  /** Data of a network in which nobody has made anything yet. */
+  /** The data of a new network. */
   empty(): Data;
   /** Turns the data into bytes and back, so that a start need not read every register. Only kinds with very many
    *  registers need this. `unpack` throws on bytes of another version. */
   readonly summary?: { pack(data: Data): Uint8Array; unpack(bytes: Uint8Array): Data };
-  /** Commands and queries for the rest of the program. `data` returns the present data. */
+  /** Commands and queries for the rest of the program. `data` returns the current data. */
   actions(writer: Writer, data: () => Data): Actions;
 }
 
@@ -68,7 +68,7 @@ export interface Said {
 }
 
 export interface Sentence {
-  /** Parts that have to be texts. An event without them comes from a newer version, and is shown by its key. */
+  /** Parts that must be strings. An event without them comes from a newer version, and is shown by its key. */
   readonly needs: readonly string[];
   words(parts: Readonly<Record<string, string>>, said: Said): string | Promise<string>;
 }

@@ -1,4 +1,4 @@
-// Merging: what several machines wrote about the same thing becomes one answer. Each machine has a register of its
+// Merges the values that several machines wrote under the same key. Each machine has a register of its
 // own, and its latest value there is its winner. The functions here depend on the winners alone, and not on their
 // order or on wall clocks. So machines with equal winners show the same. Values that cannot be read are ignored.
 import type { Lamport } from '../../../lib/lamport.ts';

@@ -1,5 +1,5 @@
 // The registers that hold a queue's list. Their keys are reused, so years of listening add no keys and no tombstones.
-// They lie below `session/`, where releases before 0.3 know them to be listening data.
+// They are stored under `session/`, where releases before 0.3 know them to be listening data.
 //
 // `session/<profile>/<device>/songs/<page>` -> [list id, [entry, …], [song 16, …]]
 // `session/<profile>/<device>/edits/<page>` -> [edit, …], the edits that this computer made

@@ -17,7 +17,7 @@ export interface ReadQueue {
 
 const songLists = new WeakMap<readonly QueueEntry[], readonly SongId[]>();
 
-/** Cached, because every request for the house's queues reads all of them. */
+/** Cached, because every request for the list of queues reads all of them. */
 function songsOf(entries: readonly QueueEntry[]): readonly SongId[] {
   const songs = songLists.get(entries) ?? entries.map(({ song }) => song);
   songLists.set(entries, songs);

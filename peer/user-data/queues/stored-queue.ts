@@ -1,4 +1,4 @@
-// One queue's registers: reads the queue from them, and turns a change into the writes that it needs.
+// A queue's registers: reads the queue from them, and turns a change into the writes that it needs.
 import { isDeepStrictEqual } from 'node:util';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';

@@ -5,7 +5,7 @@ import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { readWindows1252 } from '../../../../lib/path-bytes.ts';
 
 const SCHEME = /^(file(?=:)|[a-z][a-z\d+.-]+(?=:\/\/))/i;
-/** Schemes of files on this computer or in the house. All other schemes are web addresses. */
+/** Schemes of files on this computer or on the LAN. All other schemes are web addresses. */
 const FILE_SCHEMES = new Set(['file', 'smb', 'afp', 'nfs', 'sftp']);
 /** Characters that URLs escape, and a "%" that begins no escape. A path with one of them is a plain path. */
 const UNESCAPED = /[\s"<>\\^`{|}]|%(?![\da-f]{2})/i;
@@ -26,7 +26,7 @@ export function unescaped(text: string): string {
 export const unquoted = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1');
 
 /** The path in a URL, without the scheme. "///home/ann", "//localhost/home/ann" and "/home/ann" are the same path.
- *  "//nas/music" lies on another computer, and keeps its slashes. */
+ *  "//nas/music" is on another computer, and keeps its slashes. */
 const pathOfUrl = (rest: string): string =>
   unescaped(rest)
     .replace(/^\/\/(?:localhost)?(?=\/)/i, '')

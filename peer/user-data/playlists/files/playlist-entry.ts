@@ -1,6 +1,6 @@
-// What a playlist file or an import says about a song.
+// The description of a song in a playlist file or an import.
 
-/** One song, as the file describes it. Fields that the file does not have are missing. */
+/** A song, as the file describes it. Fields that the file does not have are missing. */
 export interface PlaylistEntry {
   /** Path of the song, absolute or relative to the playlist's folder. The separators are those of the computer that
    *  wrote the file. */

@@ -92,7 +92,7 @@ export const OURS = new Map<string, FieldName>(
 );
 
 /** @throws PeerError BAD_USAGE */
-export function theirNameOf(field: FieldName): string {
+export function navidromeNameOf(field: FieldName): string {
   const names: Partial<Record<FieldName, string>> = NAMES;
   return names[field] ?? refuse(`cannot export this playlist: Navidrome has no rule for ${fieldOf(field).words}`);
 }

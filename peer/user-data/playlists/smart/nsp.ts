@@ -9,7 +9,7 @@ import { messageOf } from '../../../../lib/errors.ts';
 import { NSP_BYTES_MAX, NSP_DEPTH_MAX } from '../../../../lib/limits.ts';
 import { readPlainText } from '../../../../storage/scanner/tags/plain-text.ts';
 import { type FieldName, fieldOf } from './fields.ts';
-import { OPEN_END, OPERATORS, OURS, theirNameOf } from './navidrome-names.ts';
+import { OPEN_END, OPERATORS, OURS, navidromeNameOf } from './navidrome-names.ts';
 import { decodeCondition, decodeRules, type Group, quoted, refuse, type Rule, type Rules } from './rules.ts';
 
 export interface SmartFile {
@@ -206,7 +206,7 @@ function readLimit({ limit, limitpercent }: Fields): unknown {
  *  @throws PeerError BAD_USAGE for rules that Navidrome has no words for */
 export function toNsp({ order, limit, ...group }: Rules, name: string): string {
   const sort = order
-    .map(({ by, descending }) => `${descending ? '-' : ''}${by === 'random' ? by : theirNameOf(by)}`)
+    .map(({ by, descending }) => `${descending ? '-' : ''}${by === 'random' ? by : navidromeNameOf(by)}`)
     .join(',');
   const limited = limit === null ? {} : 'songs' in limit ? { limit: limit.songs } : { limitPercent: limit.percent };
   return `${JSON.stringify({ name, ...writeGroup(group), sort, ...limited }, null, 2)}\n`;
@@ -222,7 +222,7 @@ function writeRule(rule: Rule): Fields {
   const operator = Object.entries(OPERATORS[kind]).find(([, ours]) => ours === op)?.[0] ?? 'inTheRange';
   if (kind === 'playlist')
     return { [operator]: { path: `${String(value).replace(/[/\\%]/g, encodeURIComponent)}.m3u` } };
-  const name = theirNameOf(field);
+  const name = navidromeNameOf(field);
   if (op === 'exists' || field === 'lyrics') return { isPresent: { [name]: value } };
   if (op === 'atLeast') return { inTheRange: { [name]: [value, OPEN_END] } };
   if (op === 'atMost') return { inTheRange: { [name]: [-OPEN_END, value] } };

@@ -7,6 +7,7 @@ import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { type ElapsedState, ElapsedTime } from '../lib/elapsed-time.ts';
 import { TRASH_KEPT_MS } from '../lib/limits.ts';
+import { SerialQueue } from '../lib/serial-queue.ts';
 import type { Clock, Millis, WallClock } from '../lib/time.ts';
 import { type Database, type Section, section, written } from './database.ts';
 
@@ -42,7 +43,7 @@ export class SeenDeletions {
   readonly #elapsed: ElapsedTime;
   readonly #sightings: Map<string, Sighting>;
   readonly #unsaved = new Map<string, Sighting>();
-  #saving: Promise<void> = Promise.resolve();
+  readonly #saves = new SerialQueue();
   #isSaveQueued = false;
   #cancelTimer: (() => void) | undefined;
   #isClosed = false;
@@ -102,7 +103,7 @@ export class SeenDeletions {
     if (!this.#isClosed && this.#sightings.size > 0) this.#save();
     this.#isClosed = true;
     this.#cancelTimer?.();
-    return this.#saving;
+    return this.#saves.settled();
   }
 
   #save(): void {
@@ -110,7 +111,7 @@ export class SeenDeletions {
     this.#isSaveQueued = true;
     this.#cancelTimer?.();
     this.#cancelTimer = this.#options.clock.after(SAVE_EVERY_MS, () => this.#save(), { ref: false });
-    this.#saving = this.#saving.then(() => this.#write()).catch(this.#options.onError);
+    this.#saves.run(() => this.#write()).catch(this.#options.onError);
   }
 
   /** The count goes into every batch, so that no saved sighting is ahead of it. */

@@ -8,6 +8,7 @@ import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import { type Coordinatorship, type FencingToken, type Role, ROLES, tokenText } from '../../lib/protocol/roles.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { ClaimStore } from '../../storage/claim-store.ts';
 import { Driver, type Untimed } from '../../lib/driver.ts';
@@ -73,7 +74,7 @@ export class Duties {
   readonly #load = createLoadMeter();
   /** Begin of each grant to another machine, by that machine's own word; undefined while it is asked, and where it does not know. */
   readonly #begins = new Map<Role, { readonly token: string; readonly at: Millis | undefined }>();
-  #saving: Promise<unknown> = Promise.resolve();
+  readonly #saves = new SerialQueue();
   #stopLooking: (() => void) | undefined;
   #leaving = false;
   #stopped = false;
@@ -151,7 +152,7 @@ export class Duties {
     this.#stopLooking?.();
     this.#driver.stop();
     await this.#services.close();
-    await this.#saving;
+    await this.#saves.settled();
   }
 
   feed(input: Untimed<CoordinationInput>): void {
@@ -281,8 +282,8 @@ export class Duties {
 
   /** One after the other, so that the greatest is the last. */
   #save(claim: Coordinatorship): void {
-    this.#saving = this.#saving
-      .then(() => this.#options.claims.save(claim))
+    void this.#saves
+      .run(() => this.#options.claims.save(claim))
       .then(
         () => this.feed({ kind: 'persisted', claim, ok: true }),
         (error: unknown) => {

@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { ImportJson } from '../../lib/api/imports.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { randomId, type SongId } from '../../lib/ids.ts';
+import type { SerialQueue } from '../../lib/serial-queue.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { Merge, type MergeOptions } from '../recovery/backup/merge.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
@@ -16,7 +17,7 @@ export interface ImportOptions {
   readonly target: () => Promise<Omit<MergeOptions, 'match'>>;
   readonly match: (songs: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
   readonly wall: () => WallClock;
-  readonly inTurn: <T>(work: () => Promise<T>) => Promise<T>;
+  readonly queue: SerialQueue;
 }
 
 /** The matcher goes through this computer's paths once for each batch. */
@@ -75,8 +76,8 @@ export class Import {
   start({ isPreview }: { readonly isPreview: boolean }): ImportJson {
     this.#checkIdle();
     this.#set({ state: 'matching', done: 0, total: this.#collection.songs.size, summary: null, error: null });
-    this.#options
-      .inTurn(() => this.#run(isPreview))
+    this.#options.queue
+      .run(() => this.#run(isPreview))
       .catch((error: unknown) => this.#set({ state: 'failed', error: messageOf(error) }));
     return this.toJson();
   }

@@ -2,6 +2,7 @@
 import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../lib/errors.ts';
 import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Upload, Uploads } from '../../storage/uploads.ts';
 import { tidy } from '../user-data/playlists/files/entries.ts';
@@ -9,7 +10,7 @@ import type { NamedProfile } from '../user-data/base/profile.ts';
 import { Import, type ImportOptions } from './import.ts';
 import type { FormatRecord } from './readers/records.ts';
 
-export interface ImportsOptions extends Omit<ImportOptions, 'inTurn'> {
+export interface ImportsOptions extends Omit<ImportOptions, 'queue'> {
   readonly uploads: Uploads;
   /** The playlists and rating tags in this computer's music folders. */
   readonly folderRecords: () => AsyncIterable<FormatRecord>;
@@ -27,20 +28,15 @@ export class Imports {
     ttlAutopurge: true,
     updateAgeOnGet: true,
   });
-  #turn: Promise<unknown> = Promise.resolve();
+  /** Two imports of the same plays at once would not see each other's writes. */
+  readonly #queue = new SerialQueue();
 
   constructor(options: ImportsOptions) {
     this.#options = options;
   }
 
   create(who: NamedProfile): Import {
-    // Two imports of the same plays at once would not see each other's writes.
-    const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
-      const result = this.#turn.then(work);
-      this.#turn = result.catch(() => undefined);
-      return result;
-    };
-    const created = new Import(who, { ...this.#options, inTurn });
+    const created = new Import(who, { ...this.#options, queue: this.#queue });
     this.#imports.set(created.id, created);
     return created;
   }

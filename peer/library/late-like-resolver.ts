@@ -1,5 +1,6 @@
 // Looks for the songs of late likes whenever the library changes, and turns those that it finds into ordinary likes.
 import type { PeerId, SongId } from '../../lib/ids.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -22,7 +23,7 @@ export interface LateLikeResolverOptions {
 export class LateLikeResolver {
   readonly #options: LateLikeResolverOptions;
   #timer: NodeJS.Timeout | undefined;
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #delayMs = DELAY_MS;
   #isStopped = false;
 
@@ -34,8 +35,8 @@ export class LateLikeResolver {
   changed(): void {
     if (this.#isStopped) return;
     this.#timer ??= setTimeout(() => {
-      this.#work = this.#work
-        .then(() => {
+      this.#queue
+        .run(() => {
           this.#timer = undefined;
           return this.#resolve();
         })

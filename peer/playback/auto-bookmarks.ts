@@ -1,6 +1,7 @@
 // Watches the queues, and bookmarks long recordings and audiobooks as people listen to them. Each queue is watched by the
 // peer that its first device is connected to, so there is one writer, and speakers need no open page.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -57,7 +58,7 @@ export class AutoBookmarks {
   readonly #options: AutoBookmarksOptions;
   /** Our queues as of the last check. */
   #watched: ReadonlyMap<string, Progress> = new Map();
-  #checks: Promise<void> = Promise.resolve();
+  readonly #checks = new SerialQueue();
   #cancelTimer: (() => void) | undefined;
   #isStopped = false;
 
@@ -80,10 +81,13 @@ export class AutoBookmarks {
   }
 
   #enqueue(when: { readonly isSaveDue: boolean }): Promise<void> {
-    // A check only fails while the peer stops or switches networks. The next one catches up.
-    const updates = this.#checks.then(() => this.#check(when)).catch(() => []);
+    const updates = this.#checks.run(async () => {
+      // A check only fails while the peer stops or switches networks. The next one catches up.
+      const found = await this.#check(when).catch(() => []);
+      this.#setTimer();
+      return found;
+    });
     // The next check doesn't wait for the writes, because it would then see its change late.
-    this.#checks = updates.then(() => this.#setTimer());
     return updates.then((some) => this.#write(some));
   }
 

@@ -4,6 +4,7 @@
 // Every computer watches every queue. The one that the queue's device is connected to acts at once, and the others
 // only if the work is still undone a few seconds later. So there is no role to hand over when a computer dies.
 import type { DeviceId } from '../../lib/ids.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isParty } from '../user-data/party.ts';
 import { queueKey } from '../user-data/queues/queues.ts';
@@ -45,7 +46,7 @@ export class QueueRunner {
   /** When it is this computer's turn, for each task that is due. */
   #turns = new Map<string, Millis>();
   #cancelAlarm: (() => void) | undefined;
-  #work: Promise<void> = Promise.resolve();
+  readonly #runs = new SerialQueue();
   #isWaiting = false;
   #isStopped = false;
 
@@ -57,7 +58,7 @@ export class QueueRunner {
   check(): void {
     if (this.#isWaiting || this.#isStopped) return;
     this.#isWaiting = true;
-    this.#work = this.#work.then(() => this.#runTasks()).catch((error: unknown) => this.#report(error));
+    this.#runs.run(() => this.#runTasks()).catch((error: unknown) => this.#report(error));
   }
 
   stop(): void {
@@ -67,7 +68,7 @@ export class QueueRunner {
 
   /** Resolves when the work that is due on this computer is done. */
   async settled(): Promise<void> {
-    for (let work; work !== this.#work; await work) work = this.#work;
+    for (let work; work !== this.#runs.settled(); await work) work = this.#runs.settled();
   }
 
   #report(error: unknown): void {

@@ -21,6 +21,7 @@ import {
   parseHoldingKey,
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { compareCompleteness, hasTitleTag } from '../../storage/library/completeness.ts';
@@ -86,7 +87,7 @@ export class OwnRegisters {
   readonly #pending = new Map<string, Update>();
   /** Registers that were reported while a reconciliation reads: what it read of them may be older. */
   #reported: Set<string> | undefined;
-  #reconciling: Promise<void> = Promise.resolve();
+  readonly #comparisons = new SerialQueue();
   #writing: Promise<void> | undefined;
   /** Writes that failed, and how many of these had failed when a comparison began that has ended since: what they lacked is said. */
   #failed = 0;
@@ -203,8 +204,7 @@ export class OwnRegisters {
   }
 
   #enqueue(what: { readonly files: boolean }): Promise<void> {
-    this.#reconciling = this.#reconciling.catch(() => undefined).then(() => this.#compare(what));
-    return this.#reconciling;
+    return this.#comparisons.run(() => this.#compare(what));
   }
 
   async #compare({ files: withFiles }: { readonly files: boolean }): Promise<void> {

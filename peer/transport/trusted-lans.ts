@@ -9,6 +9,7 @@ import type { Lan, LanWatcher } from '../../discovery/lan-watcher.ts';
 import type { LanJson } from '../../lib/api/network.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { LANS_REMEMBERED_MAX } from '../../lib/limits.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 
 export interface StoredLan {
   readonly subnet: string;
@@ -56,7 +57,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   #inside = new Set<string>();
   /** Stands in for the store while the first LANs are being saved. */
   #firstLans: readonly StoredLan[] | undefined;
-  #saving: Promise<unknown> = Promise.resolve();
+  readonly #saves = new SerialQueue();
 
   constructor(options: TrustedLansOptions) {
     super();
@@ -67,12 +68,12 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
 
   async start(): Promise<void> {
     await this.#options.watcher.start();
-    await this.#saving;
+    await this.#saves.settled();
   }
 
   async stop(): Promise<void> {
     this.#options.watcher.stop();
-    await this.#saving;
+    await this.#saves.settled();
   }
 
   /** False for a moment after a move. Until then, nothing beyond this computer is trusted. */
@@ -165,7 +166,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
 
   /** @throws PeerError DISK_FULL */
   save(lans: readonly Lan[], trust: 'confirmed' | 'refused'): Promise<void> {
-    const saved = this.#saving.then(async () => {
+    return this.#saves.run(async () => {
       const others = (this.#stored ?? []).filter((stored) => !lans.some((lan) => matches(lan, stored)));
       const all = [...others, ...lans.map((lan) => toStored(lan, trust))].slice(-LANS_REMEMBERED_MAX);
       await this.#options.store.saveLans(all).catch((cause: unknown) => {
@@ -173,8 +174,6 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
       });
       this.emit('change');
     });
-    this.#saving = saved.catch(() => undefined);
-    return saved;
   }
 
   get #outside(): readonly Lan[] {
@@ -217,7 +216,8 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     const isRealLan = (lan: Lan): boolean => kindOf(lan) === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
     if (this.#stored === undefined && this.#outside.some(isRealLan)) {
       this.#firstLans = this.#outside.map((lan) => toStored(lan, 'setup'));
-      this.#saving = store.recordLans(this.#firstLans);
+      const recorded = store.recordLans(this.#firstLans);
+      void this.#saves.run(() => recorded);
     }
     this.emit('change');
   }

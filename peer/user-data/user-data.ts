@@ -7,6 +7,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { KindName } from '../../lib/user-data-kinds.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { Changes } from './changes.ts';
@@ -93,7 +94,7 @@ class PeopleIndex {
   readonly #writers: ReadonlyMap<KindName, Set<PeerId>>;
   /** How many units changed since the summary of their kind was saved. */
   readonly #unsaved = new Map<KindName, number>();
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   constructor(options: PeopleOptions) {
     this.#options = options;
@@ -128,7 +129,7 @@ class PeopleIndex {
 
   /** Resolves when everything that was applied so far is shown. */
   async settled(): Promise<void> {
-    await this.#work;
+    await this.#queue.settled();
   }
 
   recordings(): SongRelations {
@@ -262,8 +263,7 @@ class PeopleIndex {
 
   #enqueue(task: () => Promise<void>): Promise<void> {
     // a failed task leaves the index as it was: the disk may be gone, or the peer stopping
-    this.#work = this.#work.then(task).catch((error: unknown) => this.#options.onError(error));
-    return this.#work;
+    return this.#queue.run(task).catch((error: unknown) => this.#options.onError(error));
   }
 }
 

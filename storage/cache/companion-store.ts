@@ -12,6 +12,7 @@ import { isCompanion } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
 import { isId, type PayloadId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes, edgesDiskBytes } from './edges.ts';
 import { chunksName, eachOf } from './folder.ts';
@@ -44,7 +45,7 @@ export class CompanionStore {
   readonly #fs: CompanionFileSystem;
   readonly #kept = new Map<string, Kept>();
   /** Writes and removals, one after the other. */
-  #work: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   private constructor(folder: string, cache: SongCache, fs: CompanionFileSystem) {
     this.#folder = folder;
@@ -61,7 +62,7 @@ export class CompanionStore {
     const store = new CompanionStore(folder, cache, fs);
     // A cache that cannot be read has said so, and holds nothing.
     await store.#load().catch(() => undefined);
-    cache.listen({ gone: (payload) => void store.#inTurn(() => store.#release(payload)) });
+    cache.listen({ gone: (payload) => void store.#queue.run(() => store.#release(payload)) });
     return store;
   }
 
@@ -100,7 +101,7 @@ export class CompanionStore {
     if (!this.#kept.has(id)) return null;
     const bytes = await this.#fs.readFile(join(this.#folder, fileName(id))).catch(() => undefined);
     if (bytes !== undefined && isCompanion(id, bytes)) return bytes;
-    await this.#inTurn(() => this.#drop(id));
+    await this.#queue.run(() => this.#drop(id));
     return null;
   }
 
@@ -110,7 +111,7 @@ export class CompanionStore {
    */
   keep(file: KeptFor, id: string, bytes: Uint8Array): Promise<boolean> {
     const { payload } = file;
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       if (!this.#cache.has(payload)) return false;
       if (this.keeps(payload, id)) return true;
       try {
@@ -168,14 +169,8 @@ export class CompanionStore {
     await this.#fs.unlink(join(this.#folder, name)).catch(() => undefined);
   }
 
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#work.then(work);
-    this.#work = result.catch(() => undefined);
-    return result;
-  }
-
   /** Ends when all that is under way is on the disk or gone from it. */
   async close(): Promise<void> {
-    await this.#work;
+    await this.#queue.settled();
   }
 }

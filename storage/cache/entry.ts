@@ -13,6 +13,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { bitmapBytes, chunkCount, hasBit, HASH_BYTES, sha256 } from '../../lib/music/content.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { readAt } from '../open-files.ts';
 import { blockBytes, edgesDiskBytes, type EdgesHeader } from './edges.ts';
@@ -40,7 +41,7 @@ export class CacheEntry {
   isSaved = true;
   lastUsed: WallClock;
   #held = 0;
-  #lastWork: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   constructor(payload: PayloadId, payloadBytes: number, lastUsed: WallClock) {
     this.payload = payload;
@@ -90,9 +91,7 @@ export class CacheEntry {
 
   /** Work on the files of one song, one after the other: its beginning, headers, edges, and its end. Chunks need no turn. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#lastWork.then(work);
-    this.#lastWork = result.catch(() => undefined);
-    return result;
+    return this.#queue.run(work);
   }
 
   get manifestAt(): number {

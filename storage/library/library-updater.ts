@@ -6,6 +6,7 @@ import { isId, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts
 import { parseCopyKey, parseDescriptionKey } from '../../lib/music/song.ts';
 import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
 import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { RegisterId } from '../operation-batch.ts';
 import type { OperationStore } from '../operation-store.ts';
@@ -100,7 +101,7 @@ export class LibraryUpdater {
   /** False while the library lacks registers that the backlogs don't name. */
   #isComplete = false;
   #isClosed = false;
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #tasks = 0;
   #saving: Promise<void> = Promise.resolve();
   #unsaved = 0;
@@ -136,7 +137,7 @@ export class LibraryUpdater {
 
   /** Resolves when everything that was reported so far is in the library. */
   settled(): Promise<void> {
-    return this.#work;
+    return this.#queue.settled();
   }
 
   /** Starts with a new library. */
@@ -166,19 +167,21 @@ export class LibraryUpdater {
 
   enqueue(task: () => Promise<void>): Promise<void> {
     this.#tasks += 1;
-    this.#work = this.#work
-      .then(() => this.#saving)
-      .then(task)
-      .catch((error: unknown) => this.#failed(error))
-      .finally(() => {
+    return this.#queue.run(async () => {
+      try {
+        await this.#saving;
+        await task();
+      } catch (error) {
+        this.#failed(error);
+      } finally {
         if (--this.#tasks === 0) this.#saveWhenQuiet();
-      });
-    return this.#work;
+      }
+    });
   }
 
   /** Saves a snapshot, unless changes are pending. Readers carry on meanwhile, and only further changes wait. */
   async save(): Promise<void> {
-    await this.#work;
+    await this.#queue.settled();
     // Another save may begin while this one waits.
     for (let saving: Promise<void> | undefined; saving !== this.#saving;) await (saving = this.#saving);
     const isPending = this.#areMachinesChanged || this.#backlogs.some(({ size }) => size > 0);
@@ -200,7 +203,7 @@ export class LibraryUpdater {
   /** Saves a snapshot if that is worthwhile. */
   async close(): Promise<void> {
     this.stopLoading();
-    await this.#work;
+    await this.#queue.settled();
     await this.#saving;
     if (this.#isWorthSaving) await this.save();
     await this.#saving;

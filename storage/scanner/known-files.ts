@@ -5,6 +5,7 @@ import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import { isOriginal } from '../verify-original.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
@@ -78,7 +79,7 @@ export class KnownFiles {
   readonly #options: KnownFilesOptions;
   /** Recently deleted songs. Some taggers rename a file by rewriting it, and its history must carry over. */
   readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
-  #queue: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   constructor(options: KnownFilesOptions) {
     this.#options = options;
@@ -86,7 +87,7 @@ export class KnownFiles {
 
   /** Resolves when all changes so far have been stored and announced. */
   get settled(): Promise<void> {
-    return this.#queue;
+    return this.#queue.settled();
   }
 
   /** One problem for each cue sheet that cannot be used in full. */
@@ -207,10 +208,14 @@ export class KnownFiles {
   }
 
   #enqueue(paths: readonly string[], change: () => Promise<void>): void {
-    this.#queue = this.#queue.then(change).then(
-      () => this.#options.onKept(paths),
-      (error: unknown) => this.#rollBack(paths, error),
-    );
+    void this.#queue.run(async () => {
+      try {
+        await change();
+        this.#options.onKept(paths);
+      } catch (error) {
+        await this.#rollBack(paths, error);
+      }
+    });
   }
 
   async #rollBack(paths: readonly string[], error: unknown): Promise<void> {

@@ -5,6 +5,7 @@ import type { Background } from '../../../lib/background.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Upload, Uploads } from '../../../storage/uploads.ts';
@@ -39,7 +40,7 @@ async function userDataOf({ catalog, people, store }: BackupSession): Promise<Us
 export class Backups {
   readonly automatic: AutomaticBackups;
   readonly #options: BackupsOptions;
-  #merging: Promise<unknown> = Promise.resolve();
+  readonly #merges = new SerialQueue();
 
   constructor(options: BackupsOptions) {
     const { data, clock, background, log, session, health } = options;
@@ -71,11 +72,7 @@ export class Backups {
 
   /** @throws PeerError BAD_FILE, DISK_FULL */
   merge(file: BackupFile): Promise<MergedJson> {
-    const merged = this.#merging.then(async () =>
-      mergeBackup(file, { ...(await this.target()), match: this.#options.match }),
-    );
-    this.#merging = merged.catch(() => undefined);
-    return merged;
+    return this.#merges.run(async () => mergeBackup(file, { ...(await this.target()), match: this.#options.match }));
   }
 
   /** A merge reads its file twice, so an upload is saved first. @throws PeerError BAD_FILE, DISK_FULL, TOO_LARGE */

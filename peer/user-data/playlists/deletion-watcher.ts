@@ -3,6 +3,7 @@
 import type { PeerId, PlaylistId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { SeenDeletions } from '../../../storage/seen-deletions.ts';
 import type { RegisterChange } from '../../replication/transaction.ts';
@@ -22,7 +23,7 @@ export class DeletionWatcher {
   readonly #options: DeletionWatcherOptions;
   /** The logical time at which the first change of each computer arrived. */
   readonly #knownSince: Map<PeerId, Lamport>;
-  #work: Promise<void> = Promise.resolve();
+  readonly #checks = new SerialQueue();
 
   constructor(options: DeletionWatcherOptions) {
     this.#options = options;
@@ -35,7 +36,7 @@ export class DeletionWatcher {
         this.#knownSince.set(after.origin, Math.max(after.lamport, this.#options.networkTime()));
       const gone = before === undefined && after.key.startsWith('gone/') ? parseGoneKey(after.key) : undefined;
       if (gone && gone.item === undefined)
-        this.#work = this.#work.then(() => this.#check(gone.playlist, after)).catch(this.#options.onError);
+        this.#checks.run(() => this.#check(gone.playlist, after)).catch(this.#options.onError);
     }
   }
 
@@ -45,7 +46,7 @@ export class DeletionWatcher {
   }
 
   settled(): Promise<void> {
-    return this.#work;
+    return this.#checks.settled();
   }
 
   async #check(playlist: PlaylistId, deletion: Operation): Promise<void> {

@@ -2,6 +2,7 @@
 // from where the last one ended, so a log of any length costs what is looked at.
 import { signal } from '@preact/signals';
 import type { EventJson, LogJson } from '../../../lib/api/log.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { placeAt, placeOf } from '../../widgets/log/place.ts';
 import { entriesOf, type Entry } from '../../widgets/log/tale.ts';
 
@@ -37,7 +38,7 @@ export class LogEvents {
   #settled = 0;
   /** Events that newer ones have replaced, by their keys. They tell what the newer ones changed. */
   readonly #former = new Map<string, EventJson>();
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #isLoading = false;
 
   constructor(ask: (question: Question) => Promise<LogJson>) {
@@ -103,7 +104,7 @@ export class LogEvents {
 
   /** Answers change the list one after the other. */
   #inTurn(work: () => Promise<void>): Promise<void> {
-    this.#work = this.#work.then(work).then(
+    return this.#queue.run(work).then(
       () => {
         this.error.value = undefined;
         this.#entries = entriesOf(this.#events, this.#former);
@@ -112,6 +113,5 @@ export class LogEvents {
       },
       (error: Error) => void (this.error.value = error),
     );
-    return this.#work;
   }
 }

@@ -3,6 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistPageJson } from '../../../lib/api/playlists.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { api, Refusal } from '../../api/client.ts';
 import { changes, changesOfPlaylist } from '../../api/live.ts';
 import { profile } from '../../api/session.ts';
@@ -46,8 +47,8 @@ export class OpenPlaylist {
   /** Grows when answers to older questions no longer count. */
   #turn = 0;
   #saving = 0;
-  /** Settles when the newest change is saved. Each waits for the one before, so that the house hears them in order. */
-  #last: Promise<unknown> = Promise.resolve();
+  /** Changes are saved one at a time, so that the peer receives them in order. */
+  readonly #saves = new SerialQueue();
 
   constructor(id: string) {
     this.id = id;
@@ -185,10 +186,8 @@ export class OpenPlaylist {
     show(this.#items);
     this.total.value = this.#items.length;
     this.version.value += 1;
-    const saved = this.#last.then(save);
-    this.#last = saved.catch(() => undefined);
     try {
-      await saved;
+      await this.#saves.run(save);
     } finally {
       this.#saving -= 1;
       this.saved.value += 1;

@@ -1,8 +1,7 @@
-// A child process for work that doesn't fit the heap of a service thread. It starts with the first job and exits soon
-// after the last, so an idle peer pays nothing for it.
-import { type ChildProcess, fork } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
-import { PeerError } from '../../lib/errors.ts';
+// Runs a service's jobs in a child process, for work that doesn't fit the heap of a service thread.
+import { messageOf, PeerError } from '../../lib/errors.ts';
+import { HelperProcess, type Connection as HelperConnection } from '../../lib/helper-process.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** The process answers each request with one of these. */
@@ -22,90 +21,56 @@ export interface ServiceProcessOptions {
   readonly hangMs?: Millis;
 }
 
-const IDLE_MS: Millis = 5_000;
 /** The longest request takes seconds for a million songs, and far longer on a busy Raspberry Pi. */
 const HANG_MS: Millis = 120_000;
 
 export class ServiceProcess<Request extends object> {
-  readonly #options: ServiceProcessOptions;
-  #running: { readonly child: ChildProcess; readonly connection: Connection<Request> } | undefined;
-  #idleTimer: NodeJS.Timeout | undefined;
-  #lastJob: Promise<unknown> = Promise.resolve();
+  readonly #helper: HelperProcess<Request, ProcessReply>;
+  readonly #jobs = new SerialQueue();
+  /** Jobs recognise a run of the process by its connection, so each run gets only one. */
+  readonly #connections = new WeakMap<object, Connection<Request>>();
+  readonly #onFailed: (why: string) => void;
   #isClosed = false;
 
-  constructor(options: ServiceProcessOptions) {
-    this.#options = options;
+  constructor({ script, onFailed, idleMs, hangMs = HANG_MS }: ServiceProcessOptions) {
+    this.#helper = new HelperProcess({ script, idleMs, hangMs });
+    this.#onFailed = onFailed;
   }
 
   /** The process id while it is running. */
   get pid(): number | undefined {
-    return this.#running?.child.pid;
+    return this.#helper.pid;
   }
 
   /** Runs jobs one after the other. A job that fails is repeated once, in a new process.
    *  @throws PeerError CLOSED after `close`; otherwise the error of the second attempt */
   run<T>(job: (connection: Connection<Request>) => Promise<T>): Promise<T> {
-    const done = this.#lastJob.then(() => this.#attempt(job).catch(() => this.#attempt(job)));
-    this.#lastJob = done.catch(() => undefined);
-    return done;
+    return this.#jobs.run(() => this.#attempt(job).catch(() => this.#attempt(job)));
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#end();
-    await this.#lastJob;
+    await this.#helper.close();
+    await this.#jobs.settled();
   }
 
   async #attempt<T>(job: (connection: Connection<Request>) => Promise<T>): Promise<T> {
     if (this.#isClosed) throw new PeerError('CLOSED', 'the service has stopped');
-    clearTimeout(this.#idleTimer);
     try {
-      this.#running ??= this.#start();
-      const result = await job(this.#running.connection);
-      this.#idleTimer = setTimeout(() => this.#end(), this.#options.idleMs ?? IDLE_MS).unref();
-      return result;
+      return await this.#helper.use((running) => {
+        const connection = this.#connections.get(running) ?? { ask: (request: Request) => valueOf(running, request) };
+        this.#connections.set(running, connection);
+        return job(connection);
+      });
     } catch (error) {
-      this.#end();
-      if (!this.#isClosed) this.#options.onFailed((error as Error).message);
+      if (!this.#isClosed) this.#onFailed(messageOf(error));
       throw error;
     }
   }
+}
 
-  #start(): { readonly child: ChildProcess; readonly connection: Connection<Request> } {
-    const child = fork(fileURLToPath(this.#options.script), {
-      // The peer's own options may open a port for a debugger.
-      execArgv: [],
-      env: { ...process.env, NODE_OPTIONS: '' },
-      serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-    });
-    // 'close' follows an error too.
-    child.on('error', () => {});
-    child.on('close', () => {
-      if (this.#running?.child === child) this.#running = undefined;
-    });
-    return { child, connection: { ask: (request) => this.#ask(child, request) } };
-  }
-
-  #ask(child: ChildProcess, request: Request): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      const onReply = (reply: ProcessReply): void => {
-        clearTimeout(hang);
-        child.off('message', onReply).off('close', onClose);
-        if ('failure' in reply) reject(new PeerError('ROLE_UNAVAILABLE', `its process ${reply.failure}`));
-        else resolve(reply.value);
-      };
-      const onClose = (): void => onReply({ failure: 'exited unexpectedly' });
-      const hang = setTimeout(() => onReply({ failure: 'stopped responding' }), this.#options.hangMs ?? HANG_MS);
-      child.on('message', onReply).on('close', onClose);
-      if (child.connected) child.send(request, (error) => error && onClose());
-      else onClose();
-    });
-  }
-
-  #end(): void {
-    clearTimeout(this.#idleTimer);
-    this.#running?.child.kill('SIGKILL');
-    this.#running = undefined;
-  }
+async function valueOf<Request>(running: HelperConnection<Request, ProcessReply>, request: Request): Promise<unknown> {
+  const reply = await running.ask(request).catch((error: unknown) => ({ failure: messageOf(error) }));
+  if ('failure' in reply) throw new PeerError('ROLE_UNAVAILABLE', `its process ${reply.failure}`);
+  return reply.value;
 }

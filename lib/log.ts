@@ -38,3 +38,6 @@ export type LogEvent =
   | 'trouble';
 
 export type Log = (event: LogEvent, facts: Readonly<Record<string, unknown>>) => void;
+
+/** Makes an error handler that logs what failed. */
+export type Trouble = (what: string) => (error: unknown) => void;

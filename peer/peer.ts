@@ -7,14 +7,14 @@ import { InterfaceWatcher } from '../discovery/interfaces.ts';
 import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { LanWatcher } from '../discovery/lan-watcher.ts';
 import { unrestricted } from '../lib/background.ts';
-import { type Network, openNetwork } from '../lib/crypto/network-key.ts';
+import type { Network } from '../lib/crypto/network-key.ts';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
-import { isEvent, isUserData } from '../lib/protocol/kinds.ts';
 import { type Role, ROLES } from '../lib/protocol/roles.ts';
-import { eachStep } from '../lib/shutdown.ts';
+import { eachStep, Shutdown } from '../lib/shutdown.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
 import { damageBehind, invalidRow } from '../storage/database-damage.ts';
 import { reopenIfFailed } from '../storage/database.ts';
+import type { SessionOptions } from './core/session/options.ts';
 import { CacheLocation } from './core/settings/cache-location.ts';
 import { Core } from './core/core.ts';
 import { recoverDisk } from './core/disk-recovery.ts';
@@ -25,13 +25,13 @@ import { LeftBehind } from './core/networks/left-behind.ts';
 import { Belongings, hashOf } from './core/networks/migration.ts';
 import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
-import { Session } from './core/session/session.ts';
+import { type Session, startSession } from './core/session/session.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server/server.ts';
 import { damagedDatabase } from './recovery/database-health.ts';
 import { createBatteryCheck } from './recommendations/battery.ts';
-import { type OutputLoader, type RunningOutput, type SpeakerHost, startOutputs } from './speakers/outputs.ts';
+import { type OutputLoader, type SpeakerHost, startOutputs } from './speakers/outputs.ts';
 import { createQueueControl } from './speakers/queue-control.ts';
 import { OwnNames } from './transport/own-names.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
@@ -56,27 +56,33 @@ export class Peer {
   /** The latest session that has started. It may have ended since. */
   #latest: Session | undefined;
   #http: HttpServer | undefined;
-  #outputs: RunningOutput | undefined;
-  #stopDiskRecovery: (() => void) | undefined;
+  readonly #shutdown: Shutdown;
+  /** Closed last, after the roles have been handed over. */
+  readonly #resources: Shutdown;
+  /** Background work, which stops first. */
+  readonly #services: Shutdown;
 
   /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
   static async start(options: PeerOptions): Promise<Peer> {
-    let machine: Machine | undefined;
-    let peer: Peer | undefined;
+    const shutdown = new Shutdown();
     try {
-      machine = await openMachine(options);
-      peer = new Peer(options, machine);
+      const peer = new Peer(options, await openMachine(options, shutdown), shutdown);
       await peer.#start();
       return peer;
     } catch (error) {
-      await (peer ? peer.stop() : machine?.close())?.catch(() => undefined); // the first error is the one to tell
+      await shutdown.run().catch(() => undefined); // the first error is the one to tell
       // A start only decodes operations from the database, so an invalid one is damage too.
       const damage = damageBehind(codeOf(error) === 'BAD_OPERATION' ? invalidRow(error) : error);
       throw damage === undefined ? error : await damagedDatabase(options.data, damage, error);
     }
   }
 
-  private constructor(options: PeerOptions, machine: Machine) {
+  private constructor(options: PeerOptions, machine: Machine, shutdown: Shutdown) {
+    this.#shutdown = shutdown;
+    this.#resources = shutdown.nested();
+    shutdown.add(() => this.#handOver());
+    this.#services = shutdown.nested();
+    shutdown.addFirst(() => unlink(join(options.data, RUNNING_FILE)).catch(() => undefined));
     const { data, graceMs, log, clock = systemClock, background = unrestricted } = options;
     const { database, settings, former, plan, cacheBytes } = machine;
     const { folders } = plan;
@@ -96,6 +102,7 @@ export class Peer {
       latest: () => this.#latest,
       onChange: (what) => this.core.emit(what),
     });
+    this.#resources.add(() => music.close());
     const leftBehind = new LeftBehind(music.caches, music.files, music.originals);
     const belongings = new Belongings({ settings, former, caches: music.caches, leftBehind, log });
     const current = new CurrentNetwork(machine.network, {
@@ -123,6 +130,7 @@ export class Peer {
       lans,
       cacheLocation,
       log,
+      shutdown: this.#services,
       defaultFolder: options.defaultFolder ?? (async () => undefined),
       isOnBattery: options.isOnBattery ?? createBatteryCheck(),
       lanUrls: () => this.#lanUrls(),
@@ -142,10 +150,17 @@ export class Peer {
 
   async #start(): Promise<void> {
     const { http, version } = this.#options;
+    const resources = this.#resources;
+    resources.add(() => this.core.lans.stop());
+    resources.add(() => this.#ownNames.stop());
+    resources.add(() => this.#interfaces.stop());
+    resources.add(async () => (await this.#current.settle())?.stop());
+    resources.add(() => this.#music.stop());
     this.#ownNames.start();
     await this.core.lans.start();
     await this.core.verification.start();
     this.#http = await openHttp({ core: this.core, address: http, version, names: () => this.#ownNames.all });
+    resources.add(() => this.#http?.close());
     this.#interfaces.start();
     await this.#current.start();
     this.core.house.time.start();
@@ -156,14 +171,17 @@ export class Peer {
     this.#music.start();
     this.core.storage.watch();
     this.core.backups.automatic.start();
-    this.#stopDiskRecovery = recoverDisk({
+    const stopDiskRecovery = recoverDisk({
       ...this.#options,
       database: this.#machine.database,
       clock: this.#clock,
       restart: () => this.#current.restart().then(() => this.#music.rescan()),
       onChange: () => this.core.emit('cache'),
     });
-    if (this.#options.runsOutputs) this.#outputs = startOutputs(OUTPUTS, this.speakerHost);
+    this.#services.add(stopDiskRecovery);
+    if (!this.#options.runsOutputs) return;
+    const outputs = startOutputs(OUTPUTS, this.speakerHost);
+    this.#services.add(() => outputs.close());
   }
 
   get speakerHost(): SpeakerHost {
@@ -195,31 +213,14 @@ export class Peer {
   }
 
   /** Says goodbye, and closes everything. Songs that were reported as shared are on disk then. */
-  async stop(): Promise<void> {
-    let session: Session | undefined;
-    await eachStep([
-      () => this.#outputs?.close(),
-      () => unlink(join(this.#options.data, RUNNING_FILE)).catch(() => undefined),
-      () => this.core.autoBookmarks.stop(),
-      () => this.core.house.time.stop(),
-      () => this.core.queueRunner.stop(),
-      () => this.#stopDiskRecovery?.(),
-      () => this.core.storage.stop(),
-      () => this.core.backups.automatic.stop(),
-      () => this.core.restore.cancel(),
-      () => this.core.verification.stop(),
-      async () => (session = await this.#current.settle()),
-      () => session?.catalog.stopLoading(),
-      () => session?.handOver(),
-      () => this.#http?.close(),
-      () => this.#music.stop(),
-      () => session?.stop(),
-      () => this.#interfaces.stop(),
-      () => this.#ownNames.stop(),
-      () => this.core.lans.stop(),
-      () => this.#music.close(),
-      () => this.#machine.close(),
-    ]);
+  stop(): Promise<void> {
+    return this.#shutdown.run();
+  }
+
+  /** Passes the roles on while the connections and the web server are still open. */
+  async #handOver(): Promise<void> {
+    const session = await this.#current.settle();
+    await eachStep([() => session?.catalog.stopLoading(), () => session?.handOver()]);
   }
 
   // --- its addresses
@@ -295,8 +296,8 @@ export class Peer {
   #startSession(network: Network): Promise<Session> {
     const { group, join: targets, advertise, programs, version, log } = this.#options;
     const { settings, database, unicast, known, former } = this.#machine;
-    return Session.start({
-      identity: settings.identity,
+    const options: SessionOptions = {
+      settings,
       name: this.core.name,
       programVersion: version,
       network,
@@ -312,32 +313,23 @@ export class Peer {
       database,
       known,
       lans: this.core.lans,
-      wasOpen: () => settings.areOneHouse(hashOf(openNetwork(network.name)), hashOf(network)),
-      nameOf: this.core.nameOf,
-      roles: this.#mayHold,
+      allowedRoles: this.#mayHold,
       programs,
-      handlers: this.core.house.handlers(),
-      music: this.#music,
+      machine: this.#music,
       isPlaying: (people) => this.#music.guard.isPlaying || this.core.house.isSounding(people),
-      verifies: () => settings.copies.verify !== false,
       clock: this.#clock,
       log,
-      onChange: (what, changes) => {
+      emit: (what, changes) => {
         if (what === 'network') this.#belongings.lookForMore(this.#current);
         this.core.emit(what, changes);
       },
       wereIn: (id, machines) => former.wereIn(id, { here: hashOf(network), machines }),
-      onApplied: (operations, settledTime) => {
-        this.core.eventLog.applied(operations, settledTime);
-        // Elections and hand-overs reach the log after the machines have changed.
-        if (operations.some(({ key }) => isEvent(key) && !isUserData(key))) this.core.emit('members');
-      },
-      onDropped: () => this.core.eventLog.over(),
       onClone: () => {
         const what = 'this computer has the same identity as another one and could not create a new one';
         this.#current.renewIdentity().catch((error: unknown) => log('trouble', { what, why: messageOf(error) }));
       },
-    });
+    };
+    return startSession(options, (session) => this.core.subscribeTo(session));
   }
 
   /** Roles that this machine may hold. The network's name leads to the usual port, so only a machine that has that port

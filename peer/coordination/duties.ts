@@ -1,5 +1,6 @@
 // What coordination is on a real machine: the driver of the pure machine, with the clock that counts sleep, the term on the disk, the
 // services of the roles that are held, and calls to those that others hold.
+import { EventEmitter } from 'node:events';
 import { awakeClock } from '../../lib/awake.ts';
 import { everySecond } from '../../lib/every-second.ts';
 import type { Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
@@ -51,8 +52,6 @@ export interface DutiesOptions {
   readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
   readonly carryOut: (effect: DutyEffect) => void;
   readonly tell: (news: CoordinationNews) => void;
-  /** This machine holds one role more or less than before, or one by another token. */
-  readonly onRole: (change: RoleChange) => void;
   /** Who coordinates or holds what is other than before. */
   readonly onChange: () => void;
   readonly onService: (failure: { readonly role: Role; readonly reason: string; readonly gaveUp: boolean }) => void;
@@ -64,7 +63,12 @@ const READY_MS: Millis = 60_000;
 /** Of a role whose holder leaves politely, until another has it. */
 const HAND_OVER_MS: Millis = 1_200;
 
-export class Duties {
+export interface DutiesEvents {
+  /** This machine holds one role more or less than before, or one by another token. */
+  role: [RoleChange];
+}
+
+export class Duties extends EventEmitter<DutiesEvents> {
   readonly #options: DutiesOptions;
   readonly #clock: Clock;
   readonly #startedAt: Millis;
@@ -81,6 +85,7 @@ export class Duties {
   #waiting: (() => void) | undefined;
 
   constructor(options: DutiesOptions) {
+    super();
     this.#options = options;
     const { self, bootId, random, stored, clock, context, programs, ask, lives, onService } = options;
     this.#clock = awakeClock(clock);
@@ -259,10 +264,10 @@ export class Duties {
         return this.#save(effect.claim);
       case 'hold':
         this.#services.start(effect.role, effect.token);
-        return this.#options.onRole({ role: effect.role, state: 'held', token: effect.token });
+        return void this.emit('role', { role: effect.role, state: 'held', token: effect.token });
       case 'drop':
         this.#services.stop(effect.role).catch(this.#options.trouble(`cannot stop the ${effect.role} service`));
-        return this.#options.onRole({ role: effect.role, state: 'dropped', why: effect.why });
+        return void this.emit('role', { role: effect.role, state: 'dropped', why: effect.why });
       case 'pace':
         // The only holder of roles that slows down is one that is alone.
         this.#services.setAlone(!effect.quick);

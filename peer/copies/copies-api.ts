@@ -5,6 +5,7 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
 import type { Counted } from './survey.ts';
@@ -17,12 +18,9 @@ export interface CopiesApiOptions {
   readonly copies: Copies;
   readonly departureCheck: DepartureCheck;
   readonly catalog: Pick<Catalog, 'settled' | 'current' | 'encoding' | 'isForgotten' | 'leaves' | 'library' | 'recordings'>;
-  /** Was this machine ever here? */
-  readonly knows: (peer: PeerId) => boolean;
+  readonly members: Pick<Members, 'knows' | 'nameOf'>;
   /** Are the music folders of this machine still being read? Until then not all that it has is known. */
   readonly scanning: () => boolean;
-  /** Empty where it is not known. */
-  readonly nameOf: (peer: PeerId) => string;
   readonly onChange: () => void;
 }
 
@@ -47,8 +45,8 @@ export class CopiesApi {
 
   /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
   async safe(peer?: PeerId): Promise<SafeJson> {
-    const { copies, knows } = this.#options;
-    if (peer !== undefined && !knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
+    const { copies, members } = this.#options;
+    if (peer !== undefined && !members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     const missing = await copies.foldersMissing();
     const counted = { ...toJson(copies.wanted, await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     const unreadable = this.#unreadable;
@@ -66,18 +64,18 @@ export class CopiesApi {
   }
 
   get #elsewhere(): NonNullable<SafeJson['elsewhere']> {
-    const { copies, nameOf } = this.#options;
-    return copies.elsewhere.map(({ id, link }) => ({ id, name: nameOf(id), link }));
+    const { copies, members } = this.#options;
+    return copies.elsewhere.map(({ id, link }) => ({ id, name: members.nameOf(id), link }));
   }
 
   get #unreadable(): UnreadableJson[] {
-    return unreadableOf(this.#options.catalog, this.#options.nameOf);
+    return unreadableOf(this.#options.catalog, this.#options.members.nameOf);
   }
 
   get #shortfall(): ShortfallJson | null {
-    const { copies, nameOf } = this.#options;
+    const { copies, members } = this.#options;
     const { shortfall } = copies.space;
-    return shortfall ? { ...shortfall, computers: shortfall.computers.map((each) => ({ ...each, name: nameOf(each.id) })) } : null;
+    return shortfall ? { ...shortfall, computers: shortfall.computers.map((each) => ({ ...each, name: members.nameOf(each.id) })) } : null;
   }
 
   /** Pinned songs in order of title. */
@@ -127,7 +125,7 @@ export class CopiesApi {
   }
 
   #named(peers: readonly PeerId[]): LeavingJson['foldersMissing'] {
-    return peers.map((id) => ({ id, name: this.#options.nameOf(id) }));
+    return peers.map((id) => ({ id, name: this.#options.members.nameOf(id) }));
   }
 
   async setLeaving(leaving: boolean): Promise<LeavingJson> {

@@ -3,33 +3,38 @@
 // concerns, and what holders and people ask for is answered from them.
 import type { DistantLink, OffsiteJson } from '../../lib/api/copies.ts';
 import type { Background } from '../../lib/background.ts';
+import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
-import type { Log } from '../../lib/log.ts';
+import type { Log, Trouble } from '../../lib/log.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import type { FencingToken } from '../../lib/protocol/roles.ts';
+import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
 import { UNREADABLE_FOLDERS_KEY } from '../../lib/protocol/unreadable.ts';
 import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/protocol/setting.ts';
 import { sizeOf } from '../../lib/music/song.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { PinStore } from '../../storage/pin-store.ts';
 import { type Holders, machinesOf, type Song, type SongFile } from '../../storage/library/song-view.ts';
+import type { Members } from '../members/members.ts';
+import type { Replica } from '../replication/replica.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 import type { PayloadReader } from '../sharing/payload-reader.ts';
 import { ANYWHERE, RateLimit, type Reach } from '../sharing/reach.ts';
 import type { OwnRegisters } from '../replication/own-registers.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Change } from '../replication/transaction.ts';
 import type { Sources } from '../sharing/sources.ts';
-import type { DistantLinks } from '../transport/distant-links.ts';
 import type { Handler } from '../transport/stream/connection.ts';
+import type { People } from '../user-data/user-data.ts';
 import { Copying } from './copying.ts';
-import { type Leaving, lookAtDeparture, roomOf } from './departure.ts';
+import { type DepartureOptions, type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
+import { changesFavourites, type Favourites } from './favourites.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './lans.ts';
 import { Machines } from './machines.ts';
@@ -38,69 +43,66 @@ import { Mending } from './mending.ts';
 import { MissingCompanions } from './missing-companions.ts';
 import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
-import { type FullCopy, Offline, type OfflineOptions } from './offline.ts';
+import { Offline, type OfflineOptions } from './offline.ts';
 import { offsiteProgress } from './offsite.ts';
-import { Retention, type RetentionOptions } from './retention.ts';
+import { Retention } from './retention.ts';
 import { Space } from './space.ts';
 import type { Trash } from './trash.ts';
 
 /** A computer that answers later than this makes its songs' copies stay for good, so it gets more time than usual. */
 const CONFIRM_MS: Millis = 5_000;
 
-export interface CopiesOptions {
-  readonly self: PeerId;
-  readonly clock: Clock;
+/** The music folders and storage settings of this computer. */
+export interface CopiesMachine extends Pick<OfflineOptions, 'fullCopy' | 'offsiteRate'> {
   readonly background: Background;
-  readonly log: Log;
-  readonly store: Pick<OperationStore, 'registers'>;
-  readonly catalog: Catalog;
-  readonly ownRegisters: OwnRegisters;
-  readonly cache: ChunkCache;
-  readonly pinStore: PinStore;
-  readonly sources: Sources;
-  /** Both ask in the background. */
-  readonly payloads: PayloadReader;
-  readonly edges: EdgeReader;
-  readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
-  /** Others of this network that are here. */
-  readonly living: () => Iterable<PeerId>;
-  readonly isHere: (peer: PeerId) => boolean;
-  readonly isDistant: (peer: PeerId) => boolean;
-  readonly distantLinks: Pick<DistantLinks, 'isFast' | 'obstacleTo'>;
-  readonly offsiteRate: OfflineOptions['offsiteRate'];
-  /** The weight of each song that anyone has liked, listed or played. */
-  readonly favourites: () => ReadonlyMap<SongId, number>;
-  readonly isLikedOrListed: RetentionOptions['isLikedOrListed'];
-  readonly keepsLastCopies: RetentionOptions['keepsLastCopies'];
-  readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags' | 'worthOf'>;
-  /** Resolves when likes, playlists and the trash are known. Nothing is evicted before. */
-  readonly loaded: () => Promise<void>;
-  readonly contentsOf: OfflineOptions['contentsOf'];
-  readonly fullCopy: () => FullCopy;
-  readonly onRoomChange: () => void;
-  readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
-  readonly writeForUser: (changes: readonly Change[]) => Promise<Acknowledgement>;
-  /** A call to the service of the role `music`. */
-  readonly callService: (method: string, params: unknown) => Promise<unknown>;
-  /** Does this machine hold the role `music` now? */
-  readonly holdsRole: () => boolean;
-  /** The hash of all that a machine has written, as far as it is here. */
-  readonly logHash: (peer: PeerId) => Uint8Array | undefined;
-  /** Does it hold all that is written here? */
-  readonly isInSync: (peer: PeerId) => boolean;
-  /** Changes that people made here since the start, and that no other machine confirmed in time. */
-  readonly localOnly: () => number;
+  /** Reports when music starts or stops being read for somebody. */
+  readonly guard: { onChange(listener: (playing: boolean) => void): () => void };
   /** Are the music folders of this machine still being read? */
   readonly scanning: () => boolean;
   /** Was one of them missing at the last look? Undefined as long as nobody has looked. */
   readonly folderMissing: () => boolean | undefined;
   /** Is one of them missing now? Undefined where that is to be found out first. */
   readonly lookForFolders: () => Promise<boolean | undefined>;
-  /** @throws PeerError ROLE_UNAVAILABLE for a token that is smaller than one that was seen, or of a machine that does not hold the role */
-  readonly admit: (token: FencingToken, from: PeerId) => void;
   /** Of a machine that went; tests are quicker. */
   readonly graceMs?: Millis | undefined;
-  readonly trouble: (what: string) => (error: unknown) => void;
+}
+
+/** The part of `Duties` that is needed here. Its folder is above this one. */
+export interface CopiesRoles {
+  on(event: 'role', listener: (change: { readonly role: Role; readonly token?: FencingToken }) => void): unknown;
+  holds(role: 'music'): boolean;
+  holder(role: 'music'): { readonly peer: PeerId } | undefined;
+  call(role: 'music', method: string, params: unknown): Promise<unknown>;
+  /** @throws PeerError ROLE_UNAVAILABLE for a token that is smaller than one that was seen */
+  admit(role: 'music', token: FencingToken): void;
+}
+
+export interface CopiesOptions {
+  readonly self: PeerId;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly machine: CopiesMachine;
+  readonly store: Pick<OperationStore, 'registers'>;
+  readonly replica: DepartureOptions['replica'] & Pick<Replica, 'listen' | 'writeForUser'>;
+  readonly catalog: Catalog;
+  readonly people: Pick<People, 'settled'>;
+  readonly members: Members;
+  readonly roles: CopiesRoles;
+  readonly ownRegisters: OwnRegisters;
+  readonly cache: ChunkCache;
+  readonly pinStore: PinStore;
+  readonly sharing: {
+    readonly sources: Sources;
+    readonly payloads: PayloadReader;
+    readonly edges: EdgeReader;
+    readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
+  };
+  readonly favourites: Pick<Favourites, 'invalidate' | 'isLikedOrListed' | 'weights'>;
+  readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags' | 'settled' | 'songs' | 'worthOf'>;
+  readonly contentsOf: OfflineOptions['contentsOf'];
+  readonly onRoomChange: () => void;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
 export class Copies {
@@ -120,32 +122,37 @@ export class Copies {
   /** The off-site backup takes the songs of all other subnets, however fast their link is. */
   readonly #subnet: Lan;
   readonly #atHome: Reach = {
-    links: (all) => all.filter(({ peer, distant }) => !distant || this.#options.distantLinks.isFast(peer)),
+    links: (all) => all.filter(({ peer, distant }) => !distant || this.#options.members.distantLinks.isFast(peer)),
   };
   readonly #endings: (() => void)[] = [];
   /** Others that came and did not go. */
   readonly #here = new Set<PeerId>();
-  #settingRead: Promise<void> = Promise.resolve();
+  readonly #settingReads = new SerialQueue();
   #token: FencingToken | undefined;
   #wanted = mergeCopies([]);
   #stopped = false;
 
   constructor(options: CopiesOptions) {
     this.#options = options;
-    const { self, clock, background, log, catalog, cache, sources, payloads, edges, companions, living, favourites, ask, callService, holdsRole, trouble } = options;
+    const { self, clock, log, machine, catalog, cache, replica, members, roles, shutdown, trouble } = options;
+    const { background, fullCopy, offsiteRate } = machine;
+    const { sources, payloads, edges, companions } = options.sharing;
+    const { isOnline, isDistant, distantLinks, ask } = members;
+    const favourites = (): ReadonlyMap<SongId, number> => options.favourites.weights;
+    const keepsLastCopies = (peer: PeerId): boolean => members.supports(peer, 'last-copies');
     const wanted = (): number => this.#wanted;
     this.machines = new Machines({
       self,
       clock,
-      lives: (peer) => options.isHere(peer),
-      isDistant: (peer) => options.isDistant(peer) && !options.distantLinks.isFast(peer),
+      lives: isOnline,
+      isDistant: (peer) => isDistant(peer) && !distantLinks.isFast(peer),
       leaves: (peer) => catalog.leaves(peer),
       onOver: () => this.#changed(),
-      graceMs: options.graceMs,
+      graceMs: machine.graceMs,
     });
     const { machines } = this;
-    this.#subnet = { isDistant: options.isDistant, leaves: machines.leaves, lives: machines.lives };
-    this.#offsiteLimit = new RateLimit(clock, () => options.offsiteRate() ?? OFFSITE_RATE.default);
+    this.#subnet = { isDistant, leaves: machines.leaves, lives: machines.lives };
+    this.#offsiteLimit = new RateLimit(clock, () => offsiteRate() ?? OFFSITE_RATE.default);
     this.keeping = new Keeping({
       self,
       clock,
@@ -153,7 +160,7 @@ export class Copies {
       catalog,
       machines,
       wanted,
-      keepsLastCopies: options.keepsLastCopies,
+      keepsLastCopies,
       deletedWorth: (payload) => options.trash.worthOf(payload),
       onFound: (payload) => this.#mending.surround(payload),
       onRead: (song, payload) => this.#missingCompanions.look(song, payload),
@@ -165,7 +172,7 @@ export class Copies {
       edges,
       companions,
       sources,
-      isHere: options.isHere,
+      isHere: isOnline,
       reachOf: this.#reachOf,
       trouble: trouble('cannot fetch covers and lyrics of copied songs'),
     });
@@ -182,7 +189,7 @@ export class Copies {
       songOf: (payload) => this.keeping.songOf(payload),
       note: (song) => this.keeping.note(song),
       isFavourite: (song) => favourites().has(song),
-      copiesOwn: () => options.fullCopy() === 'all',
+      copiesOwn: () => fullCopy() === 'all',
       reachOf: this.#reachOf,
       pausedMs: () => this.#offsiteLimit.pausedMs,
       onGaveUp: ({ payload, song, why }, reason) => log('copy-failed', { song: song ?? payload, why, reason }),
@@ -203,21 +210,23 @@ export class Copies {
       background,
       catalog,
       machines,
-      living,
-      isOnOtherSubnet: (peer) => options.distantLinks.isFast(peer),
-      isOlder: (peer) => !options.keepsLastCopies(peer),
+      living: members.online,
+      isOnOtherSubnet: (peer) => distantLinks.isFast(peer),
+      isOlder: (peer) => !keepsLastCopies(peer),
       wanted,
       plays: favourites,
-      room: () => this.#roomFor(self, this.#options.folderMissing()),
+      room: () => this.#roomFor(self, machine.folderMissing()),
       copy: (request) => this.#take(request, self),
       ask,
-      place: (params) => callService('place', params),
-      token: () => (holdsRole() ? this.#token : undefined),
+      place: (params) => roles.call('music', 'place', params),
+      token: () => (roles.holds('music') ? this.#token : undefined),
       trouble: trouble('cannot update copies'),
     });
     this.#survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying.length });
     this.offline = new Offline({
       ...options,
+      fullCopy,
+      offsiteRate,
       store: options.pinStore,
       machines: this.#subnet,
       copying: this.#copying,
@@ -226,10 +235,15 @@ export class Copies {
     });
     this.retention = new Retention({
       ...options,
-      machines: { counts: machines.counts, stays: machines.stays, isDistant: options.isDistant },
+      fullCopy,
+      offsiteRate,
+      favourites,
+      isLikedOrListed: (audio) => options.favourites.isLikedOrListed(audio),
+      keepsLastCopies,
+      machines: { counts: machines.counts, stays: machines.stays, isDistant },
       keeping: this.keeping,
       isPinned: (payload) => this.pins.has(payload) || this.offline.keeps(this.keeping.songOf(payload)),
-      mayLackOriginals: () => options.folderMissing() === true || options.ownRegisters.leaving,
+      mayLackOriginals: () => machine.folderMissing() === true || options.ownRegisters.leaving,
     });
     this.space = new Space({
       clock,
@@ -239,11 +253,22 @@ export class Copies {
       staying: () => this.#staying,
       roomOf: async (peer) => (peer === self ? this.#roomFor(self, undefined) : roomOf(peer, { ask })),
     });
+    replica.listen({ changed: (_, winners) => this.#refresh(winners), dropped: () => this.dropped() });
+    replica.listen({ prefix: COPIES_SETTING, changed: () => this.#readSetting() });
+    members.on('online', (peer) => this.#came(peer));
+    members.on('offline', (peer) => this.#went(peer));
+    members.on('moved', (peer) => this.#moved(peer));
+    members.on('links', () => this.#missingCompanions.linksChanged());
+    roles.on('role', ({ role, token }) => {
+      if (role === 'music') this.#role(token);
+    });
+    shutdown.add(() => this.#stop());
   }
 
   start(): void {
-    const { cache, catalog } = this.#options;
+    const { cache, catalog, machine, people, trash, favourites } = this.#options;
     this.#endings.push(
+      machine.guard.onChange((playing) => this.#copying.playing(playing)),
       cache.listen({
         completed: (payload) => {
           this.keeping.cacheChanged(payload);
@@ -268,12 +293,14 @@ export class Copies {
     this.machines.start();
     this.keeping.load();
     const pinsKnown = this.offline.update().catch(this.#missingTrouble);
-    const known = Promise.all([this.keeping.settled(), pinsKnown, this.#options.loaded()]);
+    // Nothing is evicted before likes, playlists and the trash are known.
+    const loaded = Promise.all([people.settled(), trash.settled()]).then(() => favourites.invalidate());
+    const known = Promise.all([this.keeping.settled(), pinsKnown, loaded]);
     void known.then(() => this.#stopped || cache.judgeWith(this.retention.judge));
     catalog.loaded.then(() => this.#mending.seek(() => true)).catch(() => undefined);
   }
 
-  async stop(): Promise<void> {
+  async #stop(): Promise<void> {
     this.#stopped = true;
     for (const end of this.#endings) end();
     this.machines.stop();
@@ -302,14 +329,14 @@ export class Copies {
     if (this.pins.has(payload) || this.offline.keeps(song.id)) return ANYWHERE;
     const holders = [...machinesOf(song)];
     if (holders.some(machines.lives) && !holders.some(machines.counts)) return ANYWHERE;
-    const isFull = this.#options.fullCopy() !== 'off';
-    const isOffsite = this.#options.offsiteRate() !== undefined && isForeign(song, this.#subnet);
+    const isFull = this.#options.machine.fullCopy() !== 'off';
+    const isOffsite = this.#options.machine.offsiteRate() !== undefined && isForeign(song, this.#subnet);
     if (isOffsite) return this.#offsiteLimit.reach(isFull ? holders : song.owners);
     return isFull ? ANYWHERE : this.#atHome;
   };
 
   readonly #isOutOfReach = (song: Song, payload: PayloadId): boolean => {
-    const { self, cache, edges } = this.#options;
+    const { self, cache, sharing: { edges } } = this.#options;
     const { isDistant } = this.machines;
     const others = [...machinesOf(song)].filter((peer) => peer !== self);
     const online = others.filter(this.machines.lives);
@@ -324,28 +351,27 @@ export class Copies {
   // --- what happens
 
   /** Registers have these winners now. */
-  refresh(changed: readonly Operation[]): void {
+  #refresh(changed: readonly Operation[]): void {
     for (const { origin, key, value } of changed)
       if (key === UNREADABLE_FOLDERS_KEY && value) this.machines.folderWent(origin);
     this.keeping.refresh(changed);
     this.pins.refresh(changed).catch(this.#missingTrouble);
-    if (changed.some(({ key }) => key === COPIES_SETTING)) this.#readSetting();
-  }
-
-  /** @param areFavouritesChanged whether songs may have to be protected in another order */
-  userDataChanged({ areFavouritesChanged }: { readonly areFavouritesChanged: boolean }): void {
-    this.offline.changed();
-    if (areFavouritesChanged) this.#director.changed();
+    const areFavouritesChanged = changesFavourites(changed);
+    void this.#options.people.settled().then(() => {
+      if (areFavouritesChanged) this.#options.favourites.invalidate();
+      this.offline.changed();
+      if (areFavouritesChanged) this.#director.changed();
+    });
   }
 
   /** The storage settings have changed. The computer that plans the copies would otherwise take minutes to notice. */
   resized(): void {
-    const { living, ask, offsiteRate } = this.#options;
+    const { members, machine } = this.#options;
     for (const { payload, why } of this.#copying.jobs) {
-      if (why === 'offsite' && offsiteRate() === undefined) this.#copying.unwant(payload);
+      if (why === 'offsite' && machine.offsiteRate() === undefined) this.#copying.unwant(payload);
     }
     this.#roomChanged();
-    for (const peer of living()) ask(peer, MORE_ROOM_METHOD, []).catch(() => undefined);
+    for (const peer of members.online()) members.ask(peer, MORE_ROOM_METHOD, []).catch(() => undefined);
   }
 
   #roomChanged(): void {
@@ -360,9 +386,10 @@ export class Copies {
   dropped(): void {
     this.keeping.load();
     this.#readSetting();
+    this.#options.favourites.invalidate();
   }
 
-  came(peer: PeerId): void {
+  #came(peer: PeerId): void {
     this.machines.came(peer);
     this.#membersChanged();
     // one that was only suspected was here all the time
@@ -372,31 +399,21 @@ export class Copies {
     this.#missingCompanions.came(peer);
   }
 
-  /** Connections came or went. */
-  linksChanged(): void {
-    this.#missingCompanions.linksChanged();
-  }
-
   /** An online member has arrived on this LAN or left it. */
-  moved(peer: PeerId): void {
-    if (!this.#options.isHere(peer)) return;
+  #moved(peer: PeerId): void {
+    if (!this.#options.members.isOnline(peer)) return;
     this.#here.delete(peer);
-    this.came(peer);
+    this.#came(peer);
   }
 
-  went(peer: PeerId): void {
+  #went(peer: PeerId): void {
     this.#here.delete(peer);
     this.machines.went(peer);
     this.#membersChanged();
   }
 
-  /** Music is read for somebody, or no more. */
-  playing(playing: boolean): void {
-    this.#copying.playing(playing);
-  }
-
   /** The role `music` is held by this token, or not here any more. */
-  role(token: FencingToken | undefined): void {
+  #role(token: FencingToken | undefined): void {
     this.#token = token;
     if (token) this.#director.held();
     else this.#director.dropped();
@@ -422,7 +439,7 @@ export class Copies {
       this.#membersChanged();
     };
     // one after the other: the last to begin has to be the last to end
-    this.#settingRead = this.#settingRead.then(read).catch((error: unknown) => {
+    this.#settingReads.run(read).catch((error: unknown) => {
       if (!this.#stopped) trouble('cannot read the network settings')(error);
     });
   }
@@ -450,12 +467,12 @@ export class Copies {
 
   /** A mount that has gone may not be noticed for an hour, and who leaves is switched off in a moment. */
   async #missingFor(asker: PeerId): Promise<boolean | undefined> {
-    const { folderMissing, lookForFolders } = this.#options;
+    const { folderMissing, lookForFolders } = this.#options.machine;
     return this.machines.leaves(asker) ? lookForFolders() : folderMissing();
   }
 
   #roomFor(asker: PeerId, missing: boolean | undefined): Room {
-    const { self, cache, ownRegisters, logHash, scanning } = this.#options;
+    const { self, cache, ownRegisters, replica, machine } = this.#options;
     const { jobs, busy, slots } = this.#copying;
     // what was dropped for want of that knowledge is said when nothing is left to be written
     const said = this.machines.leaves(asker) && !this.machines.leaves(self) && !ownRegisters.leaving && ownRegisters.isSettled;
@@ -478,18 +495,29 @@ export class Copies {
       payloads: busy ? [] : this.#copying.payloads,
       busy,
       slots,
-      scanning: scanning(),
+      scanning: machine.scanning(),
       // what it says to have in a folder that is missing it cannot give
-      log: said && missing === false ? logHash(self) : undefined,
+      log: said && missing === false ? replica.hashes.get(self) : undefined,
       missing,
       isAlone: this.#staying.every((peer) => peer === self),
       plans: this.#director.plans,
     };
   }
 
+  /** @throws PeerError ROLE_UNAVAILABLE for an outdated token, or a machine that does not hold the role */
+  #admit(token: FencingToken, from: PeerId): void {
+    const { members, roles } = this.#options;
+    // Another subnet of this home has its own elections, so its tokens can't be compared with those here.
+    if (members.distantLinks.isFast(from)) return;
+    // A claim from a damaged disk may be higher than all others, so only the known holder's token counts.
+    if (roles.holder('music')?.peer !== from)
+      throw new PeerError('ROLE_UNAVAILABLE', 'that computer does not currently hold the music role');
+    roles.admit('music', token);
+  }
+
   async #take({ token, songs }: CopyRequest, from: PeerId): Promise<Refused> {
-    const { admit, catalog, ownRegisters, self } = this.#options;
-    admit(token, from);
+    const { catalog, ownRegisters, self } = this.#options;
+    this.#admit(token, from);
     const unknown: number[] = [];
     const refused: number[] = [];
     for (const [place, { song: id, file: fileId }] of songs.entries()) {
@@ -518,7 +546,7 @@ export class Copies {
   }
 
   async setWanted(machines: number): Promise<Acknowledgement> {
-    const acknowledgement = await this.#options.writeForUser([{ key: COPIES_SETTING, value: encodeCopies(machines) }]);
+    const acknowledgement = await this.#options.replica.writeForUser([{ key: COPIES_SETTING, value: encodeCopies(machines) }]);
     this.#wanted = machines;
     this.#membersChanged();
     return acknowledgement;
@@ -534,15 +562,28 @@ export class Copies {
     return this.#survey.now;
   }
 
+  get cacheUse(): { readonly usedBytes: number; readonly trashBytes: number } {
+    const { cache, trash } = this.#options;
+    const deleted = cache.completed().filter((payload) => trash.worthOf(payload) === 'trash');
+    return { usedBytes: cache.bytes, trashBytes: deleted.reduce((sum, payload) => sum + cache.bytesOf(payload), 0) };
+  }
+
+  /** The number of deleted songs whose last copy is here, and is no longer protected from eviction. */
+  get trashAtRisk(): number {
+    const { cache, trash } = this.#options;
+    if (trash.songs.length === 0) return 0;
+    return cache.completed().filter((payload) => this.retention.isAtRisk(payload)).length;
+  }
+
   /** Call this when the catalog is complete. */
   get offsite(): Omit<OffsiteJson, 'bytesPerSecond'> {
-    const { self, catalog, cache, living, isDistant, offsiteRate } = this.#options;
+    const { self, catalog, cache, members, machine } = this.#options;
     return offsiteProgress({
       self,
       lan: this.#subnet,
       holderCounts: catalog.holderCounts ?? [],
-      isOn: offsiteRate() !== undefined,
-      hasOtherHome: [...living()].some(isDistant),
+      isOn: machine.offsiteRate() !== undefined,
+      hasOtherHome: [...members.online()].some(members.isDistant),
       isQueued: this.#copying.jobs.some(({ why }) => why === 'offsite'),
       roomBytes: cache.roomFor('trash'),
     });
@@ -550,8 +591,8 @@ export class Copies {
 
   /** The online computers that get no automatic copies from this home, and why. */
   get elsewhere(): { readonly id: PeerId; readonly link: DistantLink }[] {
-    const { living, distantLinks } = this.#options;
-    return [...living()].filter(this.machines.isDistant).flatMap((id) => {
+    const { online, distantLinks } = this.#options.members;
+    return [...online()].filter(this.machines.isDistant).flatMap((id) => {
       const link = distantLinks.obstacleTo(id);
       return link ? { id, link } : [];
     });
@@ -569,25 +610,25 @@ export class Copies {
 
   /** Machines here, this one among them, that say that a music folder of theirs is missing. */
   async foldersMissing(): Promise<readonly PeerId[]> {
-    const { self, living, ask, lookForFolders } = this.#options;
-    const others = [...living()].map(async (peer) => [peer, (await roomOf(peer, { ask }))?.missing] as const);
+    const { self, members: { online, ask }, machine: { lookForFolders } } = this.#options;
+    const others = [...online()].map(async (peer) => [peer, (await roomOf(peer, { ask }))?.missing] as const);
     const here = lookForFolders().then((missing) => [self, missing] as const);
     return (await Promise.all([here, ...others])).filter(([, missing]) => missing).map(([peer]) => peer);
   }
 
   /** The computers that are staying, and confirm now that they can read their music folders. */
   async confirmOriginals(): Promise<readonly PeerId[]> {
-    const { living, ask } = this.#options;
-    const others = [...living()].filter(this.machines.stays);
+    const { online, ask } = this.#options.members;
+    const others = [...online()].filter(this.machines.stays);
     const rooms = await Promise.all(others.map((peer) => roomOf(peer, { ask, answerMs: CONFIRM_MS })));
     return others.filter((_, i) => rooms[i]?.missing === false);
   }
 
   /** Are the music folders of this machine still being read? A machine that is away reads nothing. @returns undefined where it does not say */
   async isScanning(peer: PeerId): Promise<boolean | undefined> {
-    const { self, isHere, scanning, ask } = this.#options;
+    const { self, members: { isOnline, ask }, machine: { scanning } } = this.#options;
     if (peer === self) return scanning();
-    return isHere(peer) ? (await roomOf(peer, { ask }))?.scanning : false;
+    return isOnline(peer) ? (await roomOf(peer, { ask }))?.scanning : false;
   }
 
   /** @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE, CLONE */
@@ -602,8 +643,8 @@ export class Copies {
 
   /** The computers of this LAN that can take copies. */
   get #staying(): readonly PeerId[] {
-    const { self, living, ownRegisters } = this.#options;
-    const others = [...living()].filter((peer) => !this.machines.leaves(peer) && !this.machines.isDistant(peer));
+    const { self, members: { online }, ownRegisters } = this.#options;
+    const others = [...online()].filter((peer) => !this.machines.leaves(peer) && !this.machines.isDistant(peer));
     return ownRegisters.leaving ? others : [self, ...others];
   }
 }

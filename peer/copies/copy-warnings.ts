@@ -1,6 +1,9 @@
 // Logs when many songs have been deleted at once, and when there isn't enough space for copies.
-import type { Log } from '../../lib/log.ts';
+import type { Log, Trouble } from '../../lib/log.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Members } from '../members/members.ts';
 import type { CopiesApi } from './copies-api.ts';
 import { massDeletionIn, type Trash } from './trash.ts';
 
@@ -15,32 +18,32 @@ export interface CopyWarningsOptions {
   readonly copies: Pick<CopiesApi, 'shortfall'>;
   /** Called when the shortfall has changed. */
   readonly onChange: () => void;
-  readonly onError: (error: unknown) => void;
+  readonly catalog: Catalog;
+  readonly members: Members;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
 export class CopyWarnings {
   readonly #options: CopyWarningsOptions;
   #timer: NodeJS.Timeout | undefined;
-  #isStopped = false;
   #reportedMs = 0;
   #missingBytes: number | undefined;
   #shortfallAt: Millis = -Infinity;
 
   constructor(options: CopyWarningsOptions) {
     this.#options = options;
+    options.catalog.onChange(() => this.changed());
+    options.members.on('change', () => this.changed());
+    options.shutdown.addFirst(() => clearTimeout(this.#timer));
   }
 
   changed(): void {
-    if (this.#isStopped) return;
+    if (this.#options.shutdown.hasBegun) return;
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
-      this.#check().catch(this.#options.onError);
+      this.#check().catch(this.#options.trouble('cannot check the copies'));
     }, DELAY_MS).unref();
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    clearTimeout(this.#timer);
   }
 
   async #check(): Promise<void> {
@@ -53,7 +56,7 @@ export class CopyWarnings {
     const shortfall = await copies.shortfall();
     if (shortfall?.bytes !== this.#missingBytes) onChange();
     this.#missingBytes = shortfall?.bytes;
-    if (!shortfall || this.#isStopped || clock.now() - this.#shortfallAt < REPEAT_MS) return;
+    if (!shortfall || this.#options.shutdown.hasBegun || clock.now() - this.#shortfallAt < REPEAT_MS) return;
     this.#shortfallAt = clock.now();
     log('shortfall', { ...shortfall });
   }

@@ -5,6 +5,8 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
+import type { Members } from '../members/members.ts';
+import type { Replica } from '../replication/replica.ts';
 import { keptWithout } from './judge.ts';
 import type { Machines } from './machines.ts';
 import { decodeRoom, type Room, ROOM_METHOD } from './messages.ts';
@@ -41,31 +43,25 @@ export interface DepartureOptions {
   readonly catalog: Pick<Catalog, 'settled'>;
   readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
   readonly survey: Pick<Survey, 'only' | 'count'>;
-  /** Others of this network that are here. */
-  readonly living: () => Iterable<PeerId>;
-  readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
-  /** The hash of all that a machine has written, as far as it is here. */
-  readonly logHash: (peer: PeerId) => Uint8Array | undefined;
-  /** Does it hold all that is written here? */
-  readonly isInSync: (peer: PeerId) => boolean;
-  readonly localOnly: () => number;
+  readonly members: Pick<Members, 'ask' | 'online'>;
+  readonly replica: Pick<Replica, 'hashes' | 'isInSync' | 'localOnly'>;
   readonly answerMs?: Millis | undefined;
 }
 
 export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<Leaving, 'leaving'>> {
-  const { self, catalog, machines, survey, living, logHash, isInSync, localOnly } = options;
-  const others = [...living()].filter(machines.stays);
+  const { self, catalog, machines, survey, members, replica, answerMs } = options;
+  const others = [...members.online()].filter(machines.stays);
   const rooms = new Map<PeerId, Room>();
   await Promise.all(
     others.map(async (peer) => {
-      const room = await roomOf(peer, options);
+      const room = await roomOf(peer, { ask: members.ask, answerMs });
       if (room) rooms.set(peer, room);
     }),
   );
   await catalog.settled();
   const confirms = (peer: PeerId): boolean => {
     const log = rooms.get(peer)?.log;
-    const here = logHash(peer);
+    const here = replica.hashes.get(peer);
     return log !== undefined && here !== undefined && Buffer.compare(log, here) === 0;
   };
   const keptOf = (holders: Holders): ReturnType<typeof keptWithout> =>
@@ -88,15 +84,15 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
     silent: others.length - rooms.size,
     busy: answers.filter(({ busy }) => busy).length,
     foldersMissing: [...rooms].filter(([, { missing }]) => missing).map(([peer]) => peer),
-    inSync: [...rooms.keys()].filter((peer) => isInSync(peer)).length,
-    localOnly: localOnly(),
+    inSync: [...rooms.keys()].filter((peer) => replica.isInSync(peer)).length,
+    localOnly: replica.localOnly,
     underWay: answers.reduce((sum, { payloads }) => sum + payloads.length, 0),
     room: only.total === 0 || answers.some(({ roomBytes }) => roomBytes >= only.smallestBytes),
   };
 }
 
 /** @returns undefined where nothing that counts came in time */
-export async function roomOf(peer: PeerId, { ask, answerMs = ANSWER_MS }: Pick<DepartureOptions, 'answerMs' | 'ask'>): Promise<Room | undefined> {
+export async function roomOf(peer: PeerId, { ask, answerMs = ANSWER_MS }: Pick<DepartureOptions, 'answerMs'> & Pick<Members, 'ask'>): Promise<Room | undefined> {
   const answer = ask(peer, ROOM_METHOD, []).then(decodeRoom).catch(() => undefined);
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), answerMs)));

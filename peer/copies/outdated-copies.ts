@@ -3,13 +3,17 @@
 // computer records the earlier description, because a restore can't use a copy that nothing describes.
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
+import type { Trouble } from '../../lib/log.ts';
 import { decodeHolding, GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import type { Members } from '../members/members.ts';
 import { recordOf } from '../replication/deletion-records.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { Change, RegisterChange } from '../replication/transaction.ts';
@@ -19,10 +23,11 @@ const CHANGES_MAX = 256;
 export interface OutdatedCopiesOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly catalog: Pick<Catalog, 'audiosOf' | 'library' | 'settled'>;
-  readonly cache: Pick<ChunkCache, 'filesOf'>;
-  readonly replica: Pick<Replica, 'write'>;
-  readonly isOnline: (peer: PeerId) => boolean;
-  readonly onError: (error: unknown) => void;
+  readonly cache: Pick<ChunkCache, 'filesOf' | 'listen'>;
+  readonly replica: Pick<Replica, 'listen' | 'write'>;
+  readonly members: Members;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
 /** A description that was withdrawn while this computer had a copy of its file. */
@@ -46,14 +51,29 @@ function payloadIn(ids: { readonly song: SongId; readonly file: FileId }, value:
 export class OutdatedCopies {
   readonly #options: OutdatedCopiesOptions;
   readonly #withdrawn = new Map<SongId, Withdrawn>();
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   constructor(options: OutdatedCopiesOptions) {
     this.#options = options;
   }
 
-  /** Call this after the catalog was told about the changes. */
-  refresh(changes: readonly RegisterChange[]): void {
+  start(): void {
+    const { catalog, cache, replica, members, shutdown } = this.#options;
+    replica.listen({ changed: (changes) => this.#refresh(changes), dropped: () => this.#withdrawn.clear() });
+    members.on('offline', (peer) => this.#reviewOwner(peer));
+    cache.listen({
+      edges: (payload) => {
+        if (this.#withdrawn.size > 0) this.#review(catalog.audiosOf(payload));
+      },
+    });
+    // The descriptions are only in memory, so those that may still be needed are recorded now.
+    shutdown.add(() => {
+      this.#review([...this.#withdrawn.keys()], { isLastChance: true });
+      return this.#queue.settled();
+    });
+  }
+
+  #refresh(changes: readonly RegisterChange[]): void {
     const songs: SongId[] = [];
     for (const { before, after } of changes) {
       const ids = after.value === null ? parseHoldingKey(after.key) : undefined;
@@ -65,44 +85,28 @@ export class OutdatedCopies {
     }
     this.#review(songs);
     const unreadable = changes.filter(({ after }) => after.key.startsWith(UNREADABLE_PREFIX));
-    for (const owner of new Set(unreadable.map(({ after }) => after.origin))) this.went(owner);
-  }
-
-  /** The cache has other tags of this audio now. */
-  tagsChanged(payload: PayloadId): void {
-    if (this.#withdrawn.size > 0) this.#review(this.#options.catalog.audiosOf(payload));
+    for (const owner of new Set(unreadable.map(({ after }) => after.origin))) this.#reviewOwner(owner);
   }
 
   /** A computer has gone offline, or can't read some of its files. */
-  went(peer: PeerId): void {
+  #reviewOwner(peer: PeerId): void {
     this.#review([...this.#withdrawn].flatMap(([song, { owner }]) => (owner === peer ? song : [])));
-  }
-
-  /** Everything that is replicated is another network's. */
-  dropped(): void {
-    this.#withdrawn.clear();
-  }
-
-  /** The descriptions are only in memory, so those that may still be needed are recorded now. */
-  stop(): Promise<void> {
-    this.#review([...this.#withdrawn.keys()], { isLastChance: true });
-    return this.#work;
   }
 
   #review(songs: readonly SongId[], { isLastChance = false } = {}): void {
     if (songs.length === 0) return;
-    const { catalog, replica, onError } = this.#options;
+    const { catalog, replica, trouble } = this.#options;
     const review = async (): Promise<void> => {
       await catalog.settled();
       const library = await catalog.library();
       const records = songs.flatMap((song) => this.#recordFor(song, library, isLastChance) ?? []);
       while (records.length > 0) await replica.write(records.splice(0, CHANGES_MAX));
     };
-    this.#work = this.#work.then(review).catch(onError);
+    this.#queue.run(review).catch(trouble('cannot record the tags of a copy'));
   }
 
   #recordFor(song: SongId, library: Library, isLastChance: boolean): Change | undefined {
-    const { clock, cache, isOnline } = this.#options;
+    const { clock, cache, members } = this.#options;
     const withdrawn = this.#withdrawn.get(song);
     const entry = library.entry(song);
     // Without an entry, the song was deleted and its record is still to come.
@@ -112,7 +116,7 @@ export class OutdatedCopies {
     const isOutdated =
       cache.filesOf(withdrawn.payload).includes(withdrawn.file) &&
       !described.some(({ file, payload }) => cache.filesOf(payload).includes(file));
-    const isInReach = entry.exists && entry.holders.owners.length > 0 && isOnline(withdrawn.owner);
+    const isInReach = entry.exists && entry.holders.owners.length > 0 && members.isOnline(withdrawn.owner);
     if (isOutdated && isInReach && !isLastChance) return undefined;
     this.#withdrawn.delete(song);
     const value = isOutdated ? recordOf(withdrawn.key, withdrawn.value, clock.wall()) : undefined;

@@ -2,8 +2,9 @@
 // Their songs stay in the library, but no computer counts on these files until they are back.
 import { basename, dirname } from 'node:path';
 import type { FileId, SongId } from '../../lib/ids.ts';
+import type { Trouble } from '../../lib/log.ts';
 import { displayPath } from '../../lib/path-bytes.ts';
-import type { Operation, Value } from '../../lib/protocol/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import {
   encodeFolderNames,
   encodeMarks,
@@ -13,6 +14,8 @@ import {
   UNREADABLE_PREFIX,
   unreadableKey,
 } from '../../lib/protocol/unreadable.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
@@ -29,13 +32,14 @@ const RETRY_MS: Millis = 60_000;
 
 export interface UnreadableFilesOptions {
   readonly clock: Clock;
-  readonly replica: Pick<Replica, 'self' | 'write'>;
+  readonly replica: Pick<Replica, 'listen' | 'self' | 'write'>;
   readonly store: Pick<OperationStore, 'registers'>;
   readonly files: Pick<FileStore, 'all' | 'pathsOfFile'>;
-  readonly originals: Pick<Originals, 'damaged'>;
+  readonly originals: Pick<Originals, 'damaged' | 'onChange'>;
   /** The paths of the folders that can't be read; undefined before the first look. */
   readonly folders: () => readonly string[] | undefined;
-  readonly onError: (error: unknown) => void;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
 function isInside(path: string, folders: ReadonlySet<string>): boolean {
@@ -51,7 +55,7 @@ export class UnreadableFiles {
   #moved = new Map<FileId, SongId>();
   /** This computer's registers; undefined until they have been read. */
   #announced: Map<string, Value> | undefined;
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #isQueued = false;
   #cancelTimer: (() => void) | undefined;
   #restMs: Millis = 0;
@@ -59,6 +63,22 @@ export class UnreadableFiles {
 
   constructor(options: UnreadableFilesOptions) {
     this.#options = options;
+    const { replica, originals, shutdown } = options;
+    replica.listen({
+      prefix: UNREADABLE_PREFIX,
+      changed: (_, winners) => {
+        // A restored data folder gets its later registers back from other computers, and they may no longer be true.
+        if (winners.some(({ origin, key, value }) => origin === replica.self && !this.#isAnnounced(key, value)))
+          this.#announceAgain();
+      },
+      dropped: () => this.#announceAgain(),
+    });
+    shutdown.addFirst(originals.onChange(() => this.changed()));
+    shutdown.add(() => {
+      this.#stopped = true;
+      this.#cancelTimer?.();
+      return this.#queue.settled();
+    });
   }
 
   /** These files have gained or lost a path. */
@@ -72,25 +92,12 @@ export class UnreadableFiles {
   changed(): void {
     if (this.#isQueued || this.#stopped) return;
     this.#isQueued = true;
-    this.#work = this.#work.then(() => this.#update()).catch((error: unknown) => this.#failed(error));
+    this.#queue.run(() => this.#update()).catch((error: unknown) => this.#failed(error));
   }
 
-  /** A restored data folder gets its later registers back from other computers, and they may no longer be true. */
-  refresh(changed: readonly Operation[]): void {
-    const isUnexpected = ({ origin, key, value }: Operation): boolean =>
-      origin === this.#options.replica.self && key.startsWith(UNREADABLE_PREFIX) && !this.#isAnnounced(key, value);
-    if (changed.some(isUnexpected)) this.announceAgain();
-  }
-
-  announceAgain(): void {
+  #announceAgain(): void {
     this.#announced = undefined;
     this.changed();
-  }
-
-  async stop(): Promise<void> {
-    this.#stopped = true;
-    this.#cancelTimer?.();
-    await this.#work;
   }
 
   async #update(): Promise<void> {
@@ -173,7 +180,7 @@ export class UnreadableFiles {
 
   #failed(error: unknown): void {
     if (this.#stopped) return;
-    this.#options.onError(error);
+    this.#options.trouble("cannot tell the other computers which files can't be read")(error);
     this.#announced = undefined;
     this.#away = { folders: '', files: new Map() };
     this.#changeAfter(RETRY_MS);

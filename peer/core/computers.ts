@@ -7,7 +7,7 @@ export async function computersOf(session: Session, nameOf: (peer: PeerId) => st
   const { catalog, household, replica } = session;
   const library = await catalog.library();
   const files = library.holders.fileCounts();
-  const members = session.members();
+  const members = session.members.all();
   const ids = new Set([
     replica.self,
     ...members.map(({ peer }) => peer),

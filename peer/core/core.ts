@@ -1,20 +1,20 @@
 // Everything a peer can do, independent of HTTP. The core outlives a change of networks; what belongs to one network is
 // reached through `session()`. peer/peer.ts starts and stops it.
 import type { ApiEvent, ApiEventKind } from '../../lib/api/events.ts';
-import type { SearchJson } from '../../lib/api/search.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
-import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import { FILE_PROBLEMS_MAX, VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
 import { displayPath } from '../../lib/path-bytes.ts';
 import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
+import { isEvent, isUserData } from '../../lib/protocol/kinds.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { rolesShown } from '../coordination/shown.ts';
 import { Imports } from '../imports/imports.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
-import { toSongJson, toSongsJson } from '../library/song-json.ts';
+import { SongLookup } from '../library/song-lookup.ts';
 import { AutoBookmarks } from '../playback/auto-bookmarks.ts';
 import { House } from '../playback/house.ts';
 import { MoreSongs, type MoreSongsOptions } from '../playback/more-songs.ts';
@@ -71,6 +71,7 @@ export interface CoreOptions {
   readonly leftBehind: LeftBehind;
   readonly current: CurrentNetwork;
   readonly lans: TrustedLans;
+  readonly shutdown: Shutdown;
 }
 
 export class Core {
@@ -94,6 +95,7 @@ export class Core {
   readonly lans: TrustedLans;
   /** Playlist files, such as M3U. */
   readonly playlistFiles: PlaylistFiles;
+  readonly songs: SongLookup;
   readonly restore: Restore;
   readonly verification: Verification;
   readonly backups: Backups;
@@ -105,7 +107,7 @@ export class Core {
 
   constructor(options: CoreOptions) {
     this.#options = options;
-    const { clock, machine, music, belongings, leftBehind, current, lans, log } = options;
+    const { clock, machine, music, belongings, leftBehind, current, lans, log, shutdown } = options;
     const session = this.session;
     const nameOf = this.nameOf;
     const folders = (): readonly string[] => this.folders.paths;
@@ -125,60 +127,8 @@ export class Core {
       onChange: () => this.emit('scan'),
     });
     this.#startedAt = clock.now();
-    this.house = new House({
-      self: () => this.id,
-      session,
-      sent: music.sent,
-      clock,
-      onDevices: (gone) => {
-        this.emit('playing');
-        if (gone) this.remote.lost(gone).catch(() => undefined); // the peer stops, or its disk is full
-      },
-    });
-    const playback: Omit<MoreSongsOptions, 'availability'> = {
-      people: (work) => this.people(work),
-      library: async () => (await session()).catalog.library(),
-      suggestions: { radio: async (query) => (await session()).suggestions.radio(query) },
-    };
-    const moreSongs = new MoreSongs({
-      ...playback,
-      availability: async () => {
-        const { catalog, lives } = await session();
-        return (song) => catalog.isHere(song, lives);
-      },
-    });
-    this.remote = new Remote({
-      ...playback,
-      moreSongs,
-      now: () => this.house.time.now(),
-      activities: () => this.house.activities(),
-      onPartySong: () => {
-        this.party.goOn().catch(() => undefined); // the peer stops, or knows no more music
-      },
-    });
-    this.party = new Party({ ...playback, remote: this.remote });
-    this.queueRunner = new QueueRunner({
-      people: playback.people,
-      remote: this.remote,
-      moreSongs,
-      localDevices: () => this.house.devices.all().map(({ id }) => id),
-      rank: async () => [...(await session()).living()].filter((peer) => peer < this.id).length,
-      clock,
-      onError: (error) => log('trouble', { what: 'cannot continue a queue', why: messageOf(error) }),
-    });
-    this.autoBookmarks = new AutoBookmarks({
-      queues: () => this.remote.queues(),
-      devices: () => this.house.devices.all(),
-      now: () => this.house.time.now(),
-      ...playback,
-      clock,
-    });
-    this.onEvent(({ kind }) => {
-      if (kind !== 'playing') return;
-      this.queueRunner.check();
-      void this.autoBookmarks.changed();
-    });
     this.eventLog = new EventLogApi({ session, nameOf });
+    this.songs = new SongLookup(session);
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
     this.lans = lans;
     this.network = new NetworkApi({ ...machine, current, belongings, leftBehind, lans, nameOf });
@@ -198,6 +148,7 @@ export class Core {
       files: music.files,
       rescan: () => music.rescan(),
     });
+    shutdown.add(() => this.restore.cancel());
     const uploads = new Uploads(music.caches.data);
     this.verification = new Verification({
       clock,
@@ -211,19 +162,17 @@ export class Core {
         files: music.files,
         originals: music.originals,
         repair: async (file, signal) => {
-          const { catalog, music: shared } = await session();
+          const { catalog, sharing } = await session();
           const { files, originals } = music;
-          return repairOriginal(file, { self: this.id, catalog, readers: shared.readers, files, originals, signal });
+          return repairOriginal(file, { self: this.id, catalog, readers: sharing, files, originals, signal });
         },
         network: async () => {
-          const {
-            catalog,
-            music: { cachedCopies },
-          } = await session();
+          const { catalog, cachedCopies } = await session();
           return { catalog, copies: cachedCopies };
         },
       }),
     });
+    shutdown.add(() => this.verification.stop());
     this.backups = new Backups({
       data: music.caches.data,
       uploads,
@@ -234,6 +183,7 @@ export class Core {
       session,
       match: (entries) => this.playlistFiles.match(entries),
     });
+    shutdown.add(() => this.backups.automatic.stop());
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
     this.imports = new Imports({
       uploads,
@@ -256,6 +206,76 @@ export class Core {
         await this.verification.settingChanged();
         await (await session()).announceVerification();
       },
+    });
+    shutdown.add(() => this.storage.stop());
+    this.house = new House({
+      self: () => this.id,
+      session,
+      sent: music.sent,
+      clock,
+      onDevices: (gone) => {
+        this.emit('playing');
+        if (gone) this.remote.lost(gone).catch(() => undefined); // the peer stops, or its disk is full
+      },
+    });
+    shutdown.add(() => this.house.time.stop());
+    const playback: Omit<MoreSongsOptions, 'availability'> = {
+      people: (work) => this.people(work),
+      library: async () => (await session()).catalog.library(),
+      suggestions: { radio: async (query) => (await session()).suggestions.radio(query) },
+    };
+    const moreSongs = new MoreSongs({
+      ...playback,
+      availability: async () => {
+        const { catalog, members } = await session();
+        return (song) => catalog.isHere(song, members.isOnline);
+      },
+    });
+    this.remote = new Remote({
+      ...playback,
+      moreSongs,
+      now: () => this.house.time.now(),
+      activities: () => this.house.activities(),
+      onPartySong: () => {
+        this.party.goOn().catch(() => undefined); // the peer stops, or knows no more music
+      },
+    });
+    this.party = new Party({ ...playback, remote: this.remote });
+    this.queueRunner = new QueueRunner({
+      people: playback.people,
+      remote: this.remote,
+      moreSongs,
+      localDevices: () => this.house.devices.all().map(({ id }) => id),
+      rank: async () => [...(await session()).members.online()].filter((peer) => peer < this.id).length,
+      clock,
+      onError: (error) => log('trouble', { what: 'cannot continue a queue', why: messageOf(error) }),
+    });
+    shutdown.add(() => this.queueRunner.stop());
+    this.autoBookmarks = new AutoBookmarks({
+      queues: () => this.remote.queues(),
+      devices: () => this.house.devices.all(),
+      now: () => this.house.time.now(),
+      ...playback,
+      clock,
+    });
+    shutdown.add(() => this.autoBookmarks.stop());
+    this.onEvent(({ kind }) => {
+      if (kind !== 'playing') return;
+      this.queueRunner.check();
+      void this.autoBookmarks.changed();
+    });
+  }
+
+  /** Connects the parts that outlive sessions to a new one. */
+  subscribeTo(session: Session): void {
+    session.neighbours.serve(this.house.handlers());
+    session.replica.listen({
+      changed: (_, winners) => {
+        this.eventLog.applied(winners, () => session.settledTime);
+        // Elections and handovers reach the log after the members have changed.
+        if (winners.some(({ key }) => isEvent(key) && !isUserData(key))) this.emit('members');
+      },
+      dropped: () => this.eventLog.over(),
     });
   }
 
@@ -346,8 +366,8 @@ export class Core {
       originals: music.originals,
       nameOf: this.nameOf,
     });
-    const counted = await session.copies.counted({ counting: copies });
-    const deleted = session.music.trash.songs;
+    const counted = await session.copiesApi.counted({ counting: copies });
+    const deleted = session.trash.songs;
     const database = await machine.health.toJson();
     const failure = writeFailureOf(machine.database);
     return statusOf(session, {
@@ -378,8 +398,8 @@ export class Core {
 
   /** Every role with its holder. Each holder is asked whether its service works. */
   async roles(): Promise<readonly RoleJson[]> {
-    const { duties, neighbours } = await this.session();
-    return rolesShown(duties, { gatewayName: neighbours.names.gatewayNameHeard, nameOf: this.nameOf });
+    const { roles, neighbours } = await this.session();
+    return rolesShown(roles, { gatewayName: neighbours.names.gatewayNameHeard, nameOf: this.nameOf });
   }
 
   async computers(): Promise<readonly ComputerJson[]> {
@@ -390,33 +410,11 @@ export class Core {
   async forget(peer: PeerId): Promise<void> {
     const session = await this.session();
     if (peer === this.id) throw new PeerError('BAD_USAGE', 'a computer cannot forget itself');
-    if (!session.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
+    if (!session.members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     await session.replica.write([{ key: forgetKey(peer), value: FORGET_VALUE }]);
   }
 
   // --- songs
-
-  /** @param words '' means everything, by artist and album */
-  async search(words: string, page: { readonly limit: number; readonly offset: number }): Promise<SearchJson> {
-    const { catalog, lives } = await this.session();
-    const library = await catalog.library();
-    const { total, ids } = library.index.find(words, page);
-    return { total, songs: toSongsJson(ids, { library, lives }) };
-  }
-
-  /** Songs by their whole ids, in this order; null for a song that nobody has. */
-  async songs(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]> {
-    const { catalog, lives } = await this.session();
-    const library = await catalog.library();
-    return ids.map((id) => toSongJson(id, { library, lives }) ?? null);
-  }
-
-  async song(id: SongId): Promise<SongJson | null> {
-    const { catalog, lives } = await this.session();
-    const library = await catalog.library();
-    const whole = isId(id) ? id : library.idStartingWith(id);
-    return (whole && toSongJson(whole, { library, lives })) ?? null;
-  }
 
   /** Audio of a song; null if there is no such song or file.
    *  @param options.original true: the exact bytes of a file (`file`, else the first one in SongJson.files). False: the form to
@@ -424,8 +422,8 @@ export class Core {
    *  @param options.from first wanted byte. The file is the same one that the bytes before it came from. */
   async audio(id: SongId, options: AudioOptions): Promise<AudioSource | null> {
     const askedAt = this.#options.clock.now();
-    const { music } = await this.session();
-    return music.audio(id, { ...options, askedAt });
+    const { streaming } = await this.session();
+    return streaming.audio(id, { ...options, askedAt });
   }
 
   // --- what people made

@@ -2,7 +2,7 @@
 // network to be in, and a port.
 import type { Unicast } from '../../discovery/unicast.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
-import { eachStep } from '../../lib/shutdown.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import { systemClock } from '../../lib/time.ts';
 import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';
@@ -27,35 +27,29 @@ export interface Machine {
   readonly unicast: Unicast;
   readonly plan: StartPlan;
   readonly cacheBytes: number;
-  close(): Promise<void>;
 }
 
 /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
-export async function openMachine(options: PeerOptions): Promise<Machine> {
+export async function openMachine(options: PeerOptions, shutdown: Shutdown): Promise<Machine> {
   const { data, port, tagEncoding, log, clock = systemClock } = options;
   const database = await openDatabase(data);
-  let close = (): Promise<void> => database.close();
-  try {
-    const health = await DatabaseHealth.check({ data, database, clock, log });
-    const settings = await Settings.open(data);
-    const plan = await planStart(options, settings.start, new FileStore(database));
-    const network = await chooseNetwork(options, settings);
-    const former = new FormerNetworks({ database, clock, self: () => settings.identity.peer });
-    if (!settings.lookedBack) await lookBack(settings, former);
-    await settings.saveNetwork(network);
-    const unicast = await openPort({ wanted: port, remembered: settings.port });
-    close = () => eachStep([() => unicast.close(), () => database.close()]);
-    if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
-    if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
-    const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
-    const known = await Known.open(database);
-    close = () =>
-      eachStep([() => unicast.close(), () => settings.close(), () => health.close(), () => database.close()]);
-    return { database, health, settings, known, former, network, unicast, plan, cacheBytes, close };
-  } catch (error) {
-    await close().catch(() => undefined); // the first error is the one to tell
-    throw error;
-  }
+  shutdown.add(() => database.close());
+  const health = await DatabaseHealth.check({ data, database, clock, log });
+  shutdown.add(() => health.close());
+  const settings = await Settings.open(data);
+  shutdown.add(() => settings.close());
+  const plan = await planStart(options, settings.start, new FileStore(database));
+  const network = await chooseNetwork(options, settings);
+  const former = new FormerNetworks({ database, clock, self: () => settings.identity.peer });
+  if (!settings.lookedBack) await lookBack(settings, former);
+  await settings.saveNetwork(network);
+  const unicast = await openPort({ wanted: port, remembered: settings.port });
+  shutdown.add(() => unicast.close());
+  if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
+  if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
+  const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
+  const known = await Known.open(database);
+  return { database, health, settings, known, former, network, unicast, plan, cacheBytes };
 }
 
 /** The network that was asked for, else that of last time, else the open network `home`. */

@@ -7,6 +7,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { coordinationShown } from '../coordination/shown.ts';
+import { playbackShown } from '../streaming/status.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import type { OwnMusic } from './this-computer/local-music.ts';
 import type { Session } from './session/session.ts';
@@ -25,14 +26,15 @@ export interface StatusFacts {
   readonly disk: StatusJson['disk'];
   readonly database: StatusJson['database'];
   readonly copiesDiskMissing: boolean;
-  readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample'>;
+  readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample' | 'stats'>;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
 }
 
 export function statusOf(session: Session, facts: StatusFacts): StatusJson {
   const { self, uptimeMs, key, appPassword, copies, music, nameOf } = facts;
-  const { catalog, duties, neighbours, otherNetworks, replica } = session;
+  const { catalog, roles, neighbours, otherNetworks, replica, sharing } = session;
+  const { chunks } = session.cache;
   const { scanning, problems, rereading, filesDone, filesTotal } = music.progress;
   return {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
@@ -50,15 +52,15 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       ...facts.exposure,
       tunnels: tunnelNames(),
     },
-    members: session
-      .members()
+    members: session.members
+      .all()
       .map(({ peer, name, programVersion, state, address, lastHeardMs, inSync, apart, distant }) => ({
         id: peer,
         name,
         version: programVersion ?? null,
         state,
         address: address ? `${address.host}:${address.port}` : '',
-        roles: ROLES.filter((role) => duties.holder(role)?.peer === peer),
+        roles: ROLES.filter((role) => roles.holder(role)?.peer === peer),
         lastHeardMs: Math.round(lastHeardMs),
         inSync,
         leaving: catalog.leaves(peer),
@@ -66,7 +68,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
         apart: apart ?? null,
       })),
     unreachable: session.reachability.unreachable,
-    ...coordinationShown(duties, neighbours.names.gatewayNameHeard ?? null),
+    ...coordinationShown(roles, neighbours.names.gatewayNameHeard ?? null),
     catalog: {
       ...catalog.counts,
       indexingPercent: catalog.indexingPercent,
@@ -79,19 +81,20 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     copies,
     verification: facts.verification,
     trash: facts.trash,
-    trashAtRisk: session.music.trashAtRisk,
+    trashAtRisk: session.copies.trashAtRisk,
     copyOnly: facts.copyOnly,
     disk: facts.disk,
     database: facts.database,
     copiesDiskMissing: facts.copiesDiskMissing,
-    ...session.music.shown(nameOf),
+    cache: { bytes: chunks.bytes, bytesMax: chunks.bytesMax, songs: chunks.songs },
+    playback: playbackShown(music.stats, sharing.payloads.rates(), nameOf),
     replication: {
       digest: replica.digest,
       lamport: replica.clock.time,
-      behind: session.behind,
+      behind: replica.behind,
       localOnly: replica.localOnly,
       transfer: replica.transfers.progress,
-      failures: session.syncFailures,
+      failures: session.traffic.failures,
     },
     sample: music.sample.offered,
   };

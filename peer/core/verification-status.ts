@@ -19,8 +19,8 @@ export async function verificationStatus(session: Session, facts: VerificationFa
   const { isOn, verification, originals, nameOf } = facts;
   const { state, finished } = verification.monthly;
   const damaged = await originals.damaged(DAMAGED_SONGS_SHOWN);
-  const older = session
-    .members()
+  const older = session.members
+    .all()
     .filter(({ peer, apart }) => apart === undefined && !session.catalog.isForgotten(peer))
     .filter((member) => lacks(member, 'verification'))
     .map(({ peer }) => peer);

@@ -56,7 +56,7 @@ export async function withSongs<T extends { readonly songId: SongId }>(
   core: Core,
   entries: readonly T[],
 ): Promise<(T & { readonly song: SongJson | null })[]> {
-  const songs = await core.songs(entries.map(({ songId }) => songId));
+  const songs = await core.songs.getMany(entries.map(({ songId }) => songId));
   return entries.map((entry, i) => ({ ...entry, song: songs[i] ?? null }));
 }
 

@@ -50,7 +50,7 @@ export function transcodingOf({
 
 /** @throws PeerError NEEDS_FFMPEG */
 export async function transcoderFor(core: Core, { format }: Target): Promise<Transcoder> {
-  const { transcoder } = (await core.session()).music;
+  const { transcoder } = (await core.session()).streaming;
   if ((await transcoder.formats()).has(format)) return transcoder;
   throw new PeerError('NEEDS_FFMPEG', `this computer cannot encode ${format}; install ffmpeg`);
 }
@@ -64,8 +64,8 @@ export async function sendTranscoding(
   const { core, request, reply } = call;
   const signal = goneSignal(reply);
   const transcoder = await transcoderFor(core, transcoding);
-  const encoding = found((await (await core.session()).music.encoding(id, { signal })) ?? null, 'song');
-  const { durationMs } = found(await core.song(encoding.id), 'song');
+  const encoding = found((await (await core.session()).streaming.encoding(id, { signal })) ?? null, 'song');
+  const { durationMs } = found(await core.songs.get(encoding.id), 'song');
   if (durationMs > 0 && transcoding.fromMs > durationMs)
     throw new PeerError('BAD_USAGE', `fromMs is past the end of the song, which lasts ${durationMs} ms`);
   const output = transcoded(transcoding);

@@ -56,7 +56,7 @@ export interface LibrarySession {
   readonly catalog: Pick<Catalog, 'library'>;
   /** How often each song was played in this house. */
   readonly people: { readonly plays: { times(): ReadonlyMap<SongId, number> } };
-  readonly lives: (peer: PeerId) => boolean;
+  readonly isOnline: (peer: PeerId) => boolean;
 }
 
 export class LibraryApi {
@@ -115,9 +115,9 @@ export class LibraryApi {
   }
 
   async #tracksOf(tracks: readonly LibrarySong[]): Promise<TrackJson[]> {
-    const { catalog, lives } = this.#session;
+    const { catalog, isOnline } = this.#session;
     const ids = tracks.map(({ id }) => id);
-    return toSongsJson(ids, { library: await catalog.library(), lives }).flatMap((song) => {
+    return toSongsJson(ids, { library: await catalog.library(), isOnline }).flatMap((song) => {
       // "Live (Disc 2)" is often all that says so, while the tag for the disc says 1.
       return [{ versions: [], ...song, disc: splitDisc(song.album).disc || song.disc }];
     });

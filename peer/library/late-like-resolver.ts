@@ -1,7 +1,12 @@
 // Looks for the songs of late likes whenever the library changes, and turns those that it finds into ordinary likes.
 import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { Trouble } from '../../lib/log.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Members } from '../members/members.ts';
+import type { Replica } from '../replication/replica.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import type { People } from '../user-data/user-data.ts';
 
@@ -14,10 +19,11 @@ export interface LateLikeResolverOptions {
   readonly clock: Clock;
   readonly people: Pick<People, 'lateLikes' | 'stars' | 'settled'>;
   readonly match: (songs: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
-  readonly isOnline: (peer: PeerId) => boolean;
-  /** Whether changes of other computers are still arriving. They may have resolved a like already. */
-  readonly isBehind: () => boolean;
-  readonly onError: (error: unknown) => void;
+  readonly catalog: Catalog;
+  readonly replica: Replica;
+  readonly members: Members;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
 export class LateLikeResolver {
@@ -31,8 +37,24 @@ export class LateLikeResolver {
     this.#options = options;
   }
 
-  /** Call this when songs or late likes have changed. */
-  changed(): void {
+  start(): void {
+    const { catalog, replica, shutdown } = this.#options;
+    catalog.onChange(() => this.#schedule());
+    replica.listen({
+      prefix: 'late-like/',
+      changed: (_, winners) => {
+        if (winners.some(({ value }) => value !== null)) this.#schedule();
+      },
+    });
+    // A search in progress isn't awaited, because it writes nothing after this.
+    shutdown.addFirst(() => {
+      this.#isStopped = true;
+      clearTimeout(this.#timer);
+    });
+    this.#schedule();
+  }
+
+  #schedule(): void {
     if (this.#isStopped) return;
     this.#timer ??= setTimeout(() => {
       this.#queue
@@ -40,23 +62,20 @@ export class LateLikeResolver {
           this.#timer = undefined;
           return this.#resolve();
         })
-        .catch(this.#options.onError);
+        .catch(this.#options.trouble('cannot add imported likes'));
     }, this.#delayMs).unref();
   }
 
-  /** Doesn't wait for a search in progress, which writes nothing afterwards. */
-  stop(): void {
-    this.#isStopped = true;
-    clearTimeout(this.#timer);
-  }
-
   async #resolve(): Promise<void> {
-    const { self, clock, people, match, isOnline, isBehind } = this.#options;
+    const { self, clock, people, match, members, replica } = this.#options;
     await people.settled();
     // While the computer that stored a like is online, the others leave it alone, so that it is written only once.
-    const likes = people.lateLikes.waiting().filter(({ origins }) => origins.includes(self) || !origins.some(isOnline));
+    const likes = people.lateLikes
+      .waiting()
+      .filter(({ origins }) => origins.includes(self) || !origins.some(members.isOnline));
     if (likes.length === 0 || this.#isStopped) return;
-    if (isBehind()) return this.changed();
+    // Changes that are still arriving may have resolved a like already.
+    if (replica.behind > 0) return this.#schedule();
     const startedAt = clock.now();
     const songs = await match(likes.map(({ song }) => song));
     this.#delayMs = Math.max(DELAY_MS, (clock.now() - startedAt) / BUSY_SHARE);

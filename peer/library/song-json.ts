@@ -11,11 +11,11 @@ import { extendedTagsJson } from './extended-tags-json.ts';
 export interface SongJsonOptions {
   readonly library: Library;
   /** Whether a machine is online. */
-  readonly lives: (peer: PeerId) => boolean;
+  readonly isOnline: (peer: PeerId) => boolean;
 }
 
 /** If the song's file was deleted, its replacement answers to the id. @returns undefined if nobody has the song */
-export function toSongJson(id: SongId, { library, lives }: SongJsonOptions): SongJson | undefined {
+export function toSongJson(id: SongId, { library, isOnline }: SongJsonOptions): SongJson | undefined {
   const song = library.song(id);
   const held = song && library.filesOf(song);
   if (!song || !held) return undefined;
@@ -42,7 +42,7 @@ export function toSongJson(id: SongId, { library, lives }: SongJsonOptions): Son
     contentType,
     bitrate,
     sizeBytes,
-    machines: library.machinesOf(song).filter(lives).length,
+    machines: library.machinesOf(song).filter(isOnline).length,
     providers: held.providers,
     files: held.files.map(({ description, providers }) => ({
       id: description.file,

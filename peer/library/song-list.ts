@@ -38,7 +38,7 @@ export interface SongListOptions {
   readonly catalog: Pick<Catalog, 'library' | 'orders'>;
   readonly people: Pick<People, 'settled' | 'plays' | 'stars' | 'hidden'>;
   /** Whether a machine is online. */
-  readonly lives: (peer: PeerId) => boolean;
+  readonly isOnline: (peer: PeerId) => boolean;
 }
 
 interface List extends SongOrder {
@@ -94,10 +94,10 @@ export class SongList {
 
   /** @throws PeerError BAD_USAGE if liked songs are requested without a profile */
   async page(query: SongListQuery, { limit, offset }: Page): Promise<SongListJson> {
-    const { catalog, people, lives } = this.#options;
+    const { catalog, people, isOnline } = this.#options;
     const { songs, orders, version, durationMs } = await this.#list(query);
     const ids = Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song));
-    const shown = toSongsJson(ids, { library: await catalog.library(), lives });
+    const shown = toSongsJson(ids, { library: await catalog.library(), isOnline });
     return {
       total: songs.length,
       durationMs,
@@ -150,11 +150,11 @@ export class SongList {
 
   /** Tests whether only one online machine holds a song. The state changes whenever the results may change. */
   #loneSongs(library: Library, orders: SongOrders): { readonly isLone: Sources['isLone']; readonly state: string } {
-    const { lives } = this.#options;
-    const online = new Set(library.holderCounts.flatMap(([holders]) => [...machinesOf(holders)].filter(lives)));
+    const { isOnline } = this.#options;
+    const online = new Set(library.holderCounts.flatMap(([holders]) => [...machinesOf(holders)].filter(isOnline)));
     const isLone = (number: number): boolean => {
       const song = library.song(orders.idOf(number));
-      return song !== undefined && library.machinesOf(song).filter(lives).length === 1;
+      return song !== undefined && library.machinesOf(song).filter(isOnline).length === 1;
     };
     return { isLone, state: `${library.version} ${library.holdersVersion} ${[...online].join()}` };
   }

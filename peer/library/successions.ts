@@ -2,7 +2,10 @@
 // its tags, so without this record, retagging the replacement later would cut it off from its likes and playlists.
 import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
+import type { Trouble } from '../../lib/log.ts';
 import { descriptionKey, encodeHolding } from '../../lib/music/song.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Replica } from '../replication/replica.ts';
@@ -15,15 +18,16 @@ const SONGS_PER_TURN = 256;
 
 export interface SuccessionsOptions {
   readonly clock: Clock;
-  readonly catalog: Pick<Catalog, 'library' | 'deleted'>;
+  readonly catalog: Pick<Catalog, 'library' | 'deleted' | 'onChange'>;
   readonly replica: Pick<Replica, 'write'>;
-  readonly onError: (error: unknown) => void;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
 export class Successions {
   readonly #options: SuccessionsOptions;
   #timer: NodeJS.Timeout | undefined;
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #delayMs = DELAY_MS;
   #isStopped = false;
   #version = 0;
@@ -34,18 +38,22 @@ export class Successions {
     this.#options = options;
   }
 
-  catalogChanged(): void {
+  start(): void {
+    const { catalog, shutdown } = this.#options;
+    catalog.onChange(() => this.#schedule());
+    shutdown.add(() => {
+      this.#isStopped = true;
+      clearTimeout(this.#timer);
+      return this.#queue.settled();
+    });
+  }
+
+  #schedule(): void {
     if (this.#isStopped) return;
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
-      this.#work = this.#work.then(() => this.#record()).catch(this.#options.onError);
+      this.#queue.run(() => this.#record()).catch(this.#options.trouble('cannot record replaced songs'));
     }, this.#delayMs).unref();
-  }
-
-  stop(): Promise<void> {
-    this.#isStopped = true;
-    clearTimeout(this.#timer);
-    return this.#work;
   }
 
   async #record(): Promise<void> {
@@ -73,6 +81,6 @@ export class Successions {
       await (changes.length > 0 ? replica.write(changes) : setImmediate());
     }
     this.#delayMs = Math.max(DELAY_MS, (clock.now() - startedAt) / BUSY_SHARE);
-    if (this.#waiting.size > 0) this.catalogChanged();
+    if (this.#waiting.size > 0) this.#schedule();
   }
 }

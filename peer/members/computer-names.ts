@@ -4,13 +4,16 @@
 // `holding/computer/name` -> [name, …]. It is below `holding/`, where older versions don't take it for user data.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
-import type { PeerId } from '../../lib/ids.ts';
 import { NAME_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Operation, Value } from '../../lib/protocol/operation.ts';
+import type { Trouble } from '../../lib/log.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { Known } from '../transport/known-peers.ts';
 import { readable } from '../user-data/base/merge.ts';
+import type { Members } from './members.ts';
 
 const KEY = 'holding/computer/name';
 const check = checker('BAD_OPERATION');
@@ -24,35 +27,37 @@ const decodeName = (value: Value): string =>
 export interface ComputerNamesOptions {
   readonly name: string;
   readonly store: Pick<OperationStore, 'held'>;
-  readonly replica: Pick<Replica, 'self' | 'write'>;
+  readonly replica: Replica;
+  readonly catalog: Catalog;
+  readonly members: Members;
   readonly known: Pick<Known, 'met'>;
-  readonly lives: (peer: PeerId) => boolean;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
-export class ComputerNames {
-  readonly #options: ComputerNamesOptions;
-  #isAnnounced = false;
+/** Publishes this computer's name as soon as it has songs, and remembers the names that others publish. */
+export function shareComputerNames(options: ComputerNamesOptions): void {
+  const { replica, catalog, members, known, shutdown, trouble } = options;
+  const stopWaiting = catalog.onChange(() => {
+    if (catalog.counts.ownSongs === 0) return;
+    stopWaiting();
+    publishName(options).catch(trouble("cannot share this computer's name"));
+  });
+  shutdown.addFirst(stopWaiting);
+  replica.listen({
+    prefix: KEY,
+    changed: (_, winners) => {
+      for (const { origin, key, value } of winners) {
+        // An online computer has already given its current name.
+        const name = key === KEY && value && !members.isOnline(origin) ? readable(value, decodeName) : undefined;
+        if (name) known.met(origin, name);
+      }
+    },
+  });
+}
 
-  constructor(options: ComputerNamesOptions) {
-    this.#options = options;
-  }
-
-  /** Publishes this computer's name, once. */
-  async announce(): Promise<void> {
-    const { name, store, replica } = this.#options;
-    if (this.#isAnnounced) return;
-    this.#isAnnounced = true;
-    const [before] = await store.held([{ origin: replica.self, key: KEY }]);
-    if (!before?.value || readable(before.value, decodeName) !== name)
-      await replica.write([{ key: KEY, value: encode([name]) }]);
-  }
-
-  /** Remembers the names in these changes. A computer that is online has given its current name itself. */
-  learn(changed: readonly Operation[]): void {
-    const { known, lives } = this.#options;
-    for (const { origin, key, value } of changed) {
-      const name = key === KEY && value && !lives(origin) ? readable(value, decodeName) : undefined;
-      if (name) known.met(origin, name);
-    }
-  }
+async function publishName({ name, store, replica }: ComputerNamesOptions): Promise<void> {
+  const [before] = await store.held([{ origin: replica.self, key: KEY }]);
+  if (!before?.value || readable(before.value, decodeName) !== name)
+    await replica.write([{ key: KEY, value: encode([name]) }]);
 }

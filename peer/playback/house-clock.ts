@@ -27,14 +27,13 @@ const check = checker('BAD_MESSAGE');
 
 /** Other machines of the network, as its session reaches them. */
 export interface Others {
-  /** Peers that are here. */
-  living(): Iterable<PeerId>;
+  online(): Iterable<PeerId>;
   isDistant(peer: PeerId): boolean;
-  ask(peer: PeerId, method: string, timeoutMs: Millis, params?: unknown): Promise<unknown>;
+  ask(peer: PeerId, method: string, params: unknown, timeoutMs: Millis): Promise<unknown>;
 }
 
 export interface HouseClockOptions {
-  readonly session: () => Promise<Others>;
+  readonly session: () => Promise<{ readonly members: Others }>;
   readonly clock: Clock;
 }
 
@@ -90,8 +89,8 @@ export class HouseClock {
 
   /** Compares this clock with some others. Machines that only started count for each other, and not for a house. */
   async #agree(): Promise<void> {
-    const session = await this.#options.session();
-    const all = await Promise.all(this.#chosen(session).map((peer) => this.#compare(session, peer)));
+    const { members } = await this.#options.session();
+    const all = await Promise.all(this.#chosen(members).map((peer) => this.#compare(members, peer)));
     this.#isAlone = all.length === 0;
     const others = all.filter((one) => one !== undefined);
     const settled = others.filter(({ isSettled }) => isSettled);
@@ -113,24 +112,24 @@ export class HouseClock {
   }
 
   /** Takes other machines in turn. */
-  #chosen(session: Others): readonly PeerId[] {
+  #chosen(members: Others): readonly PeerId[] {
     const now = this.#options.clock.now();
-    const others = this.#resting.without(session.living(), now);
+    const others = this.#resting.without(members.online(), now);
     const count = Math.min(COMPARED, others.length);
     this.#turn += count;
     return Array.from({ length: count }, (_, i) => others[(this.#turn + i) % others.length] as PeerId);
   }
 
-  async #compare(session: Others, peer: PeerId): Promise<Compared | undefined> {
+  async #compare(members: Others, peer: PeerId): Promise<Compared | undefined> {
     let isSettled = false;
     const ask = async (): Promise<Millis> => {
-      const [time, settled] = check.list(await session.ask(peer, TIME_METHOD, PATIENCE_MS), 2);
+      const [time, settled] = check.list(await members.ask(peer, TIME_METHOD, null, PATIENCE_MS), 2);
       if (typeof time !== 'number' || !(time >= 0 && time < TIME_MAX)) return check.fail('a time');
       isSettled = settled === 1;
       return time;
     };
     try {
-      const rough = this.#isSettled && session.isDistant(peer) ? await this.#compareRoughly(ask) : undefined;
+      const rough = this.#isSettled && members.isDistant(peer) ? await this.#compareRoughly(ask) : undefined;
       const lead = rough ?? (await compare(() => this.now(), ask, EXACT_MS));
       return lead && { ...lead, isSettled };
     } catch (error) {

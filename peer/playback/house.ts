@@ -30,9 +30,10 @@ const PATIENCE_MS: Millis = 700;
 const check = checker('BAD_MESSAGE');
 
 /** The part of a session that is needed here. */
-export interface HouseSession extends Others {
+export interface HouseSession {
+  readonly members: Others;
   readonly catalog: { library(): Promise<Library> };
-  readonly duties: { without(peer: PeerId): Succession };
+  readonly roles: { without(peer: PeerId): Succession };
   readonly people: Pick<People, 'profiles' | 'queues' | 'settled'>;
 }
 
@@ -96,7 +97,7 @@ export class House {
   async setSpeakerVolume({ id, machine }: { id: DeviceId; machine: PeerId }, percent: number): Promise<void> {
     const { self, session } = this.#options;
     if (machine === self()) await this.#setVolumeHere(id, percent);
-    else await (await session()).ask(machine, VOLUME_METHOD, VOLUME_TIMEOUT_MS, [idToBytes(id), percent]);
+    else await (await session()).members.ask(machine, VOLUME_METHOD, [idToBytes(id), percent], VOLUME_TIMEOUT_MS);
     this.#latest = undefined;
   }
 
@@ -122,7 +123,7 @@ export class House {
 
   /** What would pass to whom if this machine went off. */
   async without(peer: PeerId): Promise<Succession> {
-    return (await this.#options.session()).duties.without(peer);
+    return (await this.#options.session()).roles.without(peer);
   }
 
   async #own(): Promise<Activity> {
@@ -160,10 +161,10 @@ export class House {
   async #ask(now: Millis, isExact: boolean): Promise<ReadonlyMap<PeerId, Activity>> {
     const { self, session: open } = this.#options;
     const session = await open();
-    const others = this.#resting.without(session.living(), now);
+    const others = this.#resting.without(session.members.online(), now);
     for (const [peer, { at }] of this.#distant) if (isExact || now - at > DISTANT_FRESH_MS) this.#distant.delete(peer);
     const answerOf = (peer: PeerId): Promise<Activity | undefined> => {
-      if (!session.isDistant(peer)) return this.#askOne(session, peer, now);
+      if (!session.members.isDistant(peer)) return this.#askOne(session, peer, now);
       const answer = this.#distant.get(peer) ?? { at: now, activity: this.#askOne(session, peer, now) };
       this.#distant.set(peer, answer);
       return answer.activity;
@@ -175,7 +176,7 @@ export class House {
 
   async #askOne(session: HouseSession, peer: PeerId, now: Millis): Promise<Activity | undefined> {
     try {
-      return decodeActivity(await session.ask(peer, ACTIVITY_METHOD, PATIENCE_MS));
+      return decodeActivity(await session.members.ask(peer, ACTIVITY_METHOD, null, PATIENCE_MS));
     } catch (error) {
       this.#resting.refused(peer, error, now);
       return undefined;

@@ -1,15 +1,15 @@
 // Queues as the API shows them.
 import assert from 'node:assert/strict';
 import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../lib/api/playback.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
-import { contentId, type SongId } from '../../lib/ids.ts';
+import { contentId } from '../../lib/ids.ts';
+import type { SongLookup } from '../library/song-lookup.ts';
 import { visibleReason } from '../recommendations/words.ts';
 import { NO_SOURCE, type QueueEntry, type Source } from '../user-data/queues/queue.ts';
 import type { Viewer } from '../user-data/viewer.ts';
 import type { HouseQueue } from './remote.ts';
 
 interface Songs {
-  songs(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]>;
+  readonly songs: Pick<SongLookup, 'getMany'>;
 }
 
 /** The default page moves in steps of this many entries, so that most skips don't change it. */
@@ -20,7 +20,7 @@ export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]
   const json = queues.map(async ({ person, device, devices, queue, place, now }): Promise<QueueJson> => {
     const { entries, sounding, sleep } = queue;
     const current = entries[place.index];
-    const [song = null] = current ? await library.songs([current.song]) : [];
+    const [song = null] = current ? await library.songs.getMany([current.song]) : [];
     return {
       person,
       id: device,
@@ -62,7 +62,7 @@ export async function queuePageJson(library: Songs, house: HouseQueue, options: 
   const { entries, index, source } = house.queue;
   const { viewer, limit = LIMIT_DEFAULT, offset = Math.max(0, Math.floor(index / STEP) - 1) * STEP } = options;
   const toJson = async (some: readonly QueueEntry[]): Promise<NonNullable<QueuePageJson['entries']>> => {
-    const songs = await library.songs(some.map(({ song }) => song));
+    const songs = await library.songs.getMany(some.map(({ song }) => song));
     return some.map(({ id, isAdded, reason }, i) => {
       const song = songs[i] ?? null;
       return { id, song, isAdded, ...(reason && song && { reason: visibleReason(reason, song, viewer) }) };

@@ -23,7 +23,7 @@ export interface DescribingOptions {
   readonly sounds: Sounds;
   /** Resolves when `sounds` is complete. */
   readonly loaded?: () => Promise<void>;
-  readonly lives: (peer: PeerId) => boolean;
+  readonly isOnline: (peer: PeerId) => boolean;
   readonly write: (changes: readonly Change[]) => Promise<unknown>;
   readonly idle: Idle;
   readonly makeReader: () => Pick<SoundReader, 'describe' | 'close'>;
@@ -154,10 +154,10 @@ export class Describing {
   }
 
   async #isMyTurn(song: SongId): Promise<boolean> {
-    const { catalog, self, lives, patienceMs = PATIENCE_MS } = this.#options;
+    const { catalog, self, isOnline, patienceMs = PATIENCE_MS } = this.#options;
     if (performance.now() - this.#progressAt > patienceMs) return true;
     const [known] = await catalog.songs([song]);
-    const here = (known?.owners ?? []).filter((peer) => peer === self || lives(peer));
+    const here = (known?.owners ?? []).filter((peer) => peer === self || isOnline(peer));
     return here.every((peer) => peer === self || turnOf(self, song) < turnOf(peer, song));
   }
 

@@ -18,7 +18,7 @@ export interface ShownOptions {
   readonly catalog: Pick<Catalog, 'library' | 'songs'>;
   readonly people: Pick<People, 'profiles'>;
   readonly sounds: Sounds;
-  readonly lives: (peer: PeerId) => boolean;
+  readonly isOnline: (peer: PeerId) => boolean;
 }
 
 export class Shown {
@@ -34,8 +34,8 @@ export class Shown {
   }
 
   async songs(ids: Iterable<SongId>): Promise<ReadonlyMap<SongId, SongJson>> {
-    const { catalog, lives } = this.#options;
-    const songs = toSongsJson([...new Set(ids)], { library: await catalog.library(), lives });
+    const { catalog, isOnline } = this.#options;
+    const songs = toSongsJson([...new Set(ids)], { library: await catalog.library(), isOnline });
     return new Map(songs.map((song) => [song.id as SongId, song]));
   }
 

@@ -4,9 +4,11 @@ import type { ChartsJson, MixesJson, MixJson, SuggestionJson } from '../../lib/a
 import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
+import type { Trouble } from '../../lib/log.ts';
 import { parseHoldingKey } from '../../lib/music/song.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import type { Millis, WallClock } from '../../lib/time.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import type { Database } from '../../storage/database.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
@@ -16,12 +18,14 @@ import { albumOrOthers } from '../../storage/library/other-songs.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { SoundStore } from '../../storage/sound-store.ts';
 import { SoundReader } from '../../storage/sound/sound-reader.ts';
+import type { Members } from '../members/members.ts';
+import type { Replica } from '../replication/replica.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { ProcessService } from '../services/process-holding.ts';
 import { hiddenRecordings } from '../user-data/hidden.ts';
 import type { SmartLists } from '../user-data/smart-lists.ts';
 import type { Profile } from '../user-data/base/profile.ts';
-import type { Summaries } from '../user-data/summaries.ts';
+import { Summaries } from '../user-data/summaries.ts';
 import type { People } from '../user-data/user-data.ts';
 import { Builder } from './builder.ts';
 import { chartsOf } from './charts.ts';
@@ -70,20 +74,20 @@ export interface SuggestionsOptions {
   readonly database: Database;
   /** Music of this machine. */
   readonly files: FileStore;
-  readonly store: Pick<OperationStore, 'registers'>;
+  readonly store: OperationStore;
   readonly catalog: Pick<Catalog, 'counts' | 'isHere' | 'library' | 'recordings' | 'songs'>;
   readonly people: People;
   readonly smartLists: Pick<SmartLists, 'songs'>;
-  readonly lives: (peer: PeerId) => boolean;
-  readonly write: (changes: readonly Change[]) => Promise<unknown>;
-  readonly wall: () => WallClock;
-  readonly duties: RoleDuties;
-  readonly summaries: Summaries;
+  readonly clock: Clock;
+  readonly replica: Replica;
+  readonly members: Members;
+  readonly roles: RoleDuties;
   /** Whether somebody listens on this machine. */
   readonly isPlaying: () => boolean;
   /** More songs are described. */
   readonly onProgress: () => void;
-  readonly onError: (error: unknown) => void;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
 }
 
 const PLAYLIST = 'pl-';
@@ -99,6 +103,7 @@ const LOAD_AFTER_MS: Millis = 1_000;
 export class Suggestions {
   readonly #sounds = new Sounds(() => this.#options.catalog.recordings);
   readonly #options: SuggestionsOptions;
+  readonly #onError: (error: unknown) => void;
   readonly #idle: Idle;
   readonly #describing: Describing;
   readonly #daily: DailyMixes;
@@ -117,18 +122,28 @@ export class Suggestions {
 
   constructor(options: SuggestionsOptions) {
     this.#options = options;
-    this.#shown = new Shown({ ...options, sounds: this.#sounds });
+    const { clock, store, replica, members, shutdown } = options;
+    this.#onError = options.trouble('cannot make recommendations');
+    const shared = {
+      ...options,
+      isOnline: members.isOnline,
+      write: (changes: readonly Change[]) => replica.write(changes),
+      wall: () => clock.wall(),
+      summaries: new Summaries({ store, vectors: () => replica.origins }),
+      onError: this.#onError,
+    };
+    this.#shown = new Shown({ ...shared, sounds: this.#sounds });
     this.#idle = new Idle(options);
     this.#describing = new Describing({
-      ...options,
+      ...shared,
       store: new SoundStore(options.database),
       sounds: this.#sounds,
       loaded: () => this.#loadSounds(),
       idle: this.#idle,
       makeReader: () => new SoundReader(),
     });
-    this.#savedSounds = new SavedSounds({ ...options, sounds: this.#sounds });
-    const holder = new RoleClient(options.duties);
+    this.#savedSounds = new SavedSounds({ ...shared, sounds: this.#sounds });
+    const holder = new RoleClient(options.roles);
     this.#together = new CooccurrenceModel({
       people: options.people,
       fetch: (person) => holder.archive(person),
@@ -140,8 +155,8 @@ export class Suggestions {
       archive: (profile) => options.catalog.library().then(() => this.#together.archiveOf(profile)),
     });
     this.#daily = new DailyMixes({
-      ...options,
-      holdsRole: () => options.duties.holds('recommendations'),
+      ...shared,
+      holdsRole: () => options.roles.holds('recommendations'),
       fetch: (profile, edition) => holder.mixes(profile, edition),
       circumstances: (profile) => this.#circumstances(profile),
       make: (profile, day) => this.#makeMixes(profile, day),
@@ -150,6 +165,13 @@ export class Suggestions {
         return isOld || this.#sounds.size >= options.catalog.counts.songs * DESCRIBED;
       },
     });
+    replica.listen({ changed: (_, winners) => this.#refresh(winners), dropped: () => this.#dropped() });
+    members.on('state', () => {
+      this.#machinesVersion += 1;
+      // Songs that another computer was going to describe may be this one's job now.
+      this.#describing.look();
+    });
+    shutdown.add(() => this.#stop());
   }
 
   start(): void {
@@ -160,26 +182,19 @@ export class Suggestions {
     this.#daily.start();
   }
 
-  async stop(): Promise<void> {
+  async #stop(): Promise<void> {
     this.#daily.stop();
     this.#isStopped = true;
     clearTimeout(this.#loadTimer);
     await Promise.all([this.builder.close(), this.#describing.stop()]);
-    await this.#savedSounds.close().catch(this.#options.onError);
+    await this.#savedSounds.close().catch(this.#onError);
   }
 
-  /** Registers changed. */
-  refresh(changed: readonly Operation[]): void {
+  #refresh(changed: readonly Operation[]): void {
     this.#together.refresh(changed);
     if (this.#savedSounds.refresh(changed)) this.#describing.progressed();
     const { self } = this.#options;
     if (changed.some(({ origin, key }) => origin === self && parseHoldingKey(key))) this.#describing.look();
-  }
-
-  /** A machine came or went: songs that were its turn may be ours now. */
-  machinesChanged(): void {
-    this.#machinesVersion += 1;
-    this.#describing.look();
   }
 
   /** For `status`. */
@@ -189,8 +204,7 @@ export class Suggestions {
     return { described: this.#sounds.size, working: isWorking, resting, unsupported };
   }
 
-  /** Every register is gone: another network has begun. */
-  dropped(): void {
+  #dropped(): void {
     this.#savedSounds.dropped();
     this.#together.dropped();
     this.#machinesVersion += 1;
@@ -198,18 +212,18 @@ export class Suggestions {
 
   /** Suggestions work without sounds, so a failure is only reported. */
   #loadSounds(): Promise<void> {
-    return this.#savedSounds.load().catch(this.#options.onError);
+    return this.#savedSounds.load().catch(this.#onError);
   }
 
   async #sources({ withAudiobooks } = { withAudiobooks: false }): Promise<Sources & { readonly library: Library }> {
-    const { catalog, lives } = this.#options;
+    const { catalog, members } = this.#options;
     await catalog.library();
     const [together] = await Promise.all([this.#together.current(), this.#loadSounds()]);
     const library = await catalog.library();
     const isHere: Sources['isHere'] = ({ id }) => {
       const song = library.song(id);
       // The file behind a cue sheet has a sound of its own, but only its tracks are songs.
-      return !song?.is('image') && (withAudiobooks || !isAudiobook(song)) && catalog.isHere(id, lives);
+      return !song?.is('image') && (withAudiobooks || !isAudiobook(song)) && catalog.isHere(id, members.isOnline);
     };
     const state = `${library.version} ${this.#machinesVersion} ${withAudiobooks}`;
     const fillers = () => this.#fewAvailable.songs({ library, isHere }, state, () => performance.now());
@@ -354,14 +368,14 @@ export class Suggestions {
   }
 
   async #makeMixes(profile: Profile, day: string): Promise<readonly Mix[]> {
-    const { catalog, people, wall } = this.#options;
+    const { catalog, people, clock } = this.#options;
     if ((await catalog.library()).size < SONGS_MIN) return [];
     const sources = await this.#sources();
     return this.builder.mixes(profile, {
       sources,
       libraryState: `${sources.library.version} ${this.#sounds.size} ${this.#machinesVersion}`,
       taste: tasteOf(profile, people),
-      now: wall(),
+      now: clock.wall(),
       day: Number(day.replaceAll('-', '')),
       unwanted: this.#unwantedBy(profile, sources.library),
     });

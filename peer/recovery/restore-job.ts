@@ -22,7 +22,7 @@ export interface RestoreJobOptions {
   /** The parts of the current session, which may change during a long restore. */
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
-    readonly music: { readonly readers: Readers };
+    readonly sharing: Readers;
   }>;
   readonly nameOf: (peer: PeerId) => string;
 }
@@ -133,7 +133,7 @@ export class RestoreJob {
   /** @returns false if the computers that have a copy could not be reached */
   async #restore(task: Task): Promise<boolean> {
     const { planned, source, path, exists } = task;
-    const readers = source.readers ?? (await this.#options.session()).music.readers;
+    const readers = source.readers ?? (await this.#options.session()).sharing;
     const { signal } = this.#stop;
     if (!exists && source.providers.length === 0) {
       this.#skip(task, 'no-copy');

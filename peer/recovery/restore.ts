@@ -27,7 +27,8 @@ export interface RestoreRequest {
 export interface RestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
-    readonly music: { readonly readers: Readers; readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'> };
+    readonly sharing: Readers;
+    readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
   }>;
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
@@ -86,9 +87,9 @@ export class Restore {
     const { session, self, leftBehind, isFolderMissing } = this.#options;
     if (machine && songs) throw new PeerError('BAD_USAGE', 'specify either a computer or songs, not both');
     if (copyOnly && (machine || songs)) throw new PeerError('BAD_USAGE', 'copyOnly takes no computer or songs');
-    const { catalog, music } = await session();
+    const { catalog, trash } = await session();
     await catalog.complete();
-    await music.trash.settled();
+    await trash.settled();
     const library = await catalog.library();
     if (copyOnly) {
       const stored = leftBehind(library).map((file) => storedSource(file, self()));
@@ -98,8 +99,8 @@ export class Restore {
       throw new PeerError('NOT_FOUND', `there are no songs that exist only as copies${hint}`);
     }
     const chosen = songs && new Set(songs);
-    const deleted = music.trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
-    const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, music.trash);
+    const deleted = trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
+    const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, trash);
     if (plan.files.length > 0) return plan;
     if (!machine) {
       const hint = isFolderMissing() ? `. ${missingFolderHint(self())}` : '';

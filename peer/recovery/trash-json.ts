@@ -6,11 +6,11 @@ import type { DeletedSong } from '../copies/trash.ts';
 
 interface Context {
   readonly library: Library;
-  readonly lives: (peer: PeerId) => boolean;
+  readonly isOnline: (peer: PeerId) => boolean;
   readonly page: (songs: readonly DeletedSong[]) => readonly DeletedSong[];
 }
 
-function toJson(song: DeletedSong, { library, lives }: Context): DeletedSongJson {
+function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJson {
   const { id, deletedAtMs, bytes, copiers, vanished, wipedTags: tags } = song;
   const entry = library.entry(id);
   // The image of a cue sheet often has no tags of its own, so it goes by the name of its album.
@@ -26,7 +26,7 @@ function toJson(song: DeletedSong, { library, lives }: Context): DeletedSongJson
     format: entry?.format.suffix ?? '',
     bytes,
     deletedAtMs,
-    copy: copiers.some(lives) ? 'online' : copiers.length > 0 ? 'offline' : 'none',
+    copy: copiers.some(isOnline) ? 'online' : copiers.length > 0 ? 'offline' : 'none',
     replaced: vanished === 0 && !tags,
     tagsOnly: tags !== undefined,
   };

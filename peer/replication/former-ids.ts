@@ -6,11 +6,11 @@
 import { isId, type NetworkId } from '../../lib/ids.ts';
 import { FORMER_NETWORK_IDS_MAX } from '../../lib/limits.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
-import type { RegisterChange } from './transaction.ts';
 
 export const FORMER_ID_PREFIX = 'holding/former/';
 
 export class FormerIds {
+  readonly prefix = FORMER_ID_PREFIX;
   readonly #store: OperationStore;
   /** Cached, because every request from a music app needs it. */
   #published: Promise<readonly NetworkId[]> | undefined;
@@ -35,8 +35,8 @@ export class FormerIds {
     }
   }
 
-  changed(changes: readonly RegisterChange[]): void {
-    if (changes.some(({ after }) => after.key.startsWith(FORMER_ID_PREFIX))) this.#published = undefined;
+  changed(): void {
+    this.#published = undefined;
   }
 
   dropped(): void {

@@ -7,7 +7,7 @@ import type { ReplicaBeat } from '../../lib/protocol/messages.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Random } from '../../lib/random.ts';
 import type { Clock } from '../../lib/time.ts';
-import type { Vector } from '../../lib/protocol/vector.ts';
+import { headOf, type Vector } from '../../lib/protocol/vector.ts';
 import type { Aside } from '../../storage/aside.ts';
 import { isDownload } from '../../storage/downloads.ts';
 import type { Merging } from '../../storage/operation-batch.ts';
@@ -31,10 +31,12 @@ export type NetworkInput = Untimed<Extract<ReplicationInput, { readonly kind: 's
 type Untimed<T> = T extends { readonly now: number } ? Omit<T, 'now'> : never;
 
 export interface ReplicaListener {
-  /** Registers got other winners, on disk. */
-  changed(changes: readonly RegisterChange[]): void;
+  /** Limits `changed` to the keys that start with this. */
+  readonly prefix?: string;
+  /** Registers got other winners, on disk. @param winners the `after` of each change */
+  changed?(changes: readonly RegisterChange[], winners: readonly Operation[]): void;
   /** Everything is gone: another network has begun. */
-  dropped(): void;
+  dropped?(): void;
 }
 
 export interface ReplicaOptions {
@@ -166,6 +168,15 @@ export class Replica {
     return this.#machine.localOnly;
   }
 
+  /** The number of operations that online members have announced and that haven't arrived yet. */
+  get behind(): number {
+    let behind = 0;
+    for (const [peer, { head }] of this.beats) {
+      if (head) behind += Math.max(0, head.seq - headOf(this.vector(peer), head.epoch));
+    }
+    return behind;
+  }
+
   /** Does it hold all that is held here, and no more, as its latest beat says? */
   isInSync(peer: PeerId): boolean {
     const beat = this.beats.get(peer);
@@ -180,7 +191,7 @@ export class Replica {
     return this.#machine.meeting(beat);
   }
 
-  /** @returns a function that ends the listening */
+  /** Listeners are called in the order in which they were added. @returns a function that ends the listening */
   listen(listener: ReplicaListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -322,13 +333,23 @@ export class Replica {
         this.#users.delete(effect.task);
         return;
       case 'changed':
-        for (const listener of this.#listeners) listener.changed(effect.changes);
+        this.#notify(effect.changes);
         return;
       case 'dropped':
-        for (const listener of this.#listeners) listener.dropped();
+        for (const listener of this.#listeners) listener.dropped?.();
         return;
       default:
         this.#carryOut(effect);
+    }
+  }
+
+  #notify(changes: readonly RegisterChange[]): void {
+    const winners = changes.map(({ after }) => after);
+    for (const listener of this.#listeners) {
+      const { prefix } = listener;
+      const matching = prefix === undefined ? undefined : changes.filter(({ after }) => after.key.startsWith(prefix));
+      if (!matching) listener.changed?.(changes, winners);
+      else if (matching.length > 0) listener.changed?.(matching, matching.map(({ after }) => after));
     }
   }
 

@@ -175,7 +175,9 @@ export class Driver implements NetworkSpeaker {
     const [activities, session] = await Promise.all([core.house.activities({ isExact: false }), core.session()]);
     return [...activities].flatMap(([peer, { devices }]) => {
       const speaker = devices.find(({ id }) => id === this.id)?.network;
-      return speaker && peer !== core.id && session.lives(peer) ? [{ peer, isDriving: speaker.isDriven }] : [];
+      return speaker && peer !== core.id && session.members.isOnline(peer)
+        ? [{ peer, isDriving: speaker.isDriven }]
+        : [];
     });
   }
 
@@ -208,11 +210,11 @@ export class Driver implements NetworkSpeaker {
     const now = (): Millis => systemClock.wall();
     const { members } = session.neighbours.presence;
     // The speaker's buffer ends with the song, so there is then no time to wait for membership's verdict.
-    const lengthMs = (await core.song(queue.queue.songs[queue.place.index] as SongId))?.durationMs ?? 0;
+    const lengthMs = (await core.songs.get(queue.queue.songs[queue.place.index] as SongId))?.durationMs ?? 0;
     const isUrgent = queue.place.positionMs > lengthMs - URGENT_MS;
     const isSilent = (peer: PeerId): boolean =>
       members.some((member) => member.peer === peer && systemClock.now() - member.lastDirectAt > SILENT_MS);
-    const isOnline = (peer: PeerId): boolean => session.lives(peer) && !(isUrgent && isSilent(peer));
+    const isOnline = (peer: PeerId): boolean => session.members.isOnline(peer) && !(isUrgent && isSilent(peer));
     if (!this.#choice.isOwnTurn(others, isOnline, now()) || systemClock.now() < this.#restsUntil) return;
     let decision: ReturnType<DriverChoice['decide']>;
     try {

@@ -29,12 +29,12 @@ export async function createRendererPaths(
   playUrls: PlayUrls,
   { song, client, contentTypes, fromMs, signal }: MediaRequest,
 ): Promise<Output<'POST /api/renderer-media'>> {
-  const known = await core.song(song);
-  const { music } = await core.session();
-  const encoding = known && (await music.encoding(song, { signal }));
+  const known = await core.songs.get(song);
+  const { streaming } = await core.session();
+  const encoding = known && (await streaming.encoding(song, { signal }));
   if (!known || !encoding) throw new PeerError('NOT_FOUND', 'there is no such song');
   const { cover = null } = known;
-  const format = await music.rendererFormat(encoding, { contentTypes, fromMs });
+  const format = await streaming.rendererFormat(encoding, { contentTypes, fromMs });
   // The renderer is told the content type in advance, so the URL must stay with this encoding.
   const playable = { song: encoding.id, requested: song, exact: true, original: false };
   const { url } = playUrls.create({ ...playable, ...conversionTo(format), renderer: { format, cover } }, client);

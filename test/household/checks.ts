@@ -24,7 +24,7 @@ export function met({ house, model }: World, { isRealTime = false } = {}): Promi
   return house.time.until(
     async () => {
       for (const { name } of model.online) {
-        const members = (await house.peer(name).core.session()).members();
+        const members = (await house.peer(name).core.session()).members.all();
         const seen = members.filter(({ state, apart }) => state === 'alive' && !apart).map(({ peer }) => peer);
         const expected = model.onlineOthersOf(name).map((other) => house.idOf(other.name));
         if (seen.sort().join() !== expected.sort().join())
@@ -52,8 +52,8 @@ export async function synced(world: World): Promise<void> {
   await house.time.until(async () => {
     const digests = new Map<number, string>();
     for (const { name, network } of model.online) {
-      const { music, catalog, replica } = await house.peer(name).core.session();
-      await music.ownRegisters.settled();
+      const { ownRegisters, catalog, replica } = await house.peer(name).core.session();
+      await ownRegisters.settled();
       await catalog.settled();
       if ((digests.get(network) ?? replica.digest) !== replica.digest)
         return [{ rule: 'agreement', text: `${name} doesn't get in sync with the other computers.` }];
@@ -71,7 +71,7 @@ async function copied({ house, model }: World): Promise<void> {
   await house.time.within(COPYING_MS, async () => {
     left = 0;
     for (const { name } of model.onePerNetwork) {
-      const { copies } = (await house.peer(name).core.session()).music;
+      const { copies } = await house.peer(name).core.session();
       left += Math.max(0, (copies.lastCounted?.toDo ?? 0) - (copies.space.shortfall?.songs ?? 0));
     }
     return left === 0 || left === uncopied.get(house);

@@ -5,6 +5,7 @@ import { GONE_SUFFIX, parseHoldingKey } from '../../../lib/music/song.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Members } from '../../members/members.ts';
 import { recordOf } from '../../replication/deletion-records.ts';
 import type { Replica } from '../../replication/replica.ts';
 import { parseDeletionKey } from '../../user-data/playlists/deleted.ts';
@@ -16,15 +17,16 @@ export interface DeletionWatcher {
   readonly clock: Pick<Clock, 'wall'>;
   readonly catalog: Pick<Catalog, 'library'>;
   readonly replica: Pick<Replica, 'write'>;
-  /** Whether a computer is known to write its own records. They may arrive just after the deletion. */
-  readonly writesRecords: (peer: PeerId) => boolean;
+  readonly members: Pick<Members, 'supports'>;
 }
 
 /** Call this after the catalog was told about the changes. */
 export async function recordDeletions(
   changes: readonly { readonly before?: Operation | undefined; readonly after: Operation }[],
-  { self, clock, catalog, replica, writesRecords }: DeletionWatcher,
+  { self, clock, catalog, replica, members }: DeletionWatcher,
 ): Promise<void> {
+  // A newer release's own records may arrive just after the deletion.
+  const writesRecords = (peer: PeerId): boolean => members.supports(peer, 'deletion-records');
   const deleted = changes.flatMap(({ before, after: { origin, key, value } }) => {
     const ids = value === null && origin !== self && !writesRecords(origin) ? parseHoldingKey(key) : undefined;
     return ids && before?.value ? [{ ...ids, key, description: before.value }] : [];

@@ -48,7 +48,7 @@ export class NetworkApi {
       open,
       code: open ? null : codeOf(current.key),
       apart: [...session.otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
-      copies: session.music.copies.wanted,
+      copies: session.copies.wanted,
       ...(belongings.came && { came: belongings.came }),
       ...(belongings.songsCame > 0 && { songsCame: belongings.songsCame }),
       ...exposureOf(session, this.#options.lans),

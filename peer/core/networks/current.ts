@@ -3,6 +3,7 @@
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { NetworkMove } from '../settings/pending-migrations.ts';
 import type { Session } from '../session/session.ts';
@@ -34,7 +35,7 @@ export class CurrentNetwork {
   #network: Network;
   /** The latest. */
   #session: Promise<Session> | undefined;
-  #changing: Promise<unknown> = Promise.resolve();
+  readonly #changes = new SerialQueue();
   #stopping = false;
   #retry: NodeJS.Timeout | undefined;
   #failures = 0;
@@ -54,7 +55,7 @@ export class CurrentNetwork {
     const latest = this.#session;
     if (!latest) throw new PeerError('CLOSED', 'spotify-peer is starting or stopping');
     return latest.catch(async (error: unknown) => {
-      await this.#changing; // it may be on its way back
+      await this.#changes.settled(); // it may be on its way back
       if (this.#stopping) throw error;
       if (this.#session === latest) this.#begin(this.#reopen());
       return this.#session as Promise<Session>;
@@ -70,14 +71,14 @@ export class CurrentNetwork {
   async settle(): Promise<Session | undefined> {
     this.#stopping = true;
     clearTimeout(this.#retry);
-    await this.#changing;
+    await this.#changes.settled();
     return this.#session?.catch(() => undefined);
   }
 
   /** Leaves the network and enters another. Where that fails, everything is as before.
    *  @throws PeerError DISK_FULL, whatever kept the other one from being entered, CLOSED where there was no way back either: the cause says why */
   change(network: Network, how: NetworkChange): Promise<void> {
-    return this.#inTurn(() => this.#enter(network, how));
+    return this.#changes.run(() => this.#enter(network, how));
   }
 
   /** Two cannot live with one identity: goes on with a new one in the same network. What was written under the old one stays. */
@@ -100,7 +101,7 @@ export class CurrentNetwork {
 
   /** Another session in the same network, after something that no session may see. */
   #beginAnew(prepare: () => Promise<void>): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#changes.run(async () => {
       if (this.#stopping) return;
       await prepare();
       // there is no way back to before, and what failed once may not fail again
@@ -110,17 +111,11 @@ export class CurrentNetwork {
     });
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const change = this.#changing.then(work);
-    this.#changing = change.catch(() => undefined);
-    return change;
-  }
-
   async #enter(network: Network, how: NetworkChange): Promise<void> {
     const { settings, log, onChange } = this.#options;
     if (this.#stopping) throw new PeerError('CLOSED', 'spotify-peer is stopping');
     const before = this.#network;
-    if (!how.along) await (await this.#session?.catch(() => undefined))?.music.prepareToLeave();
+    if (!how.along) await (await this.#session?.catch(() => undefined))?.prepareToLeave();
     try {
       await settings.saveNetwork(network, how.along ? before : undefined);
     } catch (cause) {
@@ -130,7 +125,7 @@ export class CurrentNetwork {
       const session = await this.#leaveFor(network);
       // who brings everything along has said already what lies on this machine
       if (how.along) void this.#share(session);
-      else await session.music.ownRegisters.reconcile();
+      else await session.ownRegisters.reconcile();
     } catch (error) {
       await settings.saveReturn(before, how.along ? network : undefined); // killed before it is written down, it tries the other one again
       await this.#share(await this.#goBack(before, error));
@@ -192,8 +187,8 @@ export class CurrentNetwork {
   }
 
   /** What lies on this machine is shared in every network that it is in. */
-  async #share({ music }: Session): Promise<void> {
-    await music.ownRegisters.reconcile().catch(this.#trouble('cannot compare the catalog with the disk'));
+  async #share({ ownRegisters }: Session): Promise<void> {
+    await ownRegisters.reconcile().catch(this.#trouble('cannot compare the catalog with the disk'));
   }
 
   readonly #trouble =

@@ -1,85 +1,71 @@
-// Connects the duties of this machine with the rest of its session: neighbours, music, and what people are told.
+// Opens the elections and roles, and connects them to the other members and to the event log.
 import type { PeerId } from '../../../lib/ids.ts';
 import { Duties } from '../../coordination/duties.ts';
 import { DutyTraffic } from '../../coordination/duty-traffic.ts';
 import { CoordinationReports } from '../../coordination/reports.ts';
 import type { Suggestions } from '../../recommendations/suggestions.ts';
 import { mayOpenEpoch } from '../../replication/epoch-budget.ts';
-import type { Replica } from '../../replication/replica.ts';
 import type { Change } from '../../replication/transaction.ts';
-import type { Neighbourhood } from '../../transport/transport.ts';
-import type { Music } from './music.ts';
-import type { SessionOptions } from './options.ts';
-import type { NetworkStores } from './stores.ts';
+import type { MemberParts } from './members.ts';
+import type { SessionContext } from './stores.ts';
 
-export interface OpenDutiesOptions {
-  /** Only its neighbours and its replica have to be there already. */
-  readonly session: {
-    readonly neighbours: Neighbourhood;
-    readonly replica: Replica;
-    readonly music: Music;
-    readonly suggestions: Suggestions;
-    readonly behind: number;
-    mayBeApart(peer: PeerId): boolean;
-  };
-  readonly options: SessionOptions;
-  readonly stores: NetworkStores;
-  readonly trouble: (what: string) => (error: unknown) => void;
+export interface RoleParts {
+  readonly roles: Duties;
+  /** Passes this computer's roles to others. Await it before `stop`, because it needs the connections. */
+  readonly handOver: () => Promise<void>;
 }
 
-export function openDuties({ session, options, stores, trouble }: OpenDutiesOptions): {
-  readonly duties: Duties;
-  readonly dutyTraffic: DutyTraffic;
-} {
-  const { identity, name, known, clock, log, roles, programs, httpPort, httpUrl, onChange } = options;
-  const { bootId, random, claims, stored, written } = stores;
-  const { neighbours, replica } = session;
-  const { paths } = neighbours;
-  const self = identity.peer;
+export function openRoles(
+  context: SessionContext & MemberParts,
+  later: () => { readonly suggestions: Suggestions },
+): RoleParts {
+  const { self, clock, log, store, replica, members, neighbours, httpPort, httpUrl, emit, shutdown, trouble } = context;
   const record = async (change: Change): Promise<void> => {
-    if (replica.head || (await mayOpenEpoch(stores.store, self, clock.wall()))) await replica.write([change]);
+    if (replica.head || (await mayOpenEpoch(store, self, clock.wall()))) await replica.write([change]);
   };
   const reports = new CoordinationReports({
-    self,
-    name,
-    nameOf: (peer) => known.nameOf(peer) ?? '',
+    ...context,
+    nameOf: (peer) => context.known.nameOf(peer) ?? '',
     wall: () => clock.wall(),
-    log,
-    written,
-    // A lone machine elects itself, and nobody needs to read that.
+    // A lone computer elects itself, which isn't worth an entry in the log.
     write: (change) => {
-      if (dutyTraffic.voters.size > 0) record(change).catch(trouble('cannot write the event log'));
+      if (traffic.voters.size > 0) record(change).catch(trouble('cannot write the event log'));
     },
   });
-  const duties: Duties = new Duties({
-    self,
-    bootId,
-    random,
-    clock,
-    claims,
-    stored,
-    roles,
-    programs,
+  const roles: Duties = new Duties({
+    ...context,
+    roles: context.allowedRoles,
     context: () => ({ httpPort, httpUrl }),
-    processService: (role) => (role === 'recommendations' ? session.suggestions.service : undefined),
-    isSynced: () => session.behind === 0,
-    links: () => [...dutyTraffic.voters].filter((peer) => neighbours.isLinked(peer)).length,
-    lives: (peer) => dutyTraffic.voters.has(peer),
-    ask: (peer, method, params) => paths.sync(peer, (link) => link.request(method, params)),
-    carryOut: (effect) => dutyTraffic.carryOut(effect),
+    processService: (role) => (role === 'recommendations' ? later().suggestions.service : undefined),
+    isSynced: () => replica.behind === 0,
+    links: () => [...traffic.voters].filter((peer) => neighbours.isLinked(peer)).length,
+    lives: (peer) => traffic.voters.has(peer),
+    ask: members.ask,
+    carryOut: (effect) => traffic.carryOut(effect),
     tell: (news) => reports.tell(news),
-    onRole: (change) => {
-      reports.role(change);
-      if (change.role === 'music') session.music.copies.role(change.state === 'held' ? change.token : undefined);
-    },
     onChange: () => {
-      dutyTraffic.nameRoles();
-      onChange('members');
+      traffic.nameRoles();
+      emit('members');
     },
     onService: (failure) => log('service', failure),
-    trouble,
   });
-  const mayVote = (peer: PeerId): boolean => !session.mayBeApart(peer) && !neighbours.presence.isDistant(peer);
-  const dutyTraffic: DutyTraffic = new DutyTraffic({ self, duties, neighbours, mayVote, clock, log, trouble });
-  return { duties, dutyTraffic };
+  roles.on('role', (change) => reports.role(change));
+  neighbours.serve(roles.handlers());
+  shutdown.addFirst(() => roles.stop());
+
+  const mayVote = (peer: PeerId): boolean => !members.mayBeApart(peer) && !members.isDistant(peer);
+  const traffic: DutyTraffic = new DutyTraffic({ ...context, duties: roles, mayVote });
+  members.on('state', (change) => traffic.memberChanged(change));
+  members.on('moved', (peer) => traffic.reviewVoter(peer));
+  neighbours.on('arrived', () => roles.feed({ kind: 'arrived' }));
+  neighbours.on('message', ({ peer, bootId, message }) => {
+    if (message.kind === 'beat') {
+      traffic.reviewVoter(peer);
+      // A beat that was still in the tunnel when a laptop came home names the coordinator of another LAN.
+      if (!message.distant) traffic.pulsed(peer, bootId, message.pulse, message.offer);
+    } else if (message.kind === 'pulse') traffic.pulsed(peer, bootId, message.pulse);
+    else if (message.kind !== 'operations' && traffic.voters.has(peer))
+      roles.feed(message.kind === 'pong' ? { kind: 'answered', peer } : { kind: 'message', from: peer, message });
+  });
+  return { roles, handOver: () => traffic.handOver() };
 }

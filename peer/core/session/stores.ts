@@ -1,11 +1,13 @@
-// Opens what this machine holds of one network: the replicated table, the cache, and the greatest term that it knows.
+// Opens this computer's data for one network: the replica, the cache, and the highest election term that it knows.
 import { awakeClock } from '../../../lib/awake.ts';
+import type { Identity } from '../../../lib/crypto/identity.ts';
 import { Keyring } from '../../../lib/crypto/keyring.ts';
 import { messageOf } from '../../../lib/errors.ts';
-import { type BootId, randomId } from '../../../lib/ids.ts';
+import { type BootId, type PeerId, randomId } from '../../../lib/ids.ts';
+import type { Trouble } from '../../../lib/log.ts';
 import type { Coordinatorship } from '../../../lib/protocol/roles.ts';
 import { type Random, seededRandom } from '../../../lib/random.ts';
-import { eachStep } from '../../../lib/shutdown.ts';
+import type { Shutdown } from '../../../lib/shutdown.ts';
 import { NetworkCache } from '../../../storage/cache/network-cache.ts';
 import { ClaimStore } from '../../../storage/claim-store.ts';
 import { stateOf } from '../../../storage/network-states.ts';
@@ -15,9 +17,12 @@ import { type Written, writtenBefore } from '../../coordination/reports.ts';
 import { type NetworkEffect, Replica } from '../../replication/replica.ts';
 import type { SessionOptions } from './options.ts';
 
-export interface NetworkStores {
+/** The options, the stores and the shutdown stack, which every part of a session receives. */
+export interface SessionContext extends SessionOptions {
+  readonly identity: Identity;
+  readonly self: PeerId;
   readonly keys: Keyring;
-  /** Id of this session, by which others tell a restart. */
+  /** The id of this session, by which other peers detect a restart. */
   readonly bootId: BootId;
   readonly random: Random;
   readonly cache: NetworkCache;
@@ -25,39 +30,47 @@ export interface NetworkStores {
   readonly replica: Replica;
   readonly claims: ClaimStore;
   readonly seenDeletions: SeenDeletions;
-  /** Greatest term seen by earlier sessions. */
+  /** The highest term seen by earlier sessions. */
   readonly stored: Coordinatorship;
-  /** Numbers of the events of coordination that earlier sessions wrote. */
+  /** The numbers of the coordination events that earlier sessions wrote. */
   readonly written: Written;
-  close(): Promise<void>;
+  readonly shutdown: Shutdown;
+  /** Steps that run after the replica has closed, when no more changes can arrive. */
+  readonly afterReplica: Shutdown;
+  /** Logs nothing once the shutdown has begun, when failures are expected. */
+  readonly trouble: Trouble;
 }
 
-/** @param carryOut receives what the replica cannot do itself */
-export async function openNetworkStores(
-  { identity: { peer: self }, network, clock, database, music, log }: SessionOptions,
+/** @param carryOut receives the replica's effects on the network */
+export async function openStores(
+  options: SessionOptions,
+  shutdown: Shutdown,
   carryOut: (effect: NetworkEffect) => void,
-): Promise<NetworkStores> {
+): Promise<SessionContext> {
+  const { settings, network, clock, database, machine, log } = options;
+  const { identity } = settings;
+  const self = identity.peer;
   const keys = new Keyring(network, { wall: () => clock.wall() });
   const { hash } = keys.current;
-  const cache = await NetworkCache.open(hash, music.caches);
-  let close = (): Promise<void> => cache.close();
-  try {
-    const store = new OperationStore(database, await stateOf(database, hash));
-    const bootId = randomId<BootId>();
-    const random = seededRandom(Number.parseInt(bootId.slice(0, 12), 16));
-    const replica = await Replica.open({ self, store, clock, random, carryOut });
-    close = () => eachStep([() => replica.close(), () => cache.close()]);
-    const seenDeletions = await SeenDeletions.open(database, {
-      clock: awakeClock(clock),
-      onError: (error) => log('trouble', { what: 'cannot save the age of the trash', why: messageOf(error) }),
-    });
-    close = () => eachStep([() => replica.close(), () => seenDeletions.close(), () => cache.close()]);
-    const claims = new ClaimStore(database, hash);
-    const written = await writtenBefore(self, (prefix) => store.registers(prefix));
-    const stored = await claims.load();
-    return { keys, bootId, random, cache, store, replica, claims, seenDeletions, stored, written, close };
-  } catch (error) {
-    await close().catch(() => undefined); // the first error is the one to tell
-    throw error;
-  }
+  const cache = await NetworkCache.open(hash, machine.caches);
+  shutdown.add(() => cache.close());
+  const afterReplica = shutdown.nested();
+  const store = new OperationStore(database, await stateOf(database, hash));
+  const bootId = randomId<BootId>();
+  const random = seededRandom(Number.parseInt(bootId.slice(0, 12), 16));
+  const replica = await Replica.open({ self, store, clock, random, carryOut });
+  shutdown.add(() => replica.close());
+  const seenDeletions = await SeenDeletions.open(database, {
+    clock: awakeClock(clock),
+    onError: (error) => log('trouble', { what: 'cannot save the age of the trash', why: messageOf(error) }),
+  });
+  afterReplica.add(() => seenDeletions.close());
+  const claims = new ClaimStore(database, hash);
+  const written = await writtenBefore(self, (prefix) => store.registers(prefix));
+  const stored = await claims.load();
+  const trouble: Trouble = (what) => (error) => {
+    if (!shutdown.hasBegun) log('trouble', { what, why: messageOf(error) });
+  };
+  const stores = { cache, store, replica, claims, seenDeletions, stored, written };
+  return { ...options, ...stores, identity, self, keys, bootId, random, shutdown, afterReplica, trouble };
 }

@@ -16,7 +16,7 @@ import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
 import { FileAnnouncer, type ScanChange } from '../../replication/file-announcer.ts';
 import { SentBytes } from '../../sharing/sent-bytes.ts';
 import { Originals } from '../../verification/originals.ts';
-import type { MachineMusic } from '../session/music.ts';
+import type { MachineMusic } from '../session/options.ts';
 import { PlaybackGuard } from '../../streaming/playback-guard.ts';
 import { Sample } from '../../streaming/sample.ts';
 import type { Session } from '../session/session.ts';
@@ -110,7 +110,7 @@ export class OwnMusic implements MachineMusic {
       clock,
       songs: () => latest()?.catalog.counts.songs ?? 0,
       expectsSongs: () => {
-        const members = latest()?.members();
+        const members = latest()?.members.all();
         return (
           !members || members.some(({ state, inSync, apart }) => state === 'alive' && !inSync && apart === undefined)
         );
@@ -185,8 +185,8 @@ export class OwnMusic implements MachineMusic {
       ).catalog.loaded;
       const isWhole = await this.#scanner.start();
       if (!isWhole) return; // this machine stops
-      const { music, catalog } = await session();
-      await music.ownRegisters.reconcile();
+      const { ownRegisters, catalog } = await session();
+      await ownRegisters.reconcile();
       await catalog.settled();
       this.#scanned = true;
       this.sample.start();
@@ -198,14 +198,14 @@ export class OwnMusic implements MachineMusic {
   }
 
   async #share(change: ScanChange): Promise<void> {
-    const { ownRegisters, unreadable } = (await this.#options.session()).music;
+    const { ownRegisters, unreadable } = await this.#options.session();
     await this.#announcer.announce(change, ownRegisters);
     unreadable.scanned([change.before, change.after].flatMap((file) => file?.description ?? []));
   }
 
   /** A session that fails to start needs no notice, because the next one looks for itself. */
   #tellUnreadable(): void {
-    const telling = this.#options.session().then(({ music }) => music.unreadable.changed());
+    const telling = this.#options.session().then(({ unreadable }) => unreadable.changed());
     telling.catch(() => undefined);
   }
 

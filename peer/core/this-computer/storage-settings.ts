@@ -70,7 +70,7 @@ export class StorageSettings {
 
   async describe(): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
-    const { catalog, music } = await current.session();
+    const { catalog, copies } = await current.session();
     await catalog.complete();
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
     for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
@@ -84,13 +84,13 @@ export class StorageSettings {
       isFolderChosen: location.isChosen,
       isFolderMissing: location.isMissing,
       cacheBytes: location.cacheBytes,
-      ...music.cacheUse,
+      ...copies.cacheUse,
       freeBytes: disk ? disk.bavail * disk.bsize : 0,
       fullCopy: settings.copies.full === true,
       verify: settings.copies.verify !== false,
       ...totals,
       offsite: {
-        ...music.copies.offsite,
+        ...copies.offsite,
         ...(settings.copies.offsite && location.isMissing && { state: 'disk-missing' }),
         bytesPerSecond: settings.copies.offsiteBytesPerSecond ?? OFFSITE_RATE.default,
       },
@@ -129,7 +129,7 @@ export class StorageSettings {
         location.cacheBytes = cacheBytes;
       }
       await location.updateLimit();
-      await (await current.session()).music.resizeCache();
+      await (await current.session()).resizeCache();
     });
   }
 

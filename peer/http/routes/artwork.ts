@@ -17,7 +17,7 @@ export async function coverOf(
   id: string,
   { size, jpeg }: { readonly size: number | undefined; readonly jpeg?: boolean },
 ): Promise<{ readonly picture: Uint8Array; readonly type: string }> {
-  const { pictures } = (await core.session()).music;
+  const { pictures } = (await core.session()).sharing;
   // Other clients may wait for the same small picture. So it is made even if this client disconnects.
   const picture = await (size === undefined
     ? pictures.cover(id, goneSignal(reply))
@@ -34,7 +34,7 @@ export const artworkHandlers: Handlers<typeof artworkRoutes> = {
   },
 
   'GET /api/songs/:id/lyrics': async ({ params, reply, core }) => {
-    const { pictures } = (await core.session()).music;
+    const { pictures } = (await core.session()).sharing;
     const lyrics = await pictures.lyrics(params.id, goneSignal(reply));
     if (lyrics === null) throw new PeerError('NOT_FOUND', 'there are no lyrics for this song');
     return lyrics;

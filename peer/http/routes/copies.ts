@@ -16,23 +16,23 @@ function visibleTo(viewer: Viewer, pins: readonly PinnedCollectionJson[]): Pinne
 
 export const copyHandlers: Handlers<typeof copyRoutes> = {
   'GET /api/safe': async ({ query, core, access, request }) => {
-    const safe = await (await core.session()).copies.safe(query.peer);
+    const safe = await (await core.session()).copiesApi.safe(query.peer);
     return access.isMachine(request) ? safe : withoutFolderNames(safe);
   },
 
-  'GET /api/pins': async ({ core }) => (await core.session()).copies.pins(),
+  'GET /api/pins': async ({ core }) => (await core.session()).copiesApi.pins(),
 
-  'POST /api/pins': async ({ body, core }) => (await core.session()).copies.pin(body.song, body.pinned),
+  'POST /api/pins': async ({ body, core }) => (await core.session()).copiesApi.pin(body.song, body.pinned),
 
   'GET /api/pins/collections': async (call) =>
-    visibleTo(await viewerOf(call), await (await call.core.session()).music.copies.offline.list()),
+    visibleTo(await viewerOf(call), await (await call.core.session()).copies.offline.list()),
 
   'POST /api/pins/collections': async (call) => {
     const { kind, pinned } = call.body;
     const viewer = await viewerOf(call);
     const id = kind === 'likes' ? await readableProfile(call, call.body.id) : call.body.id;
     if (kind === 'playlist' && pinned) viewer.playlist(id as PlaylistId);
-    const { offline } = (await call.core.session()).music.copies;
+    const { offline } = (await call.core.session()).copies;
     await offline.set({ kind, id }, pinned);
     call.core.emit('cache');
     return visibleTo(viewer, await offline.list());
@@ -44,9 +44,9 @@ export const copyHandlers: Handlers<typeof copyRoutes> = {
 
   'POST /api/storage/folder': ({ body, core }) => core.storage.moveTo(body.folder),
 
-  'GET /api/leave': async ({ core }) => (await core.session()).copies.leaving(),
+  'GET /api/leave': async ({ core }) => (await core.session()).copiesApi.leaving(),
 
-  'POST /api/leave': async ({ body, core }) => (await core.session()).copies.setLeaving(body.leaving),
+  'POST /api/leave': async ({ body, core }) => (await core.session()).copiesApi.setLeaving(body.leaving),
 
-  'POST /api/network/set': async ({ body, core }) => (await core.session()).copies.setCopies(body.copies),
+  'POST /api/network/set': async ({ body, core }) => (await core.session()).copiesApi.setCopies(body.copies),
 };

@@ -27,7 +27,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
     const things = await songData(core, ({ hidden }) => hidden.of(who));
     const { recordings } = (await core.session()).catalog;
     for (const { what, id: thing, name, at } of things) {
-      const found = what === 'song' ? await core.song(parseId<SongId>(thing)) : null;
+      const found = what === 'song' ? await core.songs.get(parseId<SongId>(thing)) : null;
       const title = what === 'song' ? (found ?? recordings.missing(thing as SongId))?.title : undefined;
       shown.push({ what, id: thing, name: title ?? name, hiddenAtMs: at, song: found });
     }

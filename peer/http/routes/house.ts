@@ -14,7 +14,7 @@ async function songsPlayed(
   activities: ReadonlyMap<PeerId, Activity>,
 ): Promise<ReadonlyMap<string, SongJson>> {
   const ids = new Set([...activities.values()].flatMap(({ listeners }) => listeners.map(({ song }) => song)));
-  const songs = await core.songs([...ids]);
+  const songs = await core.songs.getMany([...ids]);
   return new Map(songs.flatMap((song) => (song === null ? [] : [[song.id, song]])));
 }
 

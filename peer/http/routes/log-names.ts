@@ -9,7 +9,7 @@ type NamingPeer = Pick<Core, 'eventLog' | 'people' | 'songs'>;
 export async function withEventNames(peer: NamingPeer, events: readonly EventJson[]): Promise<readonly EventJson[]> {
   const ids = [...new Set(events.map(({ song }) => song).filter((song) => typeof song === 'string'))] as SongId[];
   const [songs, { playlists, profiles }] = await Promise.all([
-    peer.songs(ids),
+    peer.songs.getMany(ids),
     peer.people((people) => ({
       playlists: new Map<unknown, string>(people.playlists.all().map(({ id, shownName }) => [id, shownName])),
       profiles: new Map<unknown, string>(people.profiles.all().map(({ profile, name }) => [profile, name])),

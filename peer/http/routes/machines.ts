@@ -19,7 +19,7 @@ export const machineHandlers: Handlers<typeof machineRoutes> = {
       client: addressOf(request),
       host: hostnameOf(request.headers.host ?? '') ?? '',
     });
-    const others = secure ? [] : (await core.session()).webMachines(browser);
+    const others = secure ? [] : (await core.session()).members.webAddresses(browser);
     const visitor = await access.visitorOf(request);
     const ownUrl = `${secure ? 'https' : 'http'}://${request.headers.host}`;
     return {

@@ -13,7 +13,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     const { queue, waiting, there, guests, link, startedBy } = await core.party.now();
     const playing = queue?.queue.songs[queue.place.index];
     const ids = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
-    const songs = new Map((await core.songs(ids)).map((song, i) => [ids[i], song]));
+    const songs = new Map((await core.songs.getMany(ids)).map((song, i) => [ids[i], song]));
     const nameOf = await core.people(({ profiles }) => profiles.nameOf);
     const isGuest = visitor.kind === 'guest';
     const mayInvite = visitor.kind === 'machine' || (visitor.kind === 'person' && visitor.account.rank !== 'guest');
@@ -47,7 +47,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     written(core.party.vote(profileNamed(body.profile), body.song, body.isFor !== false)),
 
   'GET /api/party/search': async ({ query, core }) => {
-    const { songs } = await core.search(query.q.trim(), { limit: FOUND, offset: 0 });
+    const { songs } = await core.songs.search(query.q.trim(), { limit: FOUND, offset: 0 });
     return { songs };
   },
 

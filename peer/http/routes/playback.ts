@@ -61,7 +61,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/queues/:person/:id/songs': async (call) => {
     const { queue } = await queueNamed(call, call.params);
-    return (await call.core.songs(queue.songs)).filter((song) => song !== null);
+    return (await call.core.songs.getMany(queue.songs)).filter((song) => song !== null);
   },
 
   'GET /api/queues/:person/:id/entries': async (call) =>

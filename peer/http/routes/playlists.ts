@@ -246,7 +246,7 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
     return {
       total: found.length,
       durationMs,
-      songs: [...(await core.songs(found.slice(0, limit)))],
+      songs: [...(await core.songs.getMany(found.slice(0, limit)))],
       fitting,
       left: [...left],
       library,

@@ -69,20 +69,22 @@ export const playHandlers: Handlers<typeof playRoutes> = {
   'GET /api/history/recent': async (call) => {
     const { profile, limit = HISTORY_LIMIT_DEFAULT } = call.query;
     const who = await readableProfile(call, profile);
-    const { catalog, lives } = await call.core.session();
+    const { catalog, members } = await call.core.session();
     const library = await catalog.library();
-    return songData(call.core, ({ plays }) => recentlyPlayed(plays.timesByStoredId(who), { library, lives, limit }));
+    return songData(call.core, ({ plays }) =>
+      recentlyPlayed(plays.timesByStoredId(who), { library, isOnline: members.isOnline, limit }),
+    );
   },
 
   'GET /api/history/top': async (call) => {
     const { profile, from = 0, to = Infinity, limit = HISTORY_LIMIT_DEFAULT } = call.query;
     const who = await readableProfile(call, profile);
     if (to < from) throw new PeerError('BAD_USAGE', 'the period ends before it starts; swap "from" and "to"');
-    const { catalog, lives } = await call.core.session();
+    const { catalog, members } = await call.core.session();
     const library = await catalog.library();
     return songData(call.core, ({ plays }) => {
       const played = { byRecording: plays.timesByRecording(who), byStoredId: plays.timesByStoredId(who) };
-      return mostPlayedIn({ from, to }, played, { library, lives, limit });
+      return mostPlayedIn({ from, to }, played, { library, isOnline: members.isOnline, limit });
     });
   },
 
@@ -99,7 +101,9 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     const session = await core.session();
     const open = session.household.joining.filter(({ state }) => state !== 'joined');
     const older = hasAccounts
-      ? (await session.withoutPrivacy()).filter((id) => !open.some(({ peer }) => peer === id))
+      ? (await session.privacySupport.lacking(session.members.online())).filter(
+          (id) => !open.some(({ peer }) => peer === id),
+        )
       : [];
     return {
       available: hasAccounts,

@@ -8,14 +8,14 @@ import { pageOf, written } from '../shared.ts';
 
 export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   'GET /api/trash': async ({ query, core }) => {
-    const { catalog, music, lives } = await core.session();
+    const { catalog, trash, members } = await core.session();
     await catalog.settled();
-    await music.trash.settled();
+    await trash.settled();
     const library = await catalog.library();
-    return toTrashJson(music.trash.songs, { library, lives, page: (songs) => pageOf(songs, query) });
+    return toTrashJson(trash.songs, { library, isOnline: members.isOnline, page: (songs) => pageOf(songs, query) });
   },
 
-  'POST /api/trash/empty': async ({ core }) => written((await core.session()).music.trash.empty()),
+  'POST /api/trash/empty': async ({ core }) => written((await core.session()).trash.empty()),
 
   'GET /api/verify': ({ core }) => core.verification.latest,
 

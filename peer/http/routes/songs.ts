@@ -26,7 +26,7 @@ function checkFormat(format: 'wav' | undefined, original: boolean): void {
 }
 
 export const songHandlers: Handlers<typeof songRoutes> = {
-  'GET /api/songs/:id': async ({ params, core }) => found(await core.song(params.id), 'song'),
+  'GET /api/songs/:id': async ({ params, core }) => found(await core.songs.get(params.id), 'song'),
 
   'GET /api/songs/:id/audio': ({ params, query, core, playUrls, request, reply }) => {
     const { file, original = false, format, next } = query;
@@ -38,7 +38,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
   },
 
   'GET /api/transcoding': async ({ core }) => ({
-    formats: [...(await (await core.session()).music.transcoder.formats())],
+    formats: [...(await (await core.session()).streaming.transcoder.formats())],
   }),
 
   // Random bytes can't be compressed on the way. The header lets another computer's page read the timing.
@@ -51,9 +51,9 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const { song, file, original = false, format, next } = body;
     const transcoding = transcodingOf(body);
     checkFormat(format, original);
-    found(await core.song(song), 'song');
+    found(await core.songs.get(song), 'song');
     if (transcoding) await transcoderFor(core, transcoding);
-    await (await core.session()).music.checkDecodable(song, format);
+    await (await core.session()).streaming.checkDecodable(song, format);
     const visitor = await access.visitorOf(request);
     return playUrls.create({
       ...(visitor.kind === 'person' && { login: visitor.login }),

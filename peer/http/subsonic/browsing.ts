@@ -141,7 +141,7 @@ export const browsing: Endpoints = {
     return { album: { ...album, song } };
   },
   getSong: async (call) => {
-    const song = found(await call.peer.song(songIdOf(call.parameters.text('id'))), 'song');
+    const song = found(await call.peer.songs.get(songIdOf(call.parameters.text('id'))), 'song');
     return { song: (await toSubsonicSongs(call, [song]))[0] };
   },
   getMusicDirectory: async (call) => ({ directory: await directory(call, call.parameters.text('id')) }),

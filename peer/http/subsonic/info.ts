@@ -17,7 +17,7 @@ const SONGS_PER_ARTIST = 3;
 /** The protocol also accepts the id of one of the artist's songs or albums. */
 async function artistIdIn({ peer, parameters }: Call): Promise<string | undefined> {
   const thing = parseSubsonicId(parameters.text('id'));
-  if (thing?.kind === 'song') return (await peer.song(thing.id as SongId))?.artists?.[0]?.id;
+  if (thing?.kind === 'song') return (await peer.songs.get(thing.id as SongId))?.artists?.[0]?.id;
   if (thing?.kind === 'album') return (await (await peer.session()).library.album(thing.id))?.album.artists[0]?.id;
   return thing?.kind === 'artist' ? thing.id : undefined;
 }
@@ -48,7 +48,7 @@ async function artistInfo(call: Call): Promise<Content> {
 /** The protocol also accepts the id of one of the album's songs. */
 async function albumInfo({ peer, parameters }: Call): Promise<Content> {
   const thing = parseSubsonicId(parameters.text('id'));
-  const id = thing?.kind === 'song' ? (await peer.song(thing.id as SongId))?.albumId : thing?.id;
+  const id = thing?.kind === 'song' ? (await peer.songs.get(thing.id as SongId))?.albumId : thing?.id;
   const page = id?.startsWith('al-') ? await (await peer.session()).library.album(id) : null;
   return { albumInfo: { musicBrainzId: page?.album.musicBrainzId } };
 }

@@ -47,7 +47,7 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
       `no speaker is available: turn one on in a computer's Settings, or run \`${command()} start --speaker\``,
     );
   const queue = queues.find((one) => one.devices.includes(speaker.id));
-  const found = await peer.songs(queue?.queue.songs ?? []);
+  const found = await peer.songs.getMany(queue?.queue.songs ?? []);
   return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };
 }
 

@@ -109,7 +109,7 @@ const starredAs =
 
 /** Songs by their ids, without those that nobody has any more. */
 export async function songsOf({ peer }: Pick<Call, 'peer'>, ids: readonly SongId[]): Promise<SongJson[]> {
-  return (await peer.songs(ids)).filter((song) => song !== null);
+  return (await peer.songs.getMany(ids)).filter((song) => song !== null);
 }
 
 /** Some apps send `""` for all. */
@@ -124,7 +124,7 @@ async function search(call: Call, show: typeof toSubsonicAlbums): Promise<Conten
   const albumQuery = { words, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
   const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
   const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.albums(albumQuery);
-  const { songs } = page.limit === 0 ? { songs: [] } : await call.peer.search(words, page);
+  const { songs } = page.limit === 0 ? { songs: [] } : await call.peer.songs.search(words, page);
   return {
     artist: await toSubsonicArtists(call, artists),
     album: await show(call, albums),
@@ -162,7 +162,7 @@ export const lists: Endpoints = {
       .filter(Boolean)
       .join(' ');
     const page = pageIn(call, { size: 'count', usual: FOUND });
-    const { total, songs } = await call.peer.search(words, page);
+    const { total, songs } = await call.peer.songs.search(words, page);
     const match = await toSubsonicSongs(call, songs);
     return { searchResult: { offset: page.offset, totalHits: total ?? songs.length, match } };
   },

@@ -33,10 +33,10 @@ export async function sendOriginal(
 ): Promise<null> {
   const { peer, request, reply } = call;
   const gone = goneSignal(reply);
-  const { machines, providers } = found(await peer.song(song), 'song');
+  const { machines, providers } = found(await peer.songs.get(song), 'song');
   // `machines` also counts computers that only have another encoding.
-  const { lives } = await peer.session();
-  const isOnline = machines !== 0 && (!exact || providers.some((provider) => lives(provider as PeerId)));
+  const { members } = await peer.session();
+  const isOnline = machines !== 0 && (!exact || providers.some((provider) => members.isOnline(provider as PeerId)));
   if (!isOnline) throw new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT);
   const source = found(await peer.audio(song, { ...streamOfCall(call), original: true, exact, signal: gone }), 'song');
   await sendAudio(request, reply, source, { download, gone });
@@ -70,7 +70,7 @@ async function resolveCoverId(call: Call, shown: string): Promise<string | null>
     case 'cover':
       return thing.id;
     case 'song':
-      return (await peer.song(thing.id as SongId))?.cover ?? null;
+      return (await peer.songs.get(thing.id as SongId))?.cover ?? null;
     case 'album':
       return (await library.album(thing.id))?.album.cover ?? null;
     case 'artist':
@@ -88,7 +88,7 @@ async function sendCover(call: Call): Promise<null> {
   const shown = parameters.text('id');
   const size = parameters.maybeWhole('size') || undefined;
   const id = shown === NO_COVER ? null : await resolveCoverId(call, shown);
-  const { pictures } = (await peer.session()).music;
+  const { pictures } = (await peer.session()).sharing;
   const read = (): Promise<Uint8Array | null> => pictures.cover(id ?? '', AbortSignal.timeout(COVER_TIMEOUT_MS));
   const picture =
     id === null ? null : await (size === undefined ? read() : small.get(id, size, read)).catch(() => null);
@@ -104,7 +104,7 @@ async function sendCover(call: Call): Promise<null> {
 // --- lyrics
 
 async function lyricsOf({ peer, reply }: Call, song: SongId): Promise<LyricsJson | null> {
-  return (await peer.session()).music.pictures.lyrics(song, goneSignal(reply)).catch((error: unknown) => {
+  return (await peer.session()).sharing.pictures.lyrics(song, goneSignal(reply)).catch((error: unknown) => {
     // Lyrics on an offline machine count as none, because apps request them for every song.
     if (error instanceof PeerError) return null;
     throw error;
@@ -114,7 +114,8 @@ async function lyricsOf({ peer, reply }: Call, song: SongId): Promise<LyricsJson
 async function lyricsByNames(call: Call): Promise<Content> {
   const { peer, parameters } = call;
   const [artist = '', title = ''] = [parameters.maybeText('artist'), parameters.maybeText('title')];
-  const { songs } = title === '' ? { songs: [] } : await peer.search(`${artist} ${title}`, { limit: 1, offset: 0 });
+  const { songs } =
+    title === '' ? { songs: [] } : await peer.songs.search(`${artist} ${title}`, { limit: 1, offset: 0 });
   const [song] = songs;
   const lyrics = song && (await lyricsOf(call, song.id as SongId));
   return {
@@ -125,7 +126,7 @@ async function lyricsByNames(call: Call): Promise<Content> {
 }
 
 async function structuredLyrics(call: Call): Promise<Content[]> {
-  const song = found(await call.peer.song(songIdOf(call.parameters.text('id'))), 'song');
+  const song = found(await call.peer.songs.get(songIdOf(call.parameters.text('id'))), 'song');
   const isEnhanced = call.parameters.flag('enhanced', false);
   const lyrics = await lyricsOf(call, song.id as SongId);
   if (lyrics === null) return [];

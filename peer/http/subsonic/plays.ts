@@ -28,7 +28,7 @@ function setPlaying(call: Call, song: SongId, how: { readonly state: PlayerState
 
 /** An app that got no answer tells another machine. The time of a play makes both one. */
 async function record({ peer, who }: Call, song: SongId, at: WallClock | undefined): Promise<void> {
-  const listenedMs = (await peer.song(song))?.durationMs ?? 0;
+  const listenedMs = (await peer.songs.get(song))?.durationMs ?? 0;
   await peer.people(({ plays: all }) => all.played(who, song, { listenedMs, at, once: at !== undefined }));
 }
 
@@ -55,7 +55,7 @@ async function reportPlayback(call: Call): Promise<Content> {
   if (!STATES.has(state)) throw new Refusal('other', 'unknown playback state');
   setPlaying(call, song, { state, positionMs });
   if (state !== 'stopped' || parameters.flag('ignoreScrobble', false)) return {};
-  const durationMs = (await peer.song(song))?.durationMs ?? 0;
+  const durationMs = (await peer.songs.get(song))?.durationMs ?? 0;
   if (positionMs >= Math.min(PLAYED_MS_MAX, durationMs / 2 || PLAYED_MS_MAX)) await record(call, song, undefined);
   return {};
 }

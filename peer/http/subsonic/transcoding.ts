@@ -44,9 +44,9 @@ interface Wish {
 type Source = SongJson & { readonly audio: SongId };
 
 async function sourceOf({ peer, reply }: Call, id: SongId, stream: StreamRequest): Promise<Source> {
-  const { music } = await peer.session();
-  const encoding = found((await music.encoding(id, { ...stream, signal: goneSignal(reply) })) ?? null, 'song');
-  return { ...found(await peer.song(encoding.id), 'song'), audio: audioIdOf(encoding.shown.description) };
+  const { streaming } = await peer.session();
+  const encoding = found((await streaming.encoding(id, { ...stream, signal: goneSignal(reply) })) ?? null, 'song');
+  return { ...found(await peer.songs.get(encoding.id), 'song'), audio: audioIdOf(encoding.shown.description) };
 }
 
 const sendAsItIs = (call: Call, { id }: Source): Promise<null> =>
@@ -71,7 +71,7 @@ async function sendTranscoded(call: Call, song: Source, target: Target): Promise
   const { peer, request, reply } = call;
   const gone = goneSignal(reply);
   const original = originalOf(call, song);
-  const transcoder = (await peer.session()).music.transcoder;
+  const transcoder = (await peer.session()).streaming.transcoder;
   // a player that begins with a part wants to seek, which takes a whole file
   const isPart = request.method === 'GET' && !/^(bytes=0-)?$/.test(request.headers.range ?? '');
   const make = async () => transcoder.whole(original, target, gone).catch(() => undefined);
@@ -87,7 +87,7 @@ async function sendTranscoded(call: Call, song: Source, target: Target): Promise
 
 /** @param target undefined leaves the sound as it is, if its format allows that */
 async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: Target): Promise<null> {
-  const transcoder = (await call.peer.session()).music.transcoder;
+  const transcoder = (await call.peer.session()).streaming.transcoder;
   const { size } = await transcoder.formats();
   if (size === 0) return sendAsItIs(call, song);
   const output = target ? transcoded(target) : (cut(song.codec) ?? transcoded(targetOf(USUAL, 0)));
@@ -167,21 +167,21 @@ export const transcoding: Endpoints = {
     if (['', 'raw'].includes(format) && kbpsMax === 0 && fromSeconds === 0)
       return sendOriginal(call, id, { download: false, exact: false });
     const song = await sourceOf(call, id, streamOfCall(call));
-    const { transcoder } = (await peer.session()).music;
+    const { transcoder } = (await peer.session()).streaming;
     const able = await transcoder.formats();
     return send(call, song, fromSeconds, targetFor(song, { format, kbpsMax }, able));
   },
   getTranscodeStream: async (call) => {
     const { parameters, peer } = call;
     const target = targetOfDecision(parameters.text('transcodeParams'));
-    const { transcoder } = (await peer.session()).music;
+    const { transcoder } = (await peer.session()).streaming;
     const able = await transcoder.formats();
     const isAble = target !== undefined && able.has(target.format);
     const song = await mediaOf(call, streamOfCall(call));
     return send(call, song, parameters.maybeWhole('offset') ?? 0, isAble ? target : undefined);
   },
   getTranscodeDecision: async (call) => {
-    const { transcoder } = (await call.peer.session()).music;
+    const { transcoder } = (await call.peer.session()).streaming;
     const able = await transcoder.formats();
     return { transcodeDecision: decisionOf(await mediaOf(call, {}), call.request.body, able) };
   },

@@ -23,7 +23,7 @@ export function mpvSpeaker({ host, program, arguments: more = [], ...options }: 
   async function trackOf(song: SongJson, previous?: SongJson): Promise<Track> {
     const gainDb = gainOf(song, previous);
     try {
-      await (await core.session()).music.checkDecodable(song.id as SongId, undefined);
+      await (await core.session()).streaming.checkDecodable(song.id as SongId, undefined);
       const { url } = http.playUrls.create({ song: song.id as SongId, original: false });
       return { url: new URL(url, http.url).href, gainDb };
     } catch (error) {

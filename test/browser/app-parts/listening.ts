@@ -270,6 +270,6 @@ appTest('plays and skips are those of the listener, who never hears what they hi
   t.same(value.plays.map(({ song, plays }: any) => `${song.title} ${plays}`).sort(), ['Ding 1', 'Dong 1']);
   const { profile } = profileNamed('Clara');
   const skipped = await kitchen.core.people(({ plays }) => [...plays.skipsOf(profile).keys()]);
-  const titles = await Promise.all(skipped.map(async (song) => (await kitchen.core.song(song))?.title));
+  const titles = await Promise.all(skipped.map(async (song) => (await kitchen.core.songs.get(song))?.title));
   t.same(titles.sort(), ['Driftwood', 'Low Tide']);
 });

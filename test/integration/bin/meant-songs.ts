@@ -34,9 +34,9 @@ t.test('every command takes the same song, and lists the other hits on stderr', 
   }));
   const { core, data, ids } = await startLonePeer(t, { songs: tags });
   const [first, , exactly] = ids;
-  const songs = (await core.songs(ids)).filter((one) => one !== null);
+  const songs = (await core.songs.getMany(ids)).filter((one) => one !== null);
   // The exact title has to be the last hit, whatever the real search would rank first.
-  replace(t, core, 'search', async (words, { limit }) => {
+  replace(t, core.songs, 'search', async (words, { limit }) => {
     const matches = songs.filter(({ title }) => title.toLowerCase().includes(words.toLowerCase()));
     return { total: matches.length, songs: matches.slice(0, limit) };
   });

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import t from 'tap';
 import { missingInterfaces } from '../../../bin/options/missing-interfaces.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { Music } from '../../../peer/core/session/music.ts';
+import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
 import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -54,13 +54,13 @@ t.test('start says that it waits for a missing interface', async (t) => {
 
 t.test('a peer whose interface is missing uses no other one, however long its start takes', async (t) => {
   const one = await startPeerOf(t, await home(t), { name: 'one' });
-  const { open } = Music.prototype;
-  t.teardown(() => (Music.prototype.open = open));
+  const { reconcileCopies } = OwnRegisters.prototype;
+  t.teardown(() => (OwnRegisters.prototype.reconcileCopies = reconcileCopies));
   // the next to start has a slow disk, and hears others meanwhile
-  Music.prototype.open = async function (this: Music) {
-    Music.prototype.open = open;
+  OwnRegisters.prototype.reconcileCopies = async function (this: OwnRegisters) {
+    OwnRegisters.prototype.reconcileCopies = reconcileCopies;
     await new Promise((resolve) => setTimeout(resolve, 2_000));
-    return open.call(this);
+    return reconcileCopies.call(this);
   };
   const waiting = await startPeerOf(t, await home(t), { name: 'waiting', interfaces: ['wlan9'] });
   const other = await startPeerOf(t, await home(t), { name: 'other' });

@@ -7,8 +7,8 @@ import { until } from '../../lab/until.ts';
 
 t.test('a beat that was sent from another LAN has no say in the election', async (t) => {
   const desktop = await startPeerOf(t, await home(t));
-  const { neighbours, duties } = await desktop.core.session();
-  await until('the desktop is the coordinator', SOON_MS, () => duties.coordinator, Boolean);
+  const { neighbours, roles } = await desktop.core.session();
+  await until('the desktop is the coordinator', SOON_MS, () => roles.coordinator, Boolean);
   let latest: (Heard & { readonly message: Beat }) | undefined;
   neighbours.on('message', ({ message, ...sender }) => {
     if (message.kind === 'beat' && message.pulse.coordinator !== null) latest = { ...sender, message };
@@ -19,9 +19,9 @@ t.test('a beat that was sent from another LAN has no say in the election', async
   const { peer, bootId, message } = latest as NonNullable<typeof latest>;
   const { number, term } = message.pulse;
   const pulse = { ...message.pulse, number: number + 1_000, coordinator: peer, term: term + 5, ageMs: 0, lone: false };
-  const before = duties.coordinator?.term;
+  const before = roles.coordinator?.term;
   neighbours.emit('message', { peer, bootId, message: { ...message, pulse, distant: true } });
-  t.equal(duties.coordinator?.term, before);
+  t.equal(roles.coordinator?.term, before);
   neighbours.emit('message', { peer, bootId, message: { ...message, pulse, distant: false } });
-  t.match(duties.coordinator, { peer, term: term + 5 }, 'the same claim counts when it is made on this LAN');
+  t.match(roles.coordinator, { peer, term: term + 5 }, 'the same claim counts when it is made on this LAN');
 });

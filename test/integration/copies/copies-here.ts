@@ -1,4 +1,5 @@
 // Copies on one machine: a real catalog, cache and database, and other machines that are made up.
+import { EventEmitter } from 'node:events';
 import { mkdtemp, open, rm, stat, unlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +13,7 @@ import { compareTokens, type FencingToken } from '../../../lib/protocol/roles.ts
 import { COPIES_DEFAULT, COPIES_SETTING, encodeCopies, mergeCopies } from '../../../lib/protocol/setting.ts';
 import { copyKey, decodeCopy, encodeCopy, encodeHolding, type FileDescription, holdingKey, sizeOf } from '../../../lib/music/song.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
+import { Shutdown } from '../../../lib/shutdown.ts';
 import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { Copies } from '../../../peer/copies/copies.ts';
 import { GRACE_MS } from '../../../peer/copies/machines.ts';
@@ -57,6 +59,8 @@ interface Machine extends OpenReplica<OperationStore> {
   readonly cache: ChunkCache;
   readonly openFiles: OpenFiles;
   readonly copies: Copies;
+  /** Stands in for the events of the members, the roles and the playback guard. */
+  readonly events: EventEmitter;
   readonly pins: PinStore;
   readonly here: Set<PeerId>;
   /** Told to wait before it gives a payload. */
@@ -120,73 +124,92 @@ async function machine(
   let greatest = TOKEN;
   const here = new Set([ANN, BEN]);
   const background = new BackgroundControl();
+  const events = new EventEmitter();
+  const shutdown = new Shutdown();
+  replica.listen({ changed: (_, winners) => catalog.refresh(winners) });
   const copies = new Copies({
     self,
     clock: { now: () => clock.now() + it.aheadMs, wall: () => clock.wall(), after: (...timer) => clock.after(...timer) },
-    background,
     log: () => undefined,
     store,
     catalog,
     ownRegisters,
     cache,
     pinStore: pins,
-    sources: new Sources({ self, linkTo: (peer) => (here.has(peer) ? { peer, requestBytes: async () => new Uint8Array() } : undefined), songOf: (id) => catalog.song(id) }),
-    payloads: {
-      async fill({ payload }: { readonly payload: PayloadId }) {
-        it.brought.push(payload);
-        await it.gate;
-        if (here.size === 0) return false;
-        await fillCache(cache, (made.get(payload) as Made).song, undefined, 'free');
-        return true;
-      },
-    } as never,
-    edges: {
-      async read({ payload, file }: FileDescription, edge: 'prefix' | 'suffix') {
-        await it.edgesGate;
-        const one = made.get(payload) as Made;
-        return (one.description.file === file ? one : (retagged.get(file) as Made))[edge];
-      },
-    } as never,
-    companions: { bring: async () => {}, lacks: () => false },
-    living: () => here,
-    isHere: (peer) => here.has(peer),
-    trash: { worthOf: () => undefined, ageOf: () => undefined, hasWipedTags: () => false },
-    isLikedOrListed: () => false,
-    keepsLastCopies: () => true,
-    loaded: async () => undefined,
+    sharing: {
+      sources: new Sources({ self, linkTo: (peer) => (here.has(peer) ? { peer, requestBytes: async () => new Uint8Array() } : undefined), songOf: (id) => catalog.song(id) }),
+      payloads: {
+        async fill({ payload }: { readonly payload: PayloadId }) {
+          it.brought.push(payload);
+          await it.gate;
+          if (here.size === 0) return false;
+          await fillCache(cache, (made.get(payload) as Made).song, undefined, 'free');
+          return true;
+        },
+      } as never,
+      edges: {
+        async read({ payload, file }: FileDescription, edge: 'prefix' | 'suffix') {
+          await it.edgesGate;
+          const one = made.get(payload) as Made;
+          return (one.description.file === file ? one : (retagged.get(file) as Made))[edge];
+        },
+      } as never,
+      companions: { bring: async () => {}, lacks: () => false },
+    },
+    trash: { songs: [], settled: async () => {}, worthOf: () => undefined, ageOf: () => undefined, hasWipedTags: () => false },
+    people: { settled: async () => {} },
+    favourites: { weights: new Map(), isLikedOrListed: () => false, invalidate: () => {} },
     contentsOf: async () => undefined,
-    fullCopy: () => 'off',
-    offsiteRate: () => undefined,
-    isDistant: () => false,
     onRoomChange: () => undefined,
-    favourites: () => new Map(),
-    ask: async (peer) => {
-      const room = await it.rooms.get(peer)?.();
-      if (!room) throw new PeerError('UNSUPPORTED', 'there is no method room');
-      return encodeRoom({ roomBytes: 0, uptimeMs: 1, payloads: [], busy: false, slots: 1, scanning: undefined, log: undefined, missing: undefined, ...room });
+    members: {
+      on: events.on.bind(events),
+      online: () => here,
+      isOnline: (peer: PeerId) => peer === self || here.has(peer),
+      isDistant: () => false,
+      supports: () => true,
+      distantLinks: { isFast: () => false, obstacleTo: () => undefined },
+      ask: async (peer: PeerId) => {
+        const room = await it.rooms.get(peer)?.();
+        if (!room) throw new PeerError('UNSUPPORTED', 'there is no method room');
+        return encodeRoom({ roomBytes: 0, uptimeMs: 1, payloads: [], busy: false, slots: 1, scanning: undefined, log: undefined, missing: undefined, ...room });
+      },
+    } as never,
+    replica: {
+      get hashes() {
+        return replica.hashes;
+      },
+      listen: (listener) => replica.listen(listener),
+      isInSync: (peer) => it.inSync.has(peer),
+      localOnly: 3,
+      writeForUser: async (changes) => {
+        await replica.write(changes);
+        return 'local only';
+      },
     },
-    logHash: (peer) => replica.hashes.get(peer),
-    isInSync: (peer) => it.inSync.has(peer),
-    localOnly: () => 3,
-    scanning: () => it.scanning,
-    distantLinks: { isFast: () => false, obstacleTo: () => undefined },
-    folderMissing: () => it.folderMissing,
-    lookForFolders: async () => it.unplugged || it.folderMissing,
-    writeForUser: async (changes) => {
-      await replica.write(changes);
-      return 'local only';
+    machine: {
+      background,
+      graceMs,
+      guard: { onChange: (listener) => (events.on('playing', listener), () => events.off('playing', listener)) },
+      fullCopy: () => 'off',
+      offsiteRate: () => undefined,
+      scanning: () => it.scanning,
+      folderMissing: () => it.folderMissing,
+      lookForFolders: async () => it.unplugged || it.folderMissing,
     },
-    callService: async () => {
-      it.placed += 1;
-      return [];
+    roles: {
+      on: events.on.bind(events),
+      call: async () => {
+        it.placed += 1;
+        return [];
+      },
+      holds: () => it.holds,
+      holder: () => ({ peer: ANN }),
+      admit: (_role, token) => {
+        if (compareTokens(token, greatest) < 0) throw new PeerError('ROLE_UNAVAILABLE', 'the music role has moved to another computer');
+        greatest = token;
+      },
     },
-    holdsRole: () => it.holds,
-    graceMs,
-    admit: (token, from) => {
-      t.equal(from, ANN);
-      if (compareTokens(token, greatest) < 0) throw new PeerError('ROLE_UNAVAILABLE', 'the music role has moved to another computer');
-      greatest = token;
-    },
+    shutdown,
     trouble: () => (error) => (it.troubles ? it.troubles.push(String(error)) : t.fail(String(error))),
   });
   const logs = new Map<PeerId, { readonly epoch: EpochId; seq: number }>();
@@ -199,6 +222,7 @@ async function machine(
     folder,
     cache,
     copies,
+    events,
     pins,
     here,
     gate: Promise.resolve(),
@@ -257,19 +281,11 @@ async function machine(
       return (answer as { readonly value: unknown }).value;
     },
   };
-  replica.listen({
-    changed: (changes) => {
-      const after = changes.map((change) => change.after);
-      catalog.refresh(after);
-      copies.refresh(after);
-    },
-    dropped: () => copies.dropped(),
-  });
   catalog.load();
   copies.start();
   await copies.keeping.settled();
   t.teardown(async () => {
-    await copies.stop();
+    await shutdown.run();
     await ownRegisters.settled();
     await catalog.settled();
     await cache.close();
@@ -376,12 +392,12 @@ t.test('the cache is told what may go: the last copy never, whatever happens to 
   t.equal(it.copies.keeping.judge(payload), 'last', 'nothing goes while it is read who has it now');
   t.equal(await worth(), 'wanted');
   it.here.delete(ANN);
-  it.copies.went(ANN);
+  it.events.emit('offline', ANN);
   t.equal(it.copies.keeping.judge(payload), 'last', 'in the moment in which the owner goes');
   await it.says(BEN, copyKey(payload), encodeCopy([file]));
   t.equal(await worth(), BEN < it.self ? 'wanted' : 'last', 'the first of two copies');
   it.here.add(ANN);
-  it.copies.came(ANN);
+  it.events.emit('online', ANN);
   const ahead = BEN < it.self ? 2 : 1;
   t.equal(await worth(), ahead >= 2 ? 'free' : 'wanted');
   await it.says(ANN, LEAVING_KEY, LEAVING_VALUE);
@@ -426,7 +442,7 @@ t.test('an Ogg file, whose payload does not tell its song, is kept like others, 
   it.copies.dropped();
   for (const { description } of [known, unknown, restarted]) t.equal(await worthOf(it, description), 'wanted');
   it.here.delete(ANN);
-  it.copies.went(ANN);
+  it.events.emit('offline', ANN);
   it.aheadMs = UNKNOWN_MS;
   for (const { description } of [known, unknown, restarted]) t.equal(await worthOf(it, description), 'last', 'its owner is gone');
 });
@@ -476,11 +492,11 @@ t.test('a pin whose holder is away waits, says why, keeps nothing else waiting, 
   t.equal(it.copies.pins.stateOf(await songOf(it, waits), payload), 'waiting');
   t.match(it.copies.pins.reasonOf(await songOf(it, waits), payload), /no computer that has it is online/);
   t.notOk(decodeRoom(await it.ask(ROOM_METHOD, [])).payloads.includes(payload), 'it is no copy under way');
-  it.copies.came(BEN);
+  it.events.emit('online', BEN);
   await it.copies.keeping.settled();
   t.equal(it.copies.pins.stateOf(await songOf(it, waits), payload), 'waiting', 'who has it not is no reason to try again');
   it.here.add(ANN);
-  it.copies.came(ANN);
+  it.events.emit('online', ANN);
   // The clock is frozen, so this can't be a scheduled retry.
   await isCopied(it, waits);
   t.equal(it.copies.pins.reasonOf(await songOf(it, waits), payload), undefined);
@@ -584,10 +600,10 @@ t.test('a pin whose file is deleted while the program runs is fetched again, and
 t.test('while music is played a pin says that it waits for a pause', { buffered: true }, async (t) => {
   const it = await machine(t);
   const one = await it.has(ANN);
-  it.copies.playing(true);
+  it.events.emit('playing', true);
   t.equal(await it.copies.pins.pin(await songOf(it, one)), 'coming');
   t.match(it.copies.pins.reasonOf(await songOf(it, one), one.description.payload), /music is playing/);
-  it.copies.playing(false);
+  it.events.emit('playing', false);
   await isCopied(it, one);
 });
 
@@ -642,7 +658,7 @@ t.test('no pin is promised what last copies take', { buffered: true }, async (t)
   await isCopied(it, last);
   const other = await it.has(BEN, 200_000);
   it.here.delete(ANN);
-  it.copies.went(ANN);
+  it.events.emit('offline', ANN);
   await t.rejects(it.copies.pins.pin(await songOf(it, other)), { code: 'TOO_LARGE', message: /0\.3 MB is used by songs that no other computer has/ });
   t.equal(await it.copies.pins.pin(await songOf(it, last)), 'here', 'but itself it may be pinned');
 });
@@ -678,10 +694,10 @@ t.test('what a machine alone has is listed by title, and only what really is now
   t.equal((await it.copies.vanishingWith(BEN)).total, 0);
   it.here.delete(BEN);
   t.equal((await it.copies.vanishingWith(ANN)).total, 2, 'who is not here has nothing to play');
-  it.copies.went(BEN);
+  it.events.emit('offline', BEN);
   t.has(await it.copies.countedNow(), { songs: new Map([[1, 3]]), toDo: 3, missing: 0 });
   it.here.delete(ANN);
-  it.copies.went(ANN);
+  it.events.emit('offline', ANN);
   t.has(await it.copies.countedNow(), { songs: new Map([[1, 1]]), toDo: 0, missing: 2 }, 'alone there is nothing to do');
 });
 
@@ -691,11 +707,11 @@ t.test('a machine that went for good lacks when its grace is over, though nothin
   const one = await it.has(ANN);
   await it.describes(BEN, one);
   it.holds = true;
-  it.copies.role(TOKEN);
+  it.events.emit('role', { role: 'music', token: TOKEN });
   await clock.advance(QUIET_MS);
   await it.background.idle();
   it.here.delete(BEN);
-  it.copies.went(BEN);
+  it.events.emit('offline', BEN);
   await clock.advance(GRACE_MS - 1);
   await it.background.idle();
   t.equal(it.placed, 0, 'it may be back in a moment');

@@ -62,7 +62,7 @@ t.test('every song is soon on two machines, and when one of three is gone for ev
   const startedAt = Date.now();
   for (const peer of [a, b, c]) await onMachines(peer, 12, 2);
   t.comment(`after ${Date.now() - startedAt} ms`);
-  const safe = await (await b.core.session()).copies.safe(a.core.id);
+  const safe = await (await b.core.session()).copiesApi.safe(a.core.id);
   t.same([safe.wanted, safe.toDo, safe.missing, safe.vanishing?.total], [2, 0, 0, 0], 'nothing would vanish with one of them');
   await a.stop();
   // nobody says that it is gone for ever, and nobody plays what is to be copied
@@ -154,10 +154,10 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
     t.teardown(() => child.kill('SIGKILL'));
     let stdout = '';
     child.stdout.on('data', (text) => (stdout += text));
-    await until('it is said', SOON_MS, async () => (await a.core.session()).copies.leaving(), ({ leaving }) => leaving);
+    await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     child.kill('SIGINT');
     const [code] = (await once(child, 'close')) as [number | null];
-    await (await a.core.session()).copies.setLeaving(false);
+    await (await a.core.session()).copiesApi.setLeaving(false);
     return { code, stdout };
   };
   t.match(await interrupted(), { code: 1, stdout: /1 song .*still only on this computer\nStopped waiting, but this computer is still marked as leaving/ }, 'nobody switches it off by mistake');
@@ -182,9 +182,9 @@ t.test('who waits to leave is told when that is over because the machine changed
   const one = await home(t);
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Here') }));
   const a = await start(t, one, { name: 'a' });
-  for (const [end, reason] of [[() => a.core.network.close({ newKey: false }), /another network/], [async () => (await a.core.session()).copies.setLeaving(false), /leave --cancel/]] as const) {
+  for (const [end, reason] of [[() => a.core.network.close({ newKey: false }), /another network/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /leave --cancel/]] as const) {
     const left = command(one, 'leave');
-    await until('it is said', SOON_MS, async () => (await a.core.session()).copies.leaving(), ({ leaving }) => leaving);
+    await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     await end();
     t.match(await left, { code: 1, stdout: reason });
   }
@@ -197,15 +197,15 @@ t.test('whose music folder is missing confirms nothing: who leaves is told so, a
   const [a, b] = [await start(t, one, { name: 'a', cacheBytes: 0 }), await start(t, two, { name: 'b' })];
   for (const peer of [a, b]) await onMachines(peer, 1, 2);
   const says = (missing: number): Promise<unknown> =>
-    until('b knows of the folder', SOON_MS, async () => (await b.core.session()).copies.safe(b.core.id), ({ foldersMissing, vanishing }) => foldersMissing.length === missing && vanishing?.total === missing);
+    until('b knows of the folder', SOON_MS, async () => (await b.core.session()).copiesApi.safe(b.core.id), ({ foldersMissing, vanishing }) => foldersMissing.length === missing && vanishing?.total === missing);
   await rename(one.music, `${one.music}-unplugged`);
   await says(1);
-  await (await b.core.session()).copies.setLeaving(true);
-  await until('b is in sync', SOON_MS, async () => (await b.core.session()).copies.leaving(), ({ inSync, total }) => inSync === 1 && total === 1);
-  t.match(await (await b.core.session()).copies.leaving(), { total: 1, unconfirmed: 0, foldersMissing: [{ id: a.core.id, name: 'a' }] });
+  await (await b.core.session()).copiesApi.setLeaving(true);
+  await until('b is in sync', SOON_MS, async () => (await b.core.session()).copiesApi.leaving(), ({ inSync, total }) => inSync === 1 && total === 1);
+  t.match(await (await b.core.session()).copiesApi.leaving(), { total: 1, unconfirmed: 0, foldersMissing: [{ id: a.core.id, name: 'a' }] });
   await rename(`${one.music}-unplugged`, one.music);
   await says(0);
-  await until('b may go', SOON_MS, async () => (await b.core.session()).copies.leaving(), ({ total, unconfirmed, foldersMissing }) => total + unconfirmed + foldersMissing.length === 0);
+  await until('b may go', SOON_MS, async () => (await b.core.session()).copiesApi.leaving(), ({ total, unconfirmed, foldersMissing }) => total + unconfirmed + foldersMissing.length === 0);
 });
 
 t.test('a pinned song is there without its owner, also after a restart', { buffered: true }, async (t) => {
@@ -214,20 +214,20 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   await writeFile(join(one.music, 'a.wav'), file);
   await writeFile(join(one.music, 'b.wav'), wav({ seconds: 1, frequency: 420, tags: tags('Rain dance') }));
   const [a, b] = [await start(t, one), await start(t, two)];
-  await (await a.core.session()).copies.setCopies(1);
+  await (await a.core.session()).copiesApi.setCopies(1);
   await until('b knows them', SOON_MS, () => songsOf(b), (songs) => songs.length === 2);
   t.match(await command(two, 'pin'), { code: 0, stdout: /^No songs are pinned/ });
   t.match(await command(two, 'pin', 'nothing'), { code: 4, stderr: /no song matches/ });
   t.match(await command(two, 'pin', ''), { code: 2, stderr: /specify search terms/ }, 'a search for nothing finds everything');
   t.match(await command(two, 'pin', 'rain', 'song'), { code: 0, stdout: /Rain song\. It is being downloaded/ });
   t.match(await command(one, 'pin', 'rain', 'song'), { code: 0, stdout: /already in a music folder on this computer/ });
-  await until('it is here', SOON_MS, async () => (await b.core.session()).copies.pins(), ([pin]) => pin?.state === 'here');
+  await until('it is here', SOON_MS, async () => (await b.core.session()).copiesApi.pins(), ([pin]) => pin?.state === 'here');
   await Promise.all([a.stop(), b.stop()]);
   let again = await start(t, two);
-  t.match(await (await again.core.session()).copies.pins(), [{ title: 'Rain song', state: 'here' }]);
-  const [pin] = await (await again.core.session()).copies.pins();
+  t.match(await (await again.core.session()).copiesApi.pins(), [{ title: 'Rain song', state: 'here' }]);
+  const [pin] = await (await again.core.session()).copiesApi.pins();
   t.ok((await original(again, pin?.songId as string)).equals(file));
-  const pinsAndSongs = async (peer: Peer): Promise<unknown> => [(await (await peer.core.session()).copies.pins()).length, (await peer.core.status()).cache.songs];
+  const pinsAndSongs = async (peer: Peer): Promise<unknown> => [(await (await peer.core.session()).copiesApi.pins()).length, (await peer.core.status()).cache.songs];
   await again.core.network.close({ newKey: false });
   t.same(await pinsAndSongs(again), [1, 1], 'with another key pins and cache go along');
   await again.core.network.open();
@@ -239,7 +239,7 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   await elsewhere.stop();
   again = await start(t, two);
   t.same(await pinsAndSongs(again), [1, 1], 'and it is there for whoever comes back');
-  t.match(await (await again.core.session()).copies.pins(), [{ title: 'Rain song', state: 'here' }]);
+  t.match(await (await again.core.session()).copiesApi.pins(), [{ title: 'Rain song', state: 'here' }]);
   t.match(await command(two, 'unpin', 'rain'), { code: 0, stdout: 'Unpinned Rain song\n' });
   t.match(await command(two, 'unpin', 'rain'), { code: 4 });
   t.ok((await songsOf(again)).some(({ providers }) => providers.includes(again.core.id)));
@@ -270,7 +270,7 @@ t.test('a kill after the network was written down and before anything was moved 
   const found = async (): Promise<unknown> => {
     const peer = await start(t, one, { network: undefined, cacheBytes: 20e6 });
     const { cache: { songs } } = await peer.core.status();
-    const pins = await (await peer.core.session()).copies.pins();
+    const pins = await (await peer.core.session()).copiesApi.pins();
     await peer.stop();
     return [peer.core.open, songs, pins.length];
   };
@@ -284,7 +284,7 @@ t.test('the song that comes next is here before the one that plays ends', { buff
   await writeFile(join(owner.music, 'a.wav'), wav({ seconds: 4, frequency: 410, tags: tags('Now') }));
   await writeFile(join(owner.music, 'b.wav'), wav({ seconds: 4, frequency: 420, tags: tags('Next') }));
   const a = await start(t, owner, { name: 'owner' });
-  await (await a.core.session()).copies.setCopies(1);
+  await (await a.core.session()).copiesApi.setCopies(1);
   const b = await start(t, listener, { name: 'listener' });
   const { value: found } = await until('the listener knows the songs', SOON_MS, () => songsOf(b), (songs) => songs.length === 2);
   const id = (title: string): string => found.find((song) => song.title === title)?.id as string;

@@ -45,7 +45,7 @@ t.test(`last copies are kept beside ${THIRD}, which keeps syncing`, { skip: rele
   await attic.api.post('leave', { leaving: true });
   await rm(kept);
   await attic.peer.core.folders.rescan();
-  await (await attic.peer.core.session()).music.ownRegisters.settled();
+  await (await attic.peer.core.session()).ownRegisters.settled();
   await eventually(async () => (await statusOf(attic)).members.every(({ inSync }) => inSync), true);
   await writeSong(oldFolders, 'Newer');
   t.same(...(await eventually(() => titlesOn(hall), ['Kept', 'New', 'Newer'])), 'deleting after leave does not count');

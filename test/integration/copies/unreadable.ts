@@ -100,7 +100,7 @@ t.test('the copies of an unreadable folder are not evicted, and come along to an
   const { attic, hall: before, originals } = await twoComputers(t);
   await move(attic, attic.music, `${attic.music}-away`);
   await eventually(async () => (await countsOn(before)).copyOnly, 2);
-  await (await before.peer.core.session()).music.copies.keeping.settled();
+  await (await before.peer.core.session()).copies.keeping.settled();
   await before.api.post('storage', { cacheBytes: 0 });
   t.equal((await cacheFiles(before, '.chunks')).length, 2);
 

@@ -76,7 +76,7 @@ async function machine(t: Test, files: Record<string, Buffer | string>) {
         () => announced(peer),
         (now) => isDeepStrictEqual(now, titles),
       );
-      await (await peer.core.session()).music.ownRegisters.reconcile();
+      await (await peer.core.session()).ownRegisters.reconcile();
       t.same(await announced(peer), titles);
     },
   };

@@ -27,7 +27,7 @@ for (const wasAlone of [true, false]) {
     if (!wasAlone) {
       const other = await startPeerOf(t, await home(t));
       await passwordOf(other);
-      await (await other.core.session()).music.ownRegisters.setLeaving(true);
+      await (await other.core.session()).ownRegisters.setLeaving(true);
       await waitUntil('the other computer has written something', async () =>
         (await laptop.core.session()).replica.origins.has(other.core.id),
       );

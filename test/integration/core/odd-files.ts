@@ -41,7 +41,7 @@ async function sharing(
 const shown = (songs: readonly SongJson[]): readonly (readonly string[])[] =>
   songs.map(({ title, artist, album }) => [title, artist, album]);
 const found = async (peer: Peer, words: string): Promise<string[]> =>
-  (await peer.core.search(words, { limit: 100, offset: 0 })).songs.map(({ title }) => title);
+  (await peer.core.songs.search(words, { limit: 100, offset: 0 })).songs.map(({ title }) => title);
 
 t.test('tags in old code pages that claim to be Latin-1 are read as what they are, and Latin-1 stays', async (t) => {
   const old = (title: Buffer, artist: Buffer): Buffer =>

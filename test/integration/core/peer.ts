@@ -349,13 +349,13 @@ t.test('what people make on one machine is on the other, and stays when the firs
   await b.core.forget(a.core.id);
   await shows(b, ['Beta']);
   t.same(await songsIn(b), [beta, alpha], 'also what only the forgotten machine had');
-  t.equal(await b.core.song(alpha), null);
+  t.equal(await b.core.songs.get(alpha), null);
   t.same(await starred(b), []);
   await b.stop();
   const again = await start(t, two);
   t.equal((await again.core.people(({ playlists }) => playlists.all(anna.profile)))[0]?.name, 'Mix', 'and after a restart');
   await start(t, one);
-  await until('the song is back with its machine', SOON_MS, () => again.core.song(alpha), (song) => song?.title === 'Alpha');
+  await until('the song is back with its machine', SOON_MS, () => again.core.songs.get(alpha), (song) => song?.title === 'Alpha');
 });
 
 t.test('two networks of one name that both hold something stay apart until a person joins them by id, and then nothing is lost', { buffered: true }, async (t) => {

@@ -17,7 +17,7 @@ t.test('on an open network everybody listens, and only the token manages', async
   const { core, ids } = await startLonePeer(t);
   const { ask, own } = await serve(t, core);
   const [song] = ids;
-  const { copies } = await core.session();
+  const { copiesApi: copies } = await core.session();
   const problems = [
     { path: '/home/nora/Music/notes.txt.mp3', reason: 'no audio in it' },
     { path: '/home/nora/Music/cut.flac', reason: 'it ends in the middle' },

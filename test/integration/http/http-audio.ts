@@ -147,7 +147,7 @@ t.test('HEAD tells of the whole sound whatever range it names, on every route th
 t.test('the peer is told which form and which file are wanted', async (t) => {
   const { ask } = await serve(t, core);
   const [song] = ids;
-  const file = (await core.song(song as SongId))?.files[0]?.id;
+  const file = (await core.songs.get(song as SongId))?.files[0]?.id;
   const calls = recordCalls(t, core, 'audio');
   const original = await ask(`/api/songs/${song}/audio?original=1&file=${file}`, { method: 'HEAD' });
   t.match(original.headers['content-disposition'], /^attachment/);

@@ -115,7 +115,7 @@ t.test('the event log tells on request what the things in it are called', async 
   log.add(4, `star/nobody/song/${'0'.repeat(32)}`);
   const names = async (query: string): Promise<unknown[]> =>
     (await ask(`/api/log?${query}`)).json.events.map((event: EventJson) => event.names);
-  const { title, album, albumId } = (await core.song(song)) as SongJson;
+  const { title, album, albumId } = (await core.songs.get(song)) as SongJson;
   t.same(await names('last=4&names=true'), [
     { song: title, album, albumId, profile: 'Anna' },
     { playlist: 'Road trip' },

@@ -86,7 +86,9 @@ t.test('copies are told to whoever listens, and decided by who has the token, wi
   const { core, ids } = await startLonePeer(t);
   const { ask, own } = await serve(t, core);
   const session = await core.session();
-  const calls = (['setCopies', 'pin', 'setLeaving'] as const).map((method) => recordCalls(t, session.copies, method));
+  const calls = (['setCopies', 'pin', 'setLeaving'] as const).map((method) =>
+    recordCalls(t, session.copiesApi, method),
+  );
   const song = ids[0] as string;
   t.match((await ask('/api/safe')).json, { wanted: 2, vanishing: null });
   t.equal((await ask(`/api/safe?peer=${core.id}`)).json.vanishing.total, 2);
@@ -104,7 +106,7 @@ t.test('copies are told to whoever listens, and decided by who has the token, wi
     pinned: false,
     state: 'own',
   });
-  replace(t, session.copies, 'pins', async () => [
+  replace(t, session.copiesApi, 'pins', async () => [
     { songId: song, title: 'Tone 1', artist: 'Somebody', state: 'here', reason: null },
   ]);
   t.match((await own('/api/pins')).json, [{ songId: song, state: 'here' }]);

@@ -211,7 +211,7 @@ t.test('the figures move when music is played, by where it came from', async (t)
   t.ok((valueOf(first, 'spotify_peer_provider_bytes_per_second', { peer: holder.core.id, name: shownName(HOSTILE) }) as number) > 1_000, 'a rate, under its name');
   t.ok((valueOf(await scrape(t, holder), 'spotify_peer_served_bytes_total') as number) >= sound, 'what one reads the other serves');
 
-  await until('it is cached', SOON_MS, () => listener.core.search('', { limit: 9, offset: 0 }), (found) => found.songs[0]?.providers.includes(listener.core.id) === true);
+  await until('it is cached', SOON_MS, () => listener.core.songs.search('', { limit: 9, offset: 0 }), (found) => found.songs[0]?.providers.includes(listener.core.id) === true);
   await play(listener);
   t.same(sourcesOf(await scrape(t, listener)), [0, sound, sound]);
   await play(holder);

@@ -113,7 +113,7 @@ t.test('a party is filled with music, even after a chapter', async (t) => {
   const { party } = peer.core;
   await party.begin(ANNA, { songs: [idOf('Chapter 1')], devices: [contentId<DeviceId>('hall')] });
   await party.goOn();
-  const waiting = await peer.core.songs((await party.now()).waiting.map(({ song }) => song));
+  const waiting = await peer.core.songs.getMany((await party.now()).waiting.map(({ song }) => song));
   t.same(mixOf(waiting.filter((song) => song !== null)), [0, 3]);
 });
 
@@ -122,7 +122,7 @@ t.test('a shuffle of the whole library leaves audiobooks out, and a chosen chapt
   const owner = { who: ANNA, device: contentId<DeviceId>('kitchen') };
   const queue = async () => (await remote.queues()).find(({ device }) => device === owner.device)!.queue;
   await remote.change(owner, { songs: [], source: { name: 'All songs', href: '', isLibrary: true } });
-  const titles = (await peer.core.songs((await queue()).songs)).map((song) => song?.title.split(' ')[0]);
+  const titles = (await peer.core.songs.getMany((await queue()).songs)).map((song) => song?.title.split(' ')[0]);
   t.same([...new Set(titles)].sort(), ['DJ', 'Song']);
   await app.ask('createBookmark', { id: `so-${idOf('Chapter 2')}`, position: 500 });
   await remote.change(owner, { songs: [idOf('Song 1'), idOf('Chapter 2')] });

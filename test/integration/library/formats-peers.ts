@@ -60,7 +60,7 @@ t.test('word timing is in the lyrics API, and goes to the music apps that ask fo
   const peer = await startPeerOf(t, await home(t), { name: 'b' });
   const app = await MusicApp.of(peer);
   const [{ id }] = await app.songs(1);
-  const { songs } = await peer.core.search('Words', { limit: 1, offset: 0 });
+  const { songs } = await peer.core.songs.search('Words', { limit: 1, offset: 0 });
   const { lines } = (await (await fetch(`${peer.httpUrl}/api/songs/${songs[0]?.id}/lyrics`)).json()) as any;
   t.strictSame(lines[1].words, [
     { startMs: 1_000, text: 'über ' },

@@ -76,7 +76,7 @@ t.test(
       'from its own disk, after a start without the other machine',
     );
     const sung = (await songsOf(b)).find(({ title }) => title === 'Song 1')?.id as SongId;
-    t.strictSame(await (await b.core.session()).music.pictures.lyrics(sung, never), {
+    t.strictSame(await (await b.core.session()).sharing.pictures.lyrics(sung, never), {
       synced: true,
       lines: [{ startMs: 500, text: 'La la' }],
     });

@@ -49,7 +49,7 @@ class House {
       stars: { of: () => [...this.loved].map((song) => ({ song, at: 0 })) },
       hidden: { of: (profile: string) => (isAnna(profile) ? this.hidden : []) },
     };
-    const options = { catalog, people, lives: (peer: PeerId) => this.online.has(peer) };
+    const options = { catalog, people, isOnline: (peer: PeerId) => this.online.has(peer) };
     this.list = new SongList(options as unknown as ConstructorParameters<typeof SongList>[0]);
   }
 

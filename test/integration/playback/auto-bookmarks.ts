@@ -153,7 +153,7 @@ t.test('only long recordings and chapters resume, and only for their listener', 
 
 t.test("a speaker's position reaches other computers, and only the speaker's peer writes it", async (t) => {
   const other = await startPeerOf(t, await home(t), { network: peer.networkName });
-  await eventually(async () => (await other.core.song(SET))?.title, 'DJ set');
+  await eventually(async () => (await other.core.songs.get(SET))?.title, 'DJ set');
   peer.core.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
   const owner = { who: ANNA, device: KITCHEN };
   await other.core.remote.change(owner, { songs: [SET], playing: true, devices: [KITCHEN] });

@@ -45,7 +45,7 @@ const CLOSED_NETWORK = {
 /** What people made in the peer's present network, without what is empty. */
 async function shownBy(peer: Peer): Promise<Readonly<Record<string, string>>> {
   const titleOf = async (song: SongId): Promise<string> =>
-    (await peer.core.song(song))?.title ?? 'a song that nobody has';
+    (await peer.core.songs.get(song))?.title ?? 'a song that nobody has';
   const titles = (songs: readonly { readonly song: SongId }[]): Promise<readonly string[]> =>
     Promise.all(songs.map(({ song }) => titleOf(song)));
   const lists: Record<string, readonly string[]> = {
@@ -105,7 +105,7 @@ for (const release of RELEASES) {
     async (t) => {
       const peer = await open(t, release, 'attic', { music: join(music, 'attic') });
       t.hasStrict(await shownBy(peer), { ...OPEN_NETWORK, ...CLOSED_NETWORK });
-      const [pin] = await (await peer.core.session()).copies.pins();
+      const [pin] = await (await peer.core.session()).copiesApi.pins();
       t.match(pin, { title: 'Paper Boats', state: 'here' }, 'and the only copy of a song whose machine is gone');
       t.ok(
         (await original(peer, pin?.songId ?? '')).equals(await readFile(join(music, 'hall', 'Paper Boats.opus'))),
@@ -145,7 +145,7 @@ t.test(
     const shown = await shownBy(peer);
     t.hasStrict(shown, OPEN_NETWORK);
     t.notOk("Nora's playlist Mistake" in shown);
-    const [pin] = await (await peer.core.session()).copies.pins();
+    const [pin] = await (await peer.core.session()).copiesApi.pins();
     t.match(pin, { title: 'Paper Boats', state: 'here' });
     t.ok(
       (await original(peer, pin?.songId ?? '')).equals(
@@ -181,7 +181,7 @@ t.test(`${SECOND}: reopening the network keeps what people made, except their ac
   );
   t.strictSame(await peer.core.people(({ accounts }) => accounts.all()), []);
   t.match(
-    await (await peer.core.session()).copies.pins(),
+    await (await peer.core.session()).copiesApi.pins(),
     [{ title: 'Paper Boats', state: 'here' }],
     'the only copy of a song whose machine is gone',
   );

@@ -38,7 +38,7 @@ async function houseOf(t: Test, atticOptions: Partial<PeerOptions> = {}) {
   ] as const;
   const [attic, kitchen] = [await peers[0].core.session(), await peers[1].core.session()];
   await until('the kitchen knows all songs', async () => (await songsOf(peers[1])).length === SONGS);
-  if (atticOptions.roles === undefined) await until('the role is held', () => kitchen.duties.holder(ROLE));
+  if (atticOptions.roles === undefined) await until('the role is held', () => kitchen.roles.holder(ROLE));
   const songs = await songsOf(peers[1]);
   const long = songs.find(({ title }) => title === 'Song 0')?.id as SongId;
   return { attic, kitchen, peers, folders, long, songs: songs.map(({ id }) => id as SongId) };
@@ -88,7 +88,7 @@ t.test('a service that keeps failing loses the role, and mixes are made without 
     t.ok((await asked).mixes.length > 0);
   }
   t.equal(killed.size, 4);
-  t.notOk(attic.duties.holds(ROLE));
+  t.notOk(attic.roles.holds(ROLE));
 });
 
 for (const [situation, options] of Object.entries<Partial<PeerOptions>>({
@@ -119,7 +119,7 @@ t.test('the holder builds the model of a long history, and never hands out a pri
   );
   const reason = async () =>
     (await kitchen.suggestions.similar(one, { limit: 20 })).find(({ song }) => song.id === two)?.reason;
-  const archive = () => kitchen.duties.call(ROLE, 'sittings', [ANNA.profile, 0]);
+  const archive = () => kitchen.roles.call(ROLE, 'sittings', [ANNA.profile, 0]);
 
   await until('the holder has an archive', archive);
   t.match(await reason(), { kind: 'played', times: sittings });
@@ -132,6 +132,6 @@ t.test('the holder builds the model of a long history, and never hands out a pri
   await until('the holder refuses the archive', async () => (await archive()) === null);
 
   for (const params of [null, [ANNA.profile], [ANNA.profile, -1], [7, 0]])
-    await t.rejects(kitchen.duties.call(ROLE, 'sittings', params), `${JSON.stringify(params)} is refused`);
-  await t.rejects(kitchen.duties.call(ROLE, 'anything', null), { code: 'UNSUPPORTED' });
+    await t.rejects(kitchen.roles.call(ROLE, 'sittings', params), `${JSON.stringify(params)} is refused`);
+  await t.rejects(kitchen.roles.call(ROLE, 'anything', null), { code: 'UNSUPPORTED' });
 });

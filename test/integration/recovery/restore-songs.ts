@@ -249,7 +249,7 @@ t.test("a cancelled restore leaves no partial file, and another computer's tags 
   await nas.peer.stop();
   const to = beside(hall, 'out');
 
-  const { files } = (await hall.peer.core.session()).music.readers;
+  const { files } = (await hall.peer.core.session()).sharing;
   let isReading = false;
   const { restore } = t.capture(files, 'open', async function* ({ signal }: FileRange) {
     yield new Uint8Array(10);

@@ -32,8 +32,8 @@ async function house(t: Test) {
   const isMerged = ([first, second]: readonly SongJson[]): boolean => !second && first?.versions?.length === 1;
   const { value } = await until('the song is listed once', SOON_MS, () => songsOf(listener), isMerged);
   const { id } = value[0] as SongJson;
-  const { music } = await listener.core.session();
-  const best = async () => (await music.encoding(id as SongId, {}))?.shown.description.codec;
+  const { streaming } = await listener.core.session();
+  const best = async () => (await streaming.encoding(id as SongId, {}))?.shown.description.codec;
   const becomes = (codec: string) => until(`${codec} is the best`, 2 * SOON_MS, best, (now) => now === codec);
   await becomes('flac');
   return {

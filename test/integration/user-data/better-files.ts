@@ -141,7 +141,7 @@ t.test('user data survives retagging the better files later, and a pin moves to 
   await rm(mp3s, { recursive: true });
   const [better] = await anna.album('Reeds', 3, 'flac');
   const pinsOf = async () =>
-    (await (await peers[1].core.session()).copies.pins()).map(({ songId, state }) => [songId, state]);
+    (await (await peers[1].core.session()).copiesApi.pins()).map(({ songId, state }) => [songId, state]);
   t.same(...(await eventually(pinsOf, [[better?.id, 'here']])));
   const library = await (await peers[0].core.session()).catalog.library();
   await until('the replacement is recorded', SOON_MS, () => library.entry(heron as SongId)?.successor, Boolean);

@@ -22,7 +22,7 @@ t.test(
     }
     const peer = await startPeerOf(t, one);
     const found = async (words: string): Promise<readonly string[]> =>
-      (await peer.core.search(words, { limit: 10, offset: 0 })).songs.map(({ title }) => title);
+      (await peer.core.songs.search(words, { limit: 10, offset: 0 })).songs.map(({ title }) => title);
     const albums = async (): Promise<readonly string[]> =>
       (
         await (await peer.core.session()).library.albums({ words: '', order: 'name', seed: 0, limit: 10, offset: 0 })
@@ -33,7 +33,7 @@ t.test(
       () => found('bus'),
       ({ length }) => length === 2,
     );
-    const { songs } = await peer.core.search('bus', { limit: 10, offset: 0 });
+    const { songs } = await peer.core.songs.search('bus', { limit: 10, offset: 0 });
     const ids = songs.map(({ id }) => id as SongId);
     const frist = songs.find(({ title }) => title === 'Frist Bus')?.id as SongId;
     const [{ id: formerAlbum = '' } = {}] = (
@@ -50,7 +50,7 @@ t.test(
       ([title]) => title === 'First Bus',
     );
     t.same(await found('frist'), ['First Bus'], 'by the words of the file too');
-    t.equal((await peer.core.song(frist))?.year, 2019);
+    t.equal((await peer.core.songs.get(frist))?.year, 2019);
 
     await peer.core.people(({ corrections }) => corrections.correct(anna, ids, { album: 'Kitchen Window' }));
     await until('the album is right', SOON_MS, albums, (names) => names.join() === 'Kitchen Window 2');
@@ -69,7 +69,7 @@ t.test(
       (id) => id !== null,
     );
     t.same(
-      await (await peer.core.session()).music.pictures.cover(cover as string, AbortSignal.timeout(SOON_MS)),
+      await (await peer.core.session()).sharing.pictures.cover(cover as string, AbortSignal.timeout(SOON_MS)),
       picture,
       'in several pieces, and whole',
     );
@@ -85,7 +85,7 @@ t.test(
     });
     await until('the tags of the files are back', SOON_MS, albums, (names) => names.join() === 'Kitchen Widnow 2');
     t.same(await found('frist'), ['Frist Bus']);
-    t.equal((await peer.core.song(frist))?.year, 0, 'nothing is left of it');
+    t.equal((await peer.core.songs.get(frist))?.year, 0, 'nothing is left of it');
 
     await t.rejects(
       peer.core.people(({ corrections }) => corrections.undo(anna, ids)),

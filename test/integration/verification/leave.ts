@@ -32,7 +32,7 @@ t.test('damaged copies are replaced before it is safe to leave, and every song c
   damage(chunks[3] as string, 0);
   damage(edges[3] as string, 20);
 
-  const { copies } = await laptop.peer.core.session();
+  const { copiesApi: copies } = await laptop.peer.core.session();
   await copies.setLeaving(true);
   const { value: found } = await until(
     'the damage is found',

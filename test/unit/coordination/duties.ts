@@ -28,7 +28,6 @@ function started(t: Test, options: Partial<DutiesOptions> = {}): Duties {
     ask: async () => null,
     carryOut: () => {},
     tell: () => {},
-    onRole: () => {},
     onChange: () => {},
     onService: () => {},
     trouble: (what) => (error) => t.fail(`${what}: ${error}`),

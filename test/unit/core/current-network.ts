@@ -32,7 +32,8 @@ function machine({ onSave = (): void => undefined, retryMs = RETRY_MAX_MS } = {}
         openNow.splice(openNow.indexOf(name), 1);
         step('stop', name);
       },
-      music: { prepareToLeave: async () => {}, ownRegisters: { reconcile: async () => step('reconcile', name) } },
+      prepareToLeave: async () => {},
+      ownRegisters: { reconcile: async () => step('reconcile', name) },
     };
     return session as unknown as Session;
   };

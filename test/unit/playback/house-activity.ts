@@ -76,14 +76,16 @@ t.test('the others are asked once a second at most, and an old machine once a mi
   const asked: PeerId[] = [];
   const session: HouseSession = {
     catalog: { library: async () => emptyLibrary() },
-    duties: { without: () => ({ coordinator: null, roles: new Map() }) },
+    roles: { without: () => ({ coordinator: null, roles: new Map() }) },
     people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
-    living: () => [ATTIC, OLD],
-    isDistant: () => false,
-    ask: async (machine) => {
-      asked.push(machine);
-      if (machine === OLD) throw new PeerError('UNSUPPORTED', 'this peer has no activity');
-      return encodeActivity(ACTIVITY);
+    members: {
+      online: () => [ATTIC, OLD],
+      isDistant: () => false,
+      ask: async (machine) => {
+        asked.push(machine);
+        if (machine === OLD) throw new PeerError('UNSUPPORTED', 'this peer has no activity');
+        return encodeActivity(ACTIVITY);
+      },
     },
   };
   const clock = { ...systemClock, now: () => now, wall: () => now };
@@ -111,13 +113,15 @@ t.test('an open page asks a distant machine every ten seconds, while commands ge
   const askedAt: number[] = [];
   const session: HouseSession = {
     catalog: { library: async () => emptyLibrary() },
-    duties: { without: () => ({ coordinator: null, roles: new Map() }) },
+    roles: { without: () => ({ coordinator: null, roles: new Map() }) },
     people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
-    living: () => [ATTIC],
-    isDistant: () => true,
-    ask: async () => {
-      askedAt.push(now);
-      return encodeActivity(ACTIVITY);
+    members: {
+      online: () => [ATTIC],
+      isDistant: () => true,
+      ask: async () => {
+        askedAt.push(now);
+        return encodeActivity(ACTIVITY);
+      },
     },
   };
   const clock = { ...systemClock, now: () => now, wall: () => now };

@@ -51,9 +51,11 @@ class Machine {
     this.isAbroad = isAbroad;
     this.house = new HouseClock({
       session: async () => ({
-        living: () => world.machines.filter((one) => one !== this && one.place === this.place).map(({ id }) => id),
-        isDistant: (peer) => world.machines.some((one) => one.id === peer && one.isAbroad !== isAbroad),
-        ask: (peer, method) => world.ask(this, peer, method),
+        members: {
+          online: () => world.machines.filter((one) => one !== this && one.place === this.place).map(({ id }) => id),
+          isDistant: (peer) => world.machines.some((one) => one.id === peer && one.isAbroad !== isAbroad),
+          ask: (peer, method) => world.ask(this, peer, method),
+        },
       }),
       clock: {
         now: () => world.now * rate - this.sleptMs,

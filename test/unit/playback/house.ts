@@ -21,13 +21,15 @@ function houseWith(attic: () => Activity) {
   const library = { song: () => ({ durationMs: SONG_MS }) } as unknown as Library;
   const session = {
     catalog: { library: async () => library },
-    duties: { without: () => ({ coordinator: null, roles: new Map() }) },
+    roles: { without: () => ({ coordinator: null, roles: new Map() }) },
     people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
-    living: () => [ATTIC],
-    isDistant: () => false,
-    ask: async () => {
-      questions += 1;
-      return encodeActivity(attic());
+    members: {
+      online: () => [ATTIC],
+      isDistant: () => false,
+      ask: async () => {
+        questions += 1;
+        return encodeActivity(attic());
+      },
     },
   };
   const onDevices = (): void => undefined;

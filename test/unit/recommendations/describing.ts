@@ -48,7 +48,7 @@ function machine(t: Test, self: PeerId, house: House, options: Partial<Describin
     catalog: { songs: async (ids) => ids.map(() => ({ owners: MACHINES }) as never) },
     store: { get: async (song) => stored.get(song), put: async (song, sound) => void stored.set(song, sound) },
     sounds,
-    lives: (peer) => house.here.has(peer),
+    isOnline: (peer) => house.here.has(peer),
     write: async (changes: readonly Change[]) => {
       for (const one of house.told) one.refresh(changes.map((change) => change as unknown as Operation));
     },

@@ -93,7 +93,7 @@ async function everythingIn(catalog: Catalog) {
   return {
     ...(await viewOf(catalog)),
     counts: catalog.counts,
-    json: ids.map((id) => toSongJson(id, { library, lives: () => true })),
+    json: ids.map((id) => toSongJson(id, { library, isOnline: () => true })),
     found: ['rain', 'ann', 'sno', 'snaw', '1979', 'edited'].map((words) => library.index.find(words, { limit: 99 })),
     holders: [...catalog.holderCounts!].map((each) => JSON.stringify(each)).sort(),
     unreplaced: [...library.unreplaced].map(({ id }) => id).sort(),

@@ -1,0 +1,104 @@
+// Opens the parts that protect songs against loss: spare copies, the trash, and the checks and warnings around them.
+import { contentsOf } from '../../copies/collections.ts';
+import { CopiesApi } from '../../copies/copies-api.ts';
+import { Copies } from '../../copies/copies.ts';
+import { CopyWarnings } from '../../copies/copy-warnings.ts';
+import { Favourites } from '../../copies/favourites.ts';
+import { OutdatedCopies } from '../../copies/outdated-copies.ts';
+import { Trash } from '../../copies/trash.ts';
+import { UnreadableFiles } from '../../copies/unreadable-files.ts';
+import type { OwnRegisters } from '../../replication/own-registers.ts';
+import { CachedCopies } from '../../verification/cached-copies.ts';
+import { DepartureCheck } from '../../verification/departure-check.ts';
+import { verifyRemoteFile } from '../../verification/remote-file.ts';
+import type { MemberParts } from './members.ts';
+import type { RoleParts } from './roles.ts';
+import type { Sharing } from './sharing.ts';
+import type { SessionContext } from './stores.ts';
+import type { Views } from './views.ts';
+
+export interface CopyParts {
+  readonly copies: Copies;
+  readonly copiesApi: CopiesApi;
+  readonly cachedCopies: CachedCopies;
+  readonly trash: Trash;
+  readonly unreadable: UnreadableFiles;
+  /** Applies a new size limit to the cache. */
+  readonly resizeCache: () => Promise<void>;
+  /** Records which copies are only spares. Call this before switching to another network. */
+  readonly prepareToLeave: () => Promise<void>;
+}
+
+type Dependencies = MemberParts &
+  Views &
+  RoleParts & { readonly ownRegisters: OwnRegisters; readonly sharing: Sharing };
+
+export function openCopies(context: SessionContext & Dependencies): CopyParts {
+  const { machine, cache, replica, catalog, people, members, neighbours, emit, shutdown, trouble } = context;
+  const { chunks } = cache;
+  const onSpaceChange = (): void => {
+    warnings.changed();
+    emit('cache');
+  };
+  const trash: Trash = new Trash({
+    ...context,
+    cache: { has: (payload) => chunks.has(payload), delete: (payload) => copies.retention.discard(payload) },
+    write: (changes) => replica.writeForUser(changes),
+    seen: context.seenDeletions,
+    onChange: onSpaceChange,
+    onError: trouble('cannot empty the trash'),
+  });
+  replica.listen({ changed: (changes) => trash.refresh(changes), dropped: () => trash.dropped() });
+  shutdown.addFirst(catalog.onChange(() => trash.catalogChanged()));
+  shutdown.add(() => trash.settled());
+  new OutdatedCopies({ ...context, cache: chunks }).start();
+
+  const copies: Copies = new Copies({
+    ...context,
+    cache: chunks,
+    pinStore: cache.pins,
+    trash,
+    favourites: new Favourites(context),
+    contentsOf: async (collection) => {
+      await people.settled();
+      return contentsOf(collection, { ...context, library: await catalog.library() });
+    },
+    onRoomChange: onSpaceChange,
+  });
+  neighbours.serve(copies.handlers());
+  const unreadable = new UnreadableFiles({
+    ...context,
+    files: machine.files,
+    originals: machine.originals,
+    folders: machine.unreadableFolders,
+  });
+
+  const departureCheck = new DepartureCheck({
+    ...context,
+    verify: (file, signal) => verifyRemoteFile(file, neighbours.paths, signal),
+    nameOf: members.nameOf,
+  });
+  shutdown.addFirst(() => departureCheck.cancel());
+  const copiesApi = new CopiesApi({
+    ...context,
+    copies,
+    departureCheck,
+    scanning: machine.scanning,
+    onChange: () => emit('network'),
+  });
+  const warnings = new CopyWarnings({ ...context, trash, copies: copiesApi, onChange: () => emit('cache') });
+  return {
+    copies,
+    copiesApi,
+    cachedCopies: new CachedCopies({ ...context, cache: chunks, copies }),
+    trash,
+    unreadable,
+    async resizeCache() {
+      await cache.resize(machine.caches);
+      copies.resized();
+    },
+    async prepareToLeave() {
+      if (chunks.songs > 0) cache.confirmedOwners = await copies.confirmOriginals();
+    },
+  };
+}

@@ -1,0 +1,57 @@
+// Opens the checks that explain why this computer can't find or reach the others.
+import { tunnelNames } from '../../../discovery/tunnels.ts';
+import { lacks } from '../../../lib/protocol/features.ts';
+import { examine } from '../../doctor/examine.ts';
+import { type Link, Reachability } from '../../doctor/reachability.ts';
+import { SelfCheck } from '../../doctor/self-check.ts';
+import type { MemberParts } from './members.ts';
+import type { SessionContext } from './stores.ts';
+
+export interface Diagnostics {
+  readonly selfCheck: SelfCheck;
+  readonly reachability: Reachability;
+}
+
+export function openDiagnostics(context: SessionContext & MemberParts): Diagnostics {
+  const { self, network, group, port, clock, log, members, neighbours, household, emit, shutdown, trouble } = context;
+  const selfCheck = new SelfCheck({
+    clock,
+    interfaces: () => neighbours.interfaces,
+    // Computers that have yet to join are not a network fault.
+    isApart: () => neighbours.isApart && !household.joining.some(({ state }) => state === 'open'),
+    examine: (interfaces) => examine({ network, self, group, interfaces, known: neighbours.known, ports: [port] }),
+    onFinding: (finding) => {
+      log('alone', { finding: finding ?? null });
+      emit('network');
+    },
+    onOver: () => emit('network'),
+    onMachine: (peer, address) => neighbours.links.candidate(peer, address, 'exchanged'),
+    onError: trouble('cannot diagnose the connection problem'),
+  });
+  shutdown.addFirst(() => selfCheck.stop());
+
+  const reachability = new Reachability({
+    self,
+    clock,
+    isOpen: network.open,
+    hasTunnel: () => tunnelNames().length > 0,
+    links: () => controlLinks(context),
+    members: () => neighbours.members,
+    isLinked: (peer) => neighbours.isLinked(peer),
+    ask: (peer, method, timeoutMs) => members.ask(peer, method, null, timeoutMs),
+  });
+  neighbours.on('linked', (peer) => reachability.linked(peer));
+  neighbours.serve(reachability.handlers());
+  return { selfCheck, reachability };
+}
+
+function controlLinks({ members, neighbours }: MemberParts): Link[] {
+  const controls = [...neighbours.connections].filter(({ purpose }) => purpose === 'control');
+  const hellos = new Map(controls.map(({ hello }) => [hello.peer, hello]));
+  return members.all().flatMap(({ peer, name, state, apart, distant, lastHeardMs }) => {
+    const hello = hellos.get(peer);
+    if (hello === undefined || state !== 'alive' || apart !== undefined) return [];
+    const tunnel = hello.tunnels?.[0] ?? '';
+    return [{ peer, name, distant, lastHeardMs, tunnel, isOlder: lacks(hello, 'tunnel-addresses') }];
+  });
+}

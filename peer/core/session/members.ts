@@ -1,0 +1,78 @@
+// Opens the connections to other computers, and the list of members on top of them.
+import { networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { hex } from '../../../lib/ids.ts';
+import { heardName } from '../../../lib/protocol/messages.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Duties } from '../../coordination/duties.ts';
+import { Household } from '../../members/household.ts';
+import { Members } from '../../members/members.ts';
+import { SharedTrust } from '../../members/shared-trust.ts';
+import { OtherNetworks } from '../../replication/other-networks.ts';
+import { Neighbourhood } from '../../transport/transport.ts';
+import type { SessionContext } from './stores.ts';
+
+export interface MemberParts {
+  readonly members: Members;
+  readonly neighbours: Neighbourhood;
+  readonly household: Household;
+  readonly otherNetworks: OtherNetworks;
+  readonly sharedTrust: SharedTrust;
+}
+
+export function openMembers(
+  context: SessionContext,
+  later: () => { readonly catalog: Catalog; readonly roles: Duties },
+): MemberParts {
+  const { network, settings, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
+  const household: Household = new Household({
+    ...context,
+    origins: () => replica.origins,
+    isForgotten: (peer) => later().catalog.isForgotten(peer),
+    wasOpen: () => settings.areOneHouse(hex(networkHash(openNetwork(network.name))), hex(networkHash(network))),
+    otherKeyOf: (peer) => neighbours.nearby.networkOf(peer),
+  });
+  const neighbours: Neighbourhood = new Neighbourhood({
+    ...context,
+    networkName: network.name,
+    beat: ({ everyMs, hears, asks, distant = false }) => ({
+      kind: 'beat',
+      port,
+      periodMs: everyMs,
+      lamport: replica.committedTime,
+      root: replica.root,
+      head: replica.head,
+      heard: hears.map(heardName),
+      network: replica.network,
+      asks,
+      distant,
+      user: replica.user,
+      pulse: later().roles.pulse(),
+      offer: later().roles.offer,
+    }),
+    pulse: () => later().roles.pulse(),
+    isKnown: (peer) => household.has(peer),
+    apart: () => [...neighbours.presence.living()].filter(members.mayBeApart),
+  });
+  shutdown.addFirst(() => household.addOrigins());
+  shutdown.addFirst(() => neighbours.rest());
+  shutdown.add(() => neighbours.leave());
+  // This write fails on a full disk, so it comes late.
+  afterReplica.add(() => neighbours.remember());
+
+  const otherNetworks = new OtherNetworks({ ...context, presence: neighbours.presence, open: network.open });
+  const members: Members = new Members({ ...context, neighbours, household, otherNetworks });
+  members.on('change', () => emit('members'));
+  neighbours.on('webAddresses', () => emit('members'));
+  neighbours.on('interfaces', () => emit('network'));
+  neighbours.on('nearby', () => emit('network'));
+
+  const sharedTrust = new SharedTrust({
+    lans,
+    connections: () => neighbours.connections,
+    isHousehold: (peer) => household.has(peer) && otherNetworks.lives(peer),
+    onError: trouble('cannot trust this local network'),
+  });
+  neighbours.serve(sharedTrust.handlers());
+  shutdown.addFirst(() => sharedTrust.stop());
+  return { members, neighbours, household, otherNetworks, sharedTrust };
+}

@@ -1,0 +1,76 @@
+// Connects the replica to the network, and keeps this computer's own registers in line with its disk.
+import type { PayloadId } from '../../../lib/ids.ts';
+import { headOf } from '../../../lib/protocol/vector.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Copies } from '../../copies/copies.ts';
+import { OwnRegisters } from '../../replication/own-registers.ts';
+import { Settled } from '../../replication/settled.ts';
+import { Traffic } from '../../replication/traffic.ts';
+import type { MemberParts } from './members.ts';
+import type { SessionContext } from './stores.ts';
+
+export function openOwnRegisters(
+  context: SessionContext,
+  later: () => { readonly catalog: Catalog; readonly copies: Copies },
+): OwnRegisters {
+  const { self, machine, cache, shutdown, trouble } = context;
+  const { chunks } = cache;
+  const ownRegisters = new OwnRegisters({
+    ...context,
+    files: machine.files,
+    copies: () => chunks.completed().map((payload) => [payload, chunks.filesOf(payload)] as const),
+    onCopyGone: (payload) => later().copies.copyGone(payload),
+    hasCopyElsewhere: async (song) =>
+      (await later().catalog.encoding(song))?.copiers.some((peer) => peer !== self) === true,
+    onError: trouble('cannot write the catalog'),
+  });
+  const announceCopy = (payload: PayloadId): void => {
+    if (chunks.complete(payload)) ownRegisters.cached(payload, chunks.filesOf(payload));
+  };
+  chunks.listen({ completed: announceCopy, edges: announceCopy, lost: (payload) => ownRegisters.evicted(payload) });
+  shutdown.add(() => ownRegisters.settled());
+  return ownRegisters;
+}
+
+export interface Sync {
+  readonly traffic: Traffic;
+  readonly settled: Settled;
+}
+
+export function openSync(context: SessionContext & MemberParts, ownRegisters: OwnRegisters): Sync {
+  const { bootId, replica, members, neighbours, emit } = context;
+  const settled = new Settled({
+    head: (origin, epoch) => headOf(replica.vector(origin), epoch),
+    root: () => replica.root,
+    time: () => replica.committedTime,
+  });
+  replica.listen({ changed: () => settled.moved(), dropped: () => settled.dropped() });
+  members.on('beat', (peer, beat, isOurs) => {
+    // No events will arrive from another network, or from a process that has left.
+    if (isOurs && neighbours.presence.lives(peer)) settled.beat(peer, beat);
+    else settled.gone(peer);
+  });
+  members.on('state', ({ peer, from, to, reason }) => {
+    // A suspected member was online all along, unless it has restarted.
+    if (to === 'alive' && (from !== 'suspect' || reason === 'restarted')) settled.came(peer);
+    if (to !== 'dead' && to !== 'left') return;
+    settled.gone(peer);
+    replica.feed({ kind: 'gone', peer });
+  });
+  neighbours.on('message', ({ peer, message }) => {
+    if (message.kind !== 'operations') return;
+    replica.feed({ kind: 'operations', from: peer, network: message.network, operations: message.operations });
+  });
+  neighbours.on('linked', (peer) => replica.feed({ kind: 'linked', peer }));
+  neighbours.on('clone', (other) => replica.feed({ kind: 'cloned', yields: bootId < other }));
+
+  const traffic = new Traffic({
+    ...context,
+    settled,
+    reconcile: () => ownRegisters.reconcile(),
+    onNetwork: () => emit('network'),
+    onProgress: () => emit('scan'),
+  });
+  neighbours.serve(traffic.handlers());
+  return { traffic, settled };
+}

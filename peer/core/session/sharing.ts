@@ -1,0 +1,85 @@
+// Opens the exchange of audio, tags and artwork with other computers, in both directions.
+import type { FileId, PayloadId, PeerId } from '../../../lib/ids.ts';
+import { CompanionFiles } from '../../../storage/companion-files.ts';
+import { Pictures } from '../../library/artwork.ts';
+import { CompanionReader } from '../../sharing/companion-reader.ts';
+import { EdgeReader } from '../../sharing/edge-reader.ts';
+import { FileReader } from '../../sharing/file-reader.ts';
+import { PayloadReader } from '../../sharing/payload-reader.ts';
+import { COMPANION_METHOD } from '../../sharing/requests.ts';
+import { chunkHandlers } from '../../sharing/server.ts';
+import { Sources } from '../../sharing/sources.ts';
+import { TagReader } from '../../sharing/tag-reader.ts';
+import { VERIFY_METHOD, verifyHandler } from '../../verification/verify-request.ts';
+import type { MemberParts } from './members.ts';
+import type { SessionContext } from './stores.ts';
+import type { Views } from './views.ts';
+
+/** Tags that are read for artwork have a small cache of their own, so that they don't evict those of playing songs. */
+const PICTURE_EDGES_BYTES = 1024 * 1024;
+
+export interface Sharing {
+  readonly sources: Sources;
+  readonly payloads: PayloadReader;
+  readonly edges: EdgeReader;
+  readonly files: FileReader;
+  readonly companions: CompanionReader;
+  readonly pictures: Pictures;
+}
+
+export function openSharing(context: SessionContext & MemberParts & Views): Sharing {
+  const { self, clock, log, machine, cache, catalog, people, members, neighbours, shutdown, trouble } = context;
+  const { local, originals, guard, stats, sent } = machine;
+  const sources = new Sources({
+    self,
+    linkTo: (peer) => neighbours.paths.chunkLink(peer),
+    songOf: (id) => catalog.song(id),
+  });
+  members.on('links', () => sources.changed());
+  const onError = trouble('cannot look up which computers have the song being played');
+  shutdown.addFirst(catalog.onChange(() => void sources.refresh().catch(onError)));
+
+  const reportBadData = (facts: {
+    readonly peer: PeerId;
+    readonly payload?: PayloadId;
+    readonly file?: FileId;
+  }): void => {
+    stats.wrong();
+    log('liar', facts);
+  };
+  const onLiar = (peer: PeerId, file: FileId): void => reportBadData({ peer, file });
+  const from = { local, cache: cache.chunks, providers: sources, clock };
+  const payloads = new PayloadReader({ ...from, onLiar: (peer, payload) => reportBadData({ peer, payload }), stats });
+  const edges = new EdgeReader({ ...from, onLiar });
+  const companions = new CompanionReader({
+    files: new CompanionFiles(machine.files),
+    store: cache.companions,
+    providers: sources,
+    onLiar,
+    onSent: (bytes) => stats.gaveOthers(bytes),
+  });
+  const tags = new TagReader({ edges: new EdgeReader({ ...from, onLiar, keptBytes: PICTURE_EDGES_BYTES }), payloads });
+  const pictures = new Pictures({
+    self,
+    catalog,
+    sources,
+    companions,
+    tags,
+    chosen: (id) => people.corrections.cover(id),
+  });
+
+  const chunks = chunkHandlers({
+    local,
+    cache: cache.chunks,
+    onListened: () => guard.touch(),
+    onSent: (bytes, music) => {
+      stats.gaveOthers(bytes);
+      if (music) sent.add(bytes, music, clock.now());
+    },
+  });
+  const handlers = new Map([[VERIFY_METHOD, verifyHandler({ files: machine.files, cache: cache.chunks, originals })]]);
+  for (const [method, handler] of [...chunks, [COMPANION_METHOD, companions.handle] as const])
+    handlers.set(method, async (params, asker) => ({ kind: 'bytes', ...(await handler(params, asker)) }));
+  neighbours.serve(handlers);
+  return { sources, payloads, edges, files: new FileReader({ payloads, edges }), companions, pictures };
+}

@@ -1,0 +1,45 @@
+// Finds songs by words or by id, in whichever network this computer is in.
+import type { SearchJson } from '../../lib/api/search.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
+import { isId, type SongId } from '../../lib/ids.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Members } from '../members/members.ts';
+import { type SongJsonOptions, toSongJson, toSongsJson } from './song-json.ts';
+
+export interface LookupSession {
+  readonly catalog: Pick<Catalog, 'library'>;
+  readonly members: Pick<Members, 'isOnline'>;
+}
+
+export class SongLookup {
+  readonly #session: () => Promise<LookupSession>;
+
+  constructor(session: () => Promise<LookupSession>) {
+    this.#session = session;
+  }
+
+  /** @param words an empty string finds everything, ordered by artist and album */
+  async search(words: string, page: { readonly limit: number; readonly offset: number }): Promise<SearchJson> {
+    const view = await this.#view();
+    const { total, ids } = view.library.index.find(words, page);
+    return { total, songs: toSongsJson(ids, view) };
+  }
+
+  /** @param id the full id, or its beginning */
+  async get(id: SongId): Promise<SongJson | null> {
+    const view = await this.#view();
+    const fullId = isId(id) ? id : view.library.idStartingWith(id);
+    return (fullId && toSongJson(fullId, view)) ?? null;
+  }
+
+  /** The songs with these full ids, in the same order; null for a song that nobody has. */
+  async getMany(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]> {
+    const view = await this.#view();
+    return ids.map((id) => toSongJson(id, view) ?? null);
+  }
+
+  async #view(): Promise<SongJsonOptions> {
+    const { catalog, members } = await this.#session();
+    return { library: await catalog.library(), isOnline: members.isOnline };
+  }
+}

@@ -7,8 +7,8 @@
 // `party-link/now`              -> [id of the party, key that lets guests in, name of who started it, …]
 // `party-guest/<profile>`       -> [name, id of the party, songs that may wait at once, is out, …]
 //
-// After a partition, everything that both sides added is there, and all votes count. Requests play before filler. Within each
-// group, songs with more votes come first, and ties go to the song that was added first.
+// After a partition, everything that both sides added is there, and all votes count. Requests play before filler.
+// Within each group, songs with more votes come first, and ties go to the song that was added first.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { contentId, type DeviceId, isId, randomHalfId, type SongId } from '../../lib/ids.ts';

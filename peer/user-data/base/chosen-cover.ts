@@ -1,5 +1,5 @@
-// Covers that people chose for the whole network. Each picture is cut into pieces, and each piece is a register. So every
-// machine has the picture, and none has to stay on for it. The id is a hash of the picture, as for all covers.
+// Covers that people chose for the whole network. Each picture is cut into pieces, and each piece is a register. So
+// every machine has the picture, and none has to stay on for it. The id is a hash of the picture, as for all covers.
 //
 // `picture/<cover>/<number of the piece>` -> bytes
 import { decode, encode } from '../../../lib/codec.ts';

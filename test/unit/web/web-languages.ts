@@ -10,7 +10,10 @@ const POLISH = `{
   code: 'pl',
   name: 'Polski',
   first: async () => ({
-    common: { home: 'Start', songs: intlFor('pl').counted({ one: 'utwór', few: 'utwory', many: 'utworów', other: 'utworu' }) },
+    common: {
+      home: 'Start',
+      songs: intlFor('pl').counted({ one: 'utwór', few: 'utwory', many: 'utworów', other: 'utworu' }),
+    },
     devices: { of: { phone: 'telefon' } },
   }),
 }`;

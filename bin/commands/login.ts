@@ -7,7 +7,7 @@ export const loginLink = async (client: Client, base = client.url): Promise<stri
 
 /** Prints to stderr, because scripts expect a single link on stdout. */
 export async function printLanLink(client: Client): Promise<void> {
-  // A peer of an earlier version doesn't list its addresses.
+  // Releases before 0.3 don't list their addresses.
   const [lan] = await client.api('GET /api/addresses').catch(() => []);
   if (lan && lan.url !== client.url)
     process.stderr.write(`\nFrom another device, use this link:\n${await loginLink(client, lan.url)}\n`);

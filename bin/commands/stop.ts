@@ -47,7 +47,7 @@ export async function stopPeer(data: string): Promise<boolean> {
   const client = pid ? await reach(data, pid) : undefined;
   if (!pid || !client) return false;
   await client.api('POST /api/stop').catch((error: unknown) => {
-    // Earlier versions have no such route.
+    // Releases before 0.3 have no such route.
     if (codeOf(error) !== 'NOT_FOUND') throw error;
     process.kill(pid, 'SIGTERM');
   });

@@ -55,7 +55,7 @@ async function hiddenSongs(client: Client, profile: string): Promise<ReadonlySet
   try {
     return new Set((await client.api('GET /api/hidden', { query: { profile } })).songs);
   } catch (error) {
-    // a peer of an earlier version hides nothing
+    // Release 0.1 can't hide songs.
     if (codeOf(error) === 'NOT_FOUND') return new Set();
     throw error;
   }

@@ -35,7 +35,7 @@ export class PlayRecorder {
     );
   }
 
-  /** Shows the house who listens. A peer of an earlier version does not know that question. */
+  /** Shows the house who listens. Release 0.1 lacks this route. */
   tell(song: string, state: 'playing' | 'stopped'): void {
     const answer = this.#client.api('POST /api/playing', {
       body: { player: this.#player, profile: this.#profile, song, state, positionMs: 0 },

@@ -7,6 +7,7 @@ import { comparable } from '../../lib/typed-names.ts';
 import { STATE_LABELS } from '../output/availability.ts';
 import { printable } from '../output/text.ts';
 import type { Client } from '../client.ts';
+import { computersFromStatus } from './compat/computers-from-status.ts';
 
 type Found = Pick<StatusJson['members'][number], 'id' | 'name' | 'state'>;
 
@@ -51,14 +52,11 @@ export async function findComputer(
   return findPeer(found, asked);
 }
 
-/** A peer of an older version only knows the computers that it has met since it started. */
 async function computersOf(client: Client): Promise<readonly ComputerJson[]> {
   try {
     return await client.api('GET /api/computers');
   } catch (error) {
     if (codeOf(error) !== 'NOT_FOUND') throw error;
-    const { peer, members } = await client.status();
-    const met = [{ ...peer, state: 'alive' }, ...members];
-    return met.map(({ id, name, state }) => ({ id, name, online: state === 'alive', forgotten: false, files: 0 }));
+    return computersFromStatus(await client.status());
   }
 }

@@ -6,7 +6,7 @@ import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib
 import type { PeerId } from '../../lib/ids.ts';
 import { type Clock, type Millis, untilNextMultiple } from '../../lib/time.ts';
 import type { Handler } from '../transport/stream/connection.ts';
-import { Resting } from './resting.ts';
+import { UnsupportedBackoff } from './compat/unsupported-backoff.ts';
 
 const TIME_METHOD = 'time';
 /** Machines that are compared at a time. */
@@ -47,7 +47,7 @@ export class HouseClock {
   readonly #startedAt: Millis;
   /** True once this clock has the time of a house. Until then it changes no other clock that has. */
   #isSettled = false;
-  readonly #resting = new Resting();
+  readonly #backoff = new UnsupportedBackoff();
   #turn = 0;
   #isAlone = false;
   #stop: (() => void) | undefined;
@@ -114,7 +114,7 @@ export class HouseClock {
   /** Takes other machines in turn. */
   #chosen(members: Others): readonly PeerId[] {
     const now = this.#options.clock.now();
-    const others = this.#resting.without(members.online(), now);
+    const others = this.#backoff.without(members.online(), now);
     const count = Math.min(COMPARED, others.length);
     this.#turn += count;
     return Array.from({ length: count }, (_, i) => others[(this.#turn + i) % others.length] as PeerId);
@@ -133,7 +133,7 @@ export class HouseClock {
       const lead = rough ?? (await compare(() => this.now(), ask, EXACT_MS));
       return lead && { ...lead, isSettled };
     } catch (error) {
-      this.#resting.refused(peer, error, this.#options.clock.now());
+      this.#backoff.refused(peer, error, this.#options.clock.now());
       return undefined;
     }
   }

@@ -14,7 +14,7 @@ import { HouseClock, type Others } from './house-clock.ts';
 import { OpenDevices } from './open-devices.ts';
 import { Players } from './players.ts';
 import { type LengthOf, positionAt, queuesByDevice } from './position.ts';
-import { Resting } from './resting.ts';
+import { UnsupportedBackoff } from './compat/unsupported-backoff.ts';
 
 const ACTIVITY_METHOD = 'activity';
 const VOLUME_METHOD = 'speaker-volume';
@@ -55,7 +55,7 @@ export class House {
   /** Clock that all machines share. */
   readonly time: HouseClock;
   readonly #options: HouseOptions;
-  readonly #resting = new Resting();
+  readonly #backoff = new UnsupportedBackoff();
   #latest:
     | { readonly at: Millis; readonly isExact: boolean; readonly activities: Promise<ReadonlyMap<PeerId, Activity>> }
     | undefined;
@@ -161,7 +161,7 @@ export class House {
   async #ask(now: Millis, isExact: boolean): Promise<ReadonlyMap<PeerId, Activity>> {
     const { self, session: open } = this.#options;
     const session = await open();
-    const others = this.#resting.without(session.members.online(), now);
+    const others = this.#backoff.without(session.members.online(), now);
     for (const [peer, { at }] of this.#distant) if (isExact || now - at > DISTANT_FRESH_MS) this.#distant.delete(peer);
     const answerOf = (peer: PeerId): Promise<Activity | undefined> => {
       if (!session.members.isDistant(peer)) return this.#askOne(session, peer, now);
@@ -178,7 +178,7 @@ export class House {
     try {
       return decodeActivity(await session.members.ask(peer, ACTIVITY_METHOD, null, PATIENCE_MS));
     } catch (error) {
-      this.#resting.refused(peer, error, now);
+      this.#backoff.refused(peer, error, now);
       return undefined;
     }
   }

@@ -1,3 +1,4 @@
+// Needed for release 0.2 and earlier.
 // Releases before 0.3 leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
 // They leave none of a deleted playlist either. A computer that sees such a deletion writes the record on their behalf.
 import type { PeerId } from '../../../lib/ids.ts';

@@ -2,6 +2,7 @@
 import type { SongId } from '../../../lib/ids.ts';
 import { type EntryList, indexOfEntry } from '../../../lib/music/queue-edits.ts';
 import type { SongRelations } from '../base/song-relations.ts';
+import { outsideWindow } from './compat/queue-window.ts';
 import type { MergedList } from './merge-list.ts';
 import { toPickedSongs } from './queue-tracks.ts';
 import { entriesOfSongs, NO_SOURCE, type Queue, type QueueEntry } from './queue.ts';
@@ -41,17 +42,6 @@ function inList(list: MergedList, cursor: Cursor, index: number, window: readonl
   return { entries: entries.toSpliced(place, 0, { id: cursor.entry, song, isAdded: false }), index: place };
 }
 
-/** An older computer saves its edits and its new queues alike, as a whole window. If most of the window is still
- *  there, it was an edit, and the songs outside the window stay. */
-function outsideWindow({ entries }: MergedList, cursor: Cursor, songs: readonly SongId[]): readonly QueueEntry[][] {
-  const start = Math.max(0, indexOfEntry(entries, cursor.entry) - cursor.window.index);
-  const end = start + cursor.window.length;
-  const now = new Set(songs);
-  const kept = entries.slice(start, end).filter(({ song }) => now.has(song)).length;
-  const isEdit = kept > Math.max(1, cursor.window.length / 2);
-  return isEdit ? [entries.slice(0, start), entries.slice(end)] : [];
-}
-
 export function readQueue(record: SessionRecord, list: MergedList, recordings: SongRelations): ReadQueue {
   const { index, positionMs, playing, at, app, sounding, cursor, sleep } = record;
   const state = { positionMs, playing, at, app, sounding };
@@ -64,7 +54,7 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
   }
   const inside = entriesOfSongs(window);
   const ids = new Set(inside.map(({ id }) => id));
-  const outside = (cursor ? outsideWindow(list, cursor, window) : []).map((some) =>
+  const outside = (cursor ? outsideWindow(list.entries, cursor, window) : []).map((some) =>
     some.filter(({ id }) => !ids.has(id)),
   );
   const [before = [], after = []] = outside;

@@ -7,6 +7,7 @@ import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from '../base/merge.ts';
 import type { SongRelations } from '../base/song-relations.ts';
+import { windowStart } from './compat/queue-window.ts';
 import { encodeSource, SOURCE_PART } from './list-records.ts';
 import { type MergedList, mergeList } from './merge-list.ts';
 import { toStoredSongs } from './queue-tracks.ts';
@@ -17,10 +18,6 @@ import { type ListWrite, writeEdits, writeList } from './write-list.ts';
 
 /** The key of the session record has no further part. */
 export const SESSION_PART = '';
-
-/** The window moves when fewer songs than this are left in it, and then keeps as many behind the current one. It moves
- *  rarely because an older speaker reopens the song when its index changes. */
-const WINDOW_MARGIN = 20;
 
 export interface WriteContext {
   readonly self: PeerId;
@@ -36,12 +33,6 @@ const isSame = (a: Value, b: Value): boolean => Buffer.compare(a, b) === 0;
 
 const hasSameIds = (a: readonly QueueEntry[], b: readonly QueueEntry[]): boolean =>
   a === b || (a.length === b.length && a.every(({ id }, i) => id === b[i]?.id));
-
-function windowStart({ entries, index }: QueueState, before: number): number {
-  const last = Math.max(0, entries.length - QUEUE_WINDOW_SONGS_MAX);
-  const fits = before <= index && index < before + QUEUE_WINDOW_SONGS_MAX - WINDOW_MARGIN;
-  return Math.min(last, fits ? before : Math.max(0, index - WINDOW_MARGIN));
-}
 
 export class StoredQueue {
   readonly #parts = new Map<string, Winners>();

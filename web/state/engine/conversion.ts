@@ -14,7 +14,7 @@ export const needsConversion = (song: Playable): boolean =>
 export async function askForAudio(path: string, question: Question, isConverted: boolean): Promise<Response> {
   const isUnable = async (response: Response): Promise<boolean> => {
     const { code } = await refusalOf(response);
-    // Older versions reject the `format` and `transcode` parameters.
+    // Releases before 0.3 reject the `format` and `transcode` parameters.
     return code === 'NEEDS_FFMPEG' || (isConverted && code === 'BAD_USAGE' && response.status === 400);
   };
   const response = await ask(path, { ...question, isStream: true, isUnable });

@@ -7,8 +7,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isIn, profile } from '../../api/session.ts';
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { marks as words } from '../../locales/texts.ts';
-
-const STARS_PAGE = 500;
+import { likedIdsFromPages } from './compat/liked-ids.ts';
 
 const loved = signal<ReadonlySet<string>>(new Set());
 const hidden = signal<ReadonlySet<string>>(new Set());
@@ -37,26 +36,8 @@ async function lovedBy(name: string): Promise<ReadonlySet<string>> {
     const { songs, albums, artists } = await api('GET /api/stars/ids', { query: { profile: name } });
     return new Set([...songs, ...albums, ...artists]);
   } catch (error) {
-    if (isGone(error as Error)) return lovedOnOlderComputer(name);
+    if (isGone(error as Error)) return likedIdsFromPages(name);
     throw error;
-  }
-}
-
-/** Older computers only list likes together with their songs. */
-async function lovedOnOlderComputer(name: string): Promise<ReadonlySet<string>> {
-  const ids = new Set<string>();
-  for (let offset = 0; ; offset += STARS_PAGE) {
-    const { total, stars, albums, artists } = await api('GET /api/stars', {
-      query: {
-        profile: name,
-        limit: STARS_PAGE,
-        offset,
-      },
-    });
-    // Songs in the queue keep the recording id that they had before a better file arrived.
-    for (const { songId, otherIds = [] } of stars) for (const id of [songId, ...otherIds]) ids.add(id);
-    for (const { id } of [...albums, ...artists]) ids.add(id);
-    if (offset + STARS_PAGE >= total) return ids;
   }
 }
 

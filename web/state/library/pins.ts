@@ -8,7 +8,7 @@ import type { MenuItem } from '../../components/menu.tsx';
 import { tell } from '../../components/toast.tsx';
 import { pins as words } from '../../locales/later-texts.ts';
 
-/** Undefined for anyone but an owner, and on a computer with an older version. */
+/** Undefined for anyone but an owner, and on releases before 0.3. */
 export const usePins = (): readonly PinnedCollectionJson[] | undefined =>
   useAnswer('GET /api/pins/collections', session.value?.owner ? {} : null, ['cache', 'catalog', 'members']).value.value;
 

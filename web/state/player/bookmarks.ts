@@ -26,7 +26,7 @@ const read = oneAtATime(async () => {
     const { bookmarks: all } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
     bookmarks.value = new Map(all.flatMap((bookmark) => bookmark.songIds.map((id) => [id, bookmark] as const)));
   } catch (error) {
-    // Older computers have no bookmarks.
+    // Releases before 0.3 have no bookmarks.
     if (!isGone(error as Error)) throw error;
   }
 });

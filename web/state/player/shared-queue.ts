@@ -223,7 +223,7 @@ function leave(owner: Owner): void {
 }
 
 /** Fetches the queue that is shown, and has the player do what others did with it.
- *  @param isListed whether the peer is known to have it. An older peer has the queue, but not this route. */
+ *  @param isListed whether the peer is known to have it. Release 0.2 has the queue, but not this route. */
 export async function followShown(isListed = true): Promise<void> {
   const [owner, asked, before] = [shown.peek(), updates.count, fetched];
   const query = { version: before?.version };

@@ -8,7 +8,7 @@ import { askAboutDuplicates } from './duplicates-sheet.tsx';
 import { lastUsed, use } from './last-used.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 
-/** Computers with an older version don't send `editable`. */
+/** Releases before 0.3 don't send `editable`. */
 export const canEdit = ({ editable }: PlaylistJson): boolean => editable ?? !isGuest.value;
 
 /** People who own or changed a playlist, its owner first. */
@@ -106,7 +106,7 @@ async function duplicatesIn(id: string, songs: readonly string[]): Promise<Reado
     for (const some of inGroups(songs))
       found.push(...(await api('POST /api/playlists/:id/duplicates', { params: { id }, body: { songs: some } })).songs);
   } catch (error) {
-    // Computers with an older version lack this route. If the playlist itself is gone, adding reports that.
+    // Releases before 0.3 lack this route. If the playlist itself is gone, adding reports that.
     if (!isGone(error as Error)) throw error;
   }
   return new Set(found);

@@ -1,4 +1,4 @@
-// A speaker follows the house's queues as an open web page does, and plays them through an output.
+// A speaker plays its queue through an output, by the rules in lib/playback that the web app follows too.
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
@@ -10,7 +10,7 @@ import * as follower from '../../lib/playback/follower.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
-import { KeepInStep } from './keep-in-step.ts';
+import { DriftCorrector } from './drift-corrector.ts';
 import type { Output, OutputEvent, OutputSource, Place } from './output.ts';
 import type { QueueControl } from './queue-control.ts';
 
@@ -20,7 +20,7 @@ export interface SpeakerOptions<Track> {
   readonly source: OutputSource<Track>;
   /** Other computers can take the device over. The caller then lists it, and decides whether its music goes on. */
   readonly isShared?: boolean;
-  /** Time of the house's clock. */
+  /** Reads the shared clock. */
   readonly now: () => Millis;
   readonly onTrouble: (why: string) => void;
 }
@@ -29,14 +29,14 @@ export interface SpeakerOptions<Track> {
 const PAUSE_MS: Millis = 1_000;
 /** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
 const RETRY_MPV_MS: Millis = 10_000;
-/** Error of the place that nobody hears when the music moves on. */
-const EXACT_SECONDS = 0.03;
-/** Time between two looks at mpv's place, while other devices play too. */
-const STEP_MS: Millis = 200;
+/** A smaller drift is inaudible when the music moves to another device. */
+const DRIFT_SECONDS_MAX = 0.03;
+/** The interval between readings of mpv's position while other devices are playing too. */
+const SYNC_INTERVAL_MS: Millis = 200;
 /** A song that stops this long before its end was cut off. The lengths of some formats are estimates. */
 const CUT_OFF_SECONDS = 3;
 
-/** The song that sounds here. */
+/** The song that the output is playing. */
 interface Playing {
   readonly queue: QueuePageJson;
   readonly entry: EntryId;
@@ -44,7 +44,7 @@ interface Playing {
   /** The entry that the output has preloaded. */
   readonly next: { readonly id: EntryId; readonly song: SongJson } | undefined;
   readonly listening: Listening;
-  readonly step: KeepInStep;
+  readonly drift: DriftCorrector;
   /** How often it was started again after being cut off. */
   readonly restarts: number;
 }
@@ -56,16 +56,16 @@ export class Speaker<Track> {
   #listing: AbortController | undefined;
   #playing: Playing | undefined;
   #isPaused = false;
-  /** Time that the sound takes to the ears, beyond what the output knows. */
-  #lateMs: Millis = 0;
+  /** The latency that the output doesn't know about. */
+  #latencyMs: Millis = 0;
   readonly #offsets = new follower.OffsetThrottle();
-  /** Work that runs now. Each change of the house waits for the one before. */
+  /** Queue changes and output events are handled one at a time. */
   readonly #work = new SerialQueue();
-  #isLooking = false;
-  /** The output has finished the song, and that news is waiting for its turn. */
+  #isRefreshQueued = false;
+  /** The output has finished the song, and that event is waiting to be handled. */
   #isSongOver = false;
-  /** Songs that people chose. */
-  #choices = 0;
+  /** Counts the tracks that were loaded, to recognise events about an earlier one. */
+  #loads = 0;
   /** The position and time of the last start or seek. */
   #aim: Place = { seconds: 0, atMs: 0 };
 
@@ -73,11 +73,11 @@ export class Speaker<Track> {
     this.#options = options;
   }
 
-  /** Follows the house until `signal` aborts. */
+  /** Follows the queues until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     const ticks = setInterval(() => this.#isPaused || this.#playing?.listening.tick(), TICK_MS);
     const { isShared } = this.#options;
-    const steps = isShared ? undefined : setInterval(() => void this.#keepStep(), STEP_MS);
+    const syncTimer = isShared ? undefined : setInterval(() => void this.#keepInSync(), SYNC_INTERVAL_MS);
     let reported: string | undefined;
     while (!signal.aborted) {
       let pauseMs = PAUSE_MS;
@@ -94,9 +94,9 @@ export class Speaker<Track> {
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
     }
     clearInterval(ticks);
-    clearInterval(steps);
+    clearInterval(syncTimer);
     await this.#work.settled();
-    if (!isShared) await this.#endAlone();
+    if (!isShared) await this.#pauseIfAlone();
     await this.#output?.close();
   }
 
@@ -105,28 +105,28 @@ export class Speaker<Track> {
     const { queues, device, isShared } = this.#options;
     this.#listing = new AbortController();
     const ended = AbortSignal.any([signal, this.#listing.signal]);
-    const unsubscribe = queues.onChange(() => this.#look());
+    const unsubscribe = queues.onChange(() => this.#refresh());
     const disconnect = isShared ? undefined : queues.connect(device);
-    this.#look();
+    this.#refresh();
     if (!ended.aborted) await once(ended, 'abort');
     this.#listing = undefined;
     unsubscribe();
     disconnect?.();
   }
 
-  /** Music that nobody can hear any more waits. */
-  async #endAlone(): Promise<void> {
+  /** Pauses the queue if no other device is playing it. */
+  async #pauseIfAlone(): Promise<void> {
     if (this.#isPaused || this.#playing?.queue.devices.length !== 1) return;
     const place = await this.#output?.place();
-    await this.#tell({ ...(place && this.#placeOf(place)), playing: false }).catch(() => undefined);
+    await this.#report({ ...(place && this.#anchorOf(place)), playing: false }).catch(() => undefined);
   }
 
-  /** Does what the house wants now, once for many changes. */
-  #look(): void {
-    if (this.#isLooking || !this.#listing) return;
-    this.#isLooking = true;
+  /** Catches up with the queue, once for any number of changes. */
+  #refresh(): void {
+    if (this.#isRefreshQueued || !this.#listing) return;
+    this.#isRefreshQueued = true;
     this.#enqueue(async () => {
-      this.#isLooking = false;
+      this.#isRefreshQueued = false;
       await this.#follow();
     });
   }
@@ -135,11 +135,11 @@ export class Speaker<Track> {
     this.#work.run(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
   }
 
-  /** Drops news of a song if somebody has chosen another one meanwhile. */
-  #enqueueNews(work: () => Promise<unknown>): void {
-    const choice = this.#choices;
+  /** Drops an event about a track if another one has been loaded meanwhile. */
+  #enqueueEvent(work: () => Promise<unknown>): void {
+    const loads = this.#loads;
     this.#enqueue(async () => {
-      if (this.#choices === choice) await work();
+      if (this.#loads === loads) await work();
     });
   }
 
@@ -151,7 +151,7 @@ export class Speaker<Track> {
     const [queue, known] = await Promise.all([queues.playingOn(device), queues.settingsOf(device)]);
     if (!queue?.song || queue.entry === null) return this.#pause();
     if (output.mixer) output.mixer.volume = (known.volume ?? 100) / 100;
-    this.#lateMs = known.lateMs;
+    this.#latencyMs = known.lateMs;
     // The entry gets a new id when an app or an older computer saves the whole queue again.
     const before = this.#playing;
     const hasSong =
@@ -177,7 +177,7 @@ export class Speaker<Track> {
 
   async #load(song: SongJson, queue: QueueJson, { paused }: { readonly paused: boolean }): Promise<void> {
     const track = await this.#options.source.trackOf(song);
-    this.#choices += 1;
+    this.#loads += 1;
     this.#output?.play(track, { atSeconds: this.#aimAt(queue), paused });
     this.#playing &&= { ...this.#playing, next: undefined };
   }
@@ -187,19 +187,19 @@ export class Speaker<Track> {
     return this.#aim.seconds;
   }
 
-  /** Second that should be heard now. */
+  /** The position that should be heard now. */
   #secondsOf(queue: QueueJson): number {
-    return Math.max(0, follower.secondsAt(queue, this.#options.now() + this.#lateMs));
+    return Math.max(0, follower.secondsAt(queue, this.#options.now() + this.#latencyMs));
   }
 
   /** Undefined until the queue has caught up with a song that the output has moved on to. */
   #targetOf({ queue, entry }: Playing): number | undefined {
-    const seconds = follower.targetSeconds(queue, entry, this.#options.now() + this.#lateMs);
+    const seconds = follower.targetSeconds(queue, entry, this.#options.now() + this.#latencyMs);
     return seconds && Math.max(0, seconds);
   }
 
-  /** Stays where the other devices of the queue are. */
-  async #keepStep(): Promise<void> {
+  /** Keeps the output in sync with the other devices of the queue. */
+  async #keepInSync(): Promise<void> {
     const playing = this.#playing;
     const output = this.#output;
     if (!output?.mixer || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
@@ -207,14 +207,13 @@ export class Speaker<Track> {
     const seconds = this.#targetOf(playing);
     if (!heard || playing !== this.#playing || seconds === undefined) return;
     const should = { seconds, atMs: systemClock.now() };
-    const correction = playing.step.correct({ should, heard });
-    this.#tellStep((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
+    const correction = playing.drift.correct({ should, heard });
+    this.#reportOffset((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
     if (correction.kind === 'speed') output.mixer.speed = correction.speed;
     else output.seek(correction.seconds);
   }
 
-  /** Tells now and then how far the sound is off. */
-  #tellStep(offMs: Millis): void {
+  #reportOffset(offMs: Millis): void {
     if (!this.#offsets.shouldReport(offMs, systemClock.now())) return;
     this.#options.queues.reportOffset(this.#options.device, offMs);
   }
@@ -225,7 +224,7 @@ export class Speaker<Track> {
   }
 
   async #open(): Promise<Output<Track>> {
-    this.#output ??= await this.#options.source.open((event) => this.#hear(event));
+    this.#output ??= await this.#options.source.open((event) => this.#onEvent(event));
     return this.#output;
   }
 
@@ -236,15 +235,15 @@ export class Speaker<Track> {
       durationMs: song.durationMs,
       clock: systemClock,
       record: (kind, listened) => {
-        // Another device of the queue records for all.
+        // The primary device records the history for all of them.
         if (!follower.isPrimary(queue.devices, device)) return;
         queues.record(kind, queue.person, song.id as SongId, listened).catch(() => undefined);
       },
     });
-    this.#playing = { queue, entry, song, next: undefined, listening, step: new KeepInStep(), restarts: 0 };
+    this.#playing = { queue, entry, song, next: undefined, listening, drift: new DriftCorrector(), restarts: 0 };
   }
 
-  /** Has the output go on to the next song without a gap. */
+  /** Preloads the next song for gapless playback. */
   async #prepareNext(): Promise<void> {
     const playing = this.#playing;
     // After a song has begun by itself, the queue has to catch up before it can name the next one.
@@ -256,38 +255,38 @@ export class Speaker<Track> {
       this.#output?.next(next && (await this.#options.source.trackOf(next.song, playing.song)));
   }
 
-  #hear(event: OutputEvent): void {
+  #onEvent(event: OutputEvent): void {
     if (event.kind === 'next' || event.kind === 'ended') {
       this.#isSongOver = true;
       this.#enqueue(async () => void (this.#isSongOver = false));
     }
-    if (event.kind === 'playing') this.#enqueue(() => this.#tellStart());
-    else if (event.kind === 'next') this.#enqueueNews(async () => (await this.#restart()) || this.#goOn());
-    else if (event.kind === 'ended') this.#enqueueNews(async () => (await this.#restart()) || this.#end());
-    else if (event.kind === 'moved') this.#enqueueNews(() => this.#tellMove());
+    if (event.kind === 'playing') this.#enqueue(() => this.#reportStart());
+    else if (event.kind === 'next') this.#enqueueEvent(async () => (await this.#restart()) || this.#advance());
+    else if (event.kind === 'ended') this.#enqueueEvent(async () => (await this.#restart()) || this.#end());
+    else if (event.kind === 'moved') this.#enqueueEvent(() => this.#reportDrift());
     else if (event.kind === 'paused' || event.kind === 'resumed')
-      this.#enqueueNews(() => this.#followButton(event.kind === 'resumed'));
+      this.#enqueueEvent(() => this.#followButton(event.kind === 'resumed'));
     else if (event.kind === 'trouble')
       this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`);
     else if (event.kind === 'mute') {
       this.#options.onTrouble('mpv found no audio output; choose one with --sound-card');
       this.#enqueue(async () => {
-        await this.#endAlone();
+        await this.#pauseIfAlone();
         this.#playing = undefined;
       });
     } else if (event.kind === 'gone') {
       this.#options.onTrouble(event.why);
-      // In its turn, or work that is under way would believe that the next output plays already.
+      // This waits its turn, or work that is under way would assume that the next output is already playing.
       this.#enqueue(async () => {
         this.#output = undefined;
         this.#playing = undefined;
       });
-      setTimeout(() => this.#look(), PAUSE_MS);
+      setTimeout(() => this.#refresh(), PAUSE_MS);
     }
   }
 
-  /** An output takes a moment to start. Whoever takes the music over later has to know where it really is. */
-  async #tellStart(): Promise<void> {
+  /** An output takes a moment to start. A device that takes over later needs the actual position. */
+  async #reportStart(): Promise<void> {
     const queue = this.#playing?.queue;
     const place = await this.#output?.place();
     if (!queue || !place || queue.devices.length > 1) return;
@@ -296,14 +295,14 @@ export class Speaker<Track> {
     const tolerance = this.#output?.toleranceSeconds ?? 0;
     if (played < -tolerance || played > (place.atMs - this.#aim.atMs) / 1_000 + tolerance) return;
     const late = this.#secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
-    if (Math.abs(late) > EXACT_SECONDS) await this.#tell(follower.correctionOf(queue, this.#placeOf(place)));
+    if (Math.abs(late) > DRIFT_SECONDS_MAX) await this.#report(follower.correctionOf(queue, this.#anchorOf(place)));
   }
 
   /** The queue follows the device, unless someone has just moved the queue. */
-  async #tellMove(): Promise<void> {
+  async #reportDrift(): Promise<void> {
     const queue = this.#playing?.queue;
     const place = await this.#output?.place();
-    if (place && queue?.devices.length === 1) await this.#tell(follower.correctionOf(queue, this.#placeOf(place)));
+    if (place && queue?.devices.length === 1) await this.#report(follower.correctionOf(queue, this.#anchorOf(place)));
   }
 
   async #followButton(playing: boolean): Promise<void> {
@@ -312,12 +311,11 @@ export class Speaker<Track> {
     if (playing) this.#output?.resume();
     else this.#output?.pause();
     const place = await this.#output?.place();
-    await this.#tell({ ...(place && this.#placeOf(place)), playing });
+    await this.#report({ ...(place && this.#anchorOf(place)), playing });
   }
 
-  /** The output's position as the house is told it. */
-  #placeOf({ seconds, atMs }: Place): follower.Anchor {
-    return follower.anchorAt(seconds, this.#options.now() - (systemClock.now() - atMs) + this.#lateMs);
+  #anchorOf({ seconds, atMs }: Place): follower.Anchor {
+    return follower.anchorAt(seconds, this.#options.now() - (systemClock.now() - atMs) + this.#latencyMs);
   }
 
   /** A stream never changes its encoding, so it breaks off when the only computer with that encoding goes offline. A
@@ -334,41 +332,40 @@ export class Speaker<Track> {
     return true;
   }
 
-  async #goOn(): Promise<void> {
+  async #advance(): Promise<void> {
     const playing = this.#playing;
     if (playing?.next === undefined) return;
     const { queue, next, listening } = playing;
     listening.ended();
     this.#begin(queue, next.id, next.song);
     const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
-    if (delayMs === 0) await this.#tellSong();
-    else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#tellForgotten()), delayMs);
+    if (delayMs === 0) await this.#reportSong();
+    else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#reportSongIfMissed()), delayMs);
     await this.#prepareNext();
   }
 
-  async #tellForgotten(): Promise<void> {
-    if (this.#playing?.queue.entry !== this.#playing?.entry) await this.#tellSong();
+  async #reportSongIfMissed(): Promise<void> {
+    if (this.#playing?.queue.entry !== this.#playing?.entry) await this.#reportSong();
   }
 
-  async #tellSong(): Promise<void> {
+  async #reportSong(): Promise<void> {
     const place = await this.#output?.place();
     const { entry, song } = this.#playing ?? {};
-    await this.#tell({
+    await this.#report({
       entry,
       song: song?.id as SongId | undefined,
-      ...(place ? this.#placeOf(place) : { positionMs: 0 }),
+      ...(place ? this.#anchorOf(place) : { positionMs: 0 }),
     });
   }
 
   async #end(): Promise<void> {
     this.#playing?.listening.ended();
     const { queue, entry } = this.#playing ?? {};
-    if (queue && follower.isPrimary(queue.devices, this.#options.device)) await this.#tell({ ended: entry });
+    if (queue && follower.isPrimary(queue.devices, this.#options.device)) await this.#report({ ended: entry });
     this.#playing = undefined;
   }
 
-  /** Tells the house what happened by itself. */
-  async #tell(place: QueueUpdate): Promise<void> {
+  async #report(place: QueueUpdate): Promise<void> {
     const queue = this.#playing?.queue;
     if (queue) await this.#options.queues.update(queue, place);
   }

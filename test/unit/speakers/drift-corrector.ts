@@ -1,7 +1,7 @@
 // Loudspeakers in virtual time, each with its own clock and its own hiccups.
 import t from 'tap';
 import { seededRandom } from '../../../lib/random.ts';
-import { KeepInStep } from '../../../peer/speakers/keep-in-step.ts';
+import { DriftCorrector } from '../../../peer/speakers/drift-corrector.ts';
 
 /** Time between two readings. */
 const TICK_MS = 200;
@@ -25,7 +25,7 @@ interface Loudspeaker {
 /** Distance from the others after each reading, and how often the music jumped. */
 function play({ startMs = 0, driftMs = 0, noiseMs = 0, seekMs = 10, gapMs = 0, minutes = 1 }: Loudspeaker) {
   const random = seededRandom(1);
-  const keep = new KeepInStep();
+  const keep = new DriftCorrector();
   const speeds = Array.from({ length: BUFFERED_TICKS }, () => 1);
   const distances: number[] = [];
   let distanceMs = startMs;
@@ -64,7 +64,7 @@ t.test('a gap is made up by one jump', async (t) => {
 });
 
 t.test('one wrong reading changes nothing', async (t) => {
-  const keep = new KeepInStep();
+  const keep = new DriftCorrector();
   const said = [0, 0, 900, 0, 0].map((errorMs, i) => {
     const atMs = i * TICK_MS;
     return keep.correct({ should: { seconds: 7, atMs: 0 }, heard: { seconds: 7 + (atMs + errorMs) / 1_000, atMs } });

@@ -33,6 +33,11 @@ const PEER_ORDER = [
   'transport',
 ];
 
+/** The layers of web/, from the top down. Each may import only those after it. app.tsx and main.tsx are above them. */
+const WEB_ORDER = ['pages', 'widgets', 'state', 'components', 'i18n', 'locales', 'api'];
+/** The folders of web/ that hold no code. */
+const WEB_ASSETS = ['public', 'style'];
+
 /** Protocols that read no clock, draw no random numbers and do no IO, so that the simulator can run the same code. */
 const PURE = Object.entries({
   discovery: ['membership', 'members', 'beats', 'awareness', 'relays', 'address-book', 'address', 'lan-name'],
@@ -65,6 +70,10 @@ const unlisted = readdirSync(`${__dirname}/peer`).filter(
   (name) => /^[\w-]+(\.ts)?$/.test(name) && name !== 'peer.ts' && !PEER_ORDER.includes(name),
 );
 if (unlisted.length > 0) throw new Error(`peer/${unlisted[0]} has no place in PEER_ORDER in .dependency-cruiser.cjs`);
+const unlayered = readdirSync(`${__dirname}/web`).find(
+  (name) => /^[\w-]+$/.test(name) && ![...WEB_ORDER, ...WEB_ASSETS, 'node_modules'].includes(name),
+);
+if (unlayered) throw new Error(`web/${unlayered} has no place in WEB_ORDER in .dependency-cruiser.cjs`);
 
 const pure = `^(${PURE.join('|')})$`;
 
@@ -79,6 +88,16 @@ const rules = [
     from: { path: `^peer/${folder}/` },
     to: { path: '^peer/', pathNot: `^peer/(${PEER_ORDER.slice(i).join('|')})/` },
   })),
+  ...WEB_ORDER.map((folder, i) => ({
+    name: `web-${folder}-imports-only-layers-below-it`,
+    from: { path: `^web/${folder}/` },
+    to: { path: '^web/', pathNot: `^web/(${WEB_ORDER.slice(i).join('|')})/` },
+  })),
+  {
+    name: 'web-pages-share-code-through-widgets',
+    from: { path: '^web/pages/([^/]+)/' },
+    to: { path: '^web/pages/', pathNot: '^web/pages/$1/' },
+  },
   { name: 'no-cycles', from: {}, to: { circular: true } },
   {
     name: 'no-undeclared-packages',

@@ -1,4 +1,4 @@
-// The app: the frame around every page, and which page belongs to which address.
+// The app's layout and routes.
 import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
@@ -71,7 +71,7 @@ const NoPage = () => (
   </section>
 );
 
-/** Keeps the keyboard in the page when what it was on is gone. */
+/** Moves the focus to the page if the focused element has been removed. */
 function arrive(): void {
   if (document.activeElement === document.body) document.getElementById('main')?.focus({ preventScroll: true });
 }

@@ -6,7 +6,7 @@ import { notices } from '../scripts/notices.mjs';
 
 const PEER = process.env['SPOTIFY_PEER_URL'] ?? 'http://127.0.0.1:7700';
 
-/** The peer answers changes of its own pages only, and takes these for such. */
+/** The peer only accepts changes from its own origin, so the proxy sends that. */
 const peer = { target: PEER, changeOrigin: true, headers: { origin: PEER } };
 
 /** Lists the app's first scripts and style in the page, so that they download while boot.ts loads the language. */

@@ -1,4 +1,4 @@
-// Who listens where, and what is on its way between the machines. Asked for once a second while somebody sees the page.
+// Polls who is listening and what is being transferred between computers, once a second while the page is visible.
 import { effect, signal } from '@preact/signals';
 import type { HouseJson } from '../../lib/api/house.ts';
 import { api } from './client.ts';

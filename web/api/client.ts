@@ -12,7 +12,7 @@ import {
 import { recordGuestRequest } from './guest-activity.ts';
 import { ask, NoAnswer } from './machines.ts';
 
-/** A refusal, with the code and the sentence of the machine that refused. */
+/** An error response from the API, with its code and message. */
 export class Refusal extends Error {
   override readonly name = 'Refusal';
   readonly status: number;
@@ -27,11 +27,11 @@ export class Refusal extends Error {
   }
 }
 
-/** Whether an address leads nowhere: to something that is gone, or that never was. */
+/** Whether an error means that the requested item was deleted or never existed. */
 export const isGone = (error: Error | undefined): boolean =>
   error instanceof Refusal && (error.code === 'NOT_FOUND' || error.code === 'BAD_USAGE');
 
-/** Reads why a machine refused. */
+/** Parses an error response. */
 export async function refusalOf(answer: Response): Promise<Refusal> {
   const said = (await answer.json().catch(() => undefined)) as Partial<ErrorJson> | undefined;
   return new Refusal(answer.status, said?.error?.code ?? 'INTERNAL', said?.error?.message ?? answer.statusText);

@@ -1,4 +1,4 @@
-// News from the house: which kind of data has changed. Whoever shows such data asks for it again.
+// Live events, which say what kind of data has changed so that its views can reload.
 import { batch, computed, effect, type Signal, signal } from '@preact/signals';
 import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
@@ -59,13 +59,13 @@ export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_TO
   });
 }
 
-/** Whether some machine of the house answers. */
+/** Whether any computer is responding. */
 export const isConnected = signal(true);
 
-/** Grows when the page has found a machine again, the same or another. Whoever got no answer asks again. */
+/** Counts reconnections, so that failed requests can be retried. */
 export const returns = signal(0);
 
-/** The peer sends a sign of life every 5 s. */
+/** The peer sends a keep-alive every 5 s. */
 const SILENCE_MS = 8_000;
 const PAUSE_MS = 1_000;
 const FORBIDDEN = 403;
@@ -73,7 +73,7 @@ const DATA = 'data: ';
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Counts all kinds up: something may have changed while nobody told us. */
+/** Invalidates every topic, because events may have been missed. */
 const refresh = (): void =>
   batch(() => {
     returns.value += 1;

@@ -1,4 +1,4 @@
-// Light or dark, as this browser was told.
+// The light or dark theme of this browser.
 import { effect, signal } from '@preact/signals';
 import { store, stored } from './stored.ts';
 

@@ -1,5 +1,4 @@
-// The machines that can serve this page. The first one is where the page came from. If it stops answering, the next
-// one takes over, and a listener hears nothing of it.
+// Failover between the computers that can serve this page, starting with the one that it was loaded from.
 import { signal } from '@preact/signals';
 import { Questions } from './requests.ts';
 import { store, storedJson } from './stored.ts';
@@ -13,7 +12,7 @@ export interface Machine {
   readonly tunnel?: boolean;
 }
 
-/** The page went on from another machine, because the one before was off. */
+/** A failover from one computer to another. */
 export interface Handover {
   readonly from: Machine;
   readonly to: Machine;
@@ -21,7 +20,7 @@ export interface Handover {
 
 /** Machines that are remembered after they went off: they may be the only ones that are on later. */
 const REMEMBERED = 16;
-/** Machines that are asked for what the one in use cannot get. */
+/** How many other computers are tried when the current one responds with 503. */
 const HELPERS = 2;
 const UNAVAILABLE = 503;
 
@@ -34,7 +33,7 @@ const others = known.filter(({ url }) => url !== here.url);
 /** All machines that may answer, the one in use first. */
 export const machines = signal<readonly Machine[]>([known.find(({ url }) => url === here.url) ?? here, ...others]);
 
-/** Login that other machines take from a page that they did not serve; null on an open network. */
+/** The bearer token for computers that didn't serve this page; null on an open network. */
 export const pass = signal<string | null>(null);
 
 export const handover = signal<Handover | null>(null);
@@ -44,7 +43,7 @@ const silent = new Set<string>();
 
 const questions = new Questions();
 
-/** Takes over what the house says of its machines, and keeps the one in use in front. */
+/** Updates the list of computers, keeping the current one first. */
 export function learnMachines(known: readonly Machine[]): void {
   const [current = here, ...before] = machines.peek();
   // After a move, a computer's former address may belong to a stranger, who must not be sent the login.
@@ -62,7 +61,7 @@ export function learnMachines(known: readonly Machine[]): void {
   store(STORED, JSON.stringify(machines.peek()), 'sessionStorage');
 }
 
-/** Has all others asked before this machine, because it fell silent. */
+/** Moves a computer to the end of the failover order. */
 export function passOver(url: string): void {
   silent.delete(url);
   silent.add(url);
@@ -77,18 +76,18 @@ function answered(machine: Machine): void {
   handover.value = { from: current, to: machine };
 }
 
-/** No machine of the house answered. */
+/** No computer responded. */
 export class NoAnswer extends Error {
   constructor(cause: unknown) {
     super('no machine of the house answers', { cause });
   }
 }
 
-/** Request as fetch() takes it. Paths begin with a slash. */
+/** The options of fetch(), with those for failover. */
 export interface Question extends Omit<RequestInit, 'headers' | 'signal'> {
   readonly headers?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal | undefined;
-  /** Whether the answer is read while it comes. All others are whole before ask() returns them. */
+  /** Whether the body is streamed. Otherwise it has been read completely when the response is returned. */
   readonly isStream?: boolean;
   /** Recognises a refusal that only means that this machine lacks something, so that all others are asked. */
   readonly isUnable?: (refusal: Response) => Promise<boolean>;
@@ -116,8 +115,8 @@ function nextAfter(asked: ReadonlySet<string>): Machine | undefined {
   return left[0];
 }
 
-/** Asks the machine in use, and the others in turn if it does not answer. Throws NoAnswer if all are silent. A
- *  change is not repeated after silence, since it may have been made. */
+/** Sends a request to the current computer, then to the others in turn. Throws NoResponseError if none responds. A
+ *  POST isn't retried after a timeout, because it may have been applied. */
 export async function ask(path: string, { isUnable, ...question }: Question = {}): Promise<Response> {
   const asked = new Set<string>();
   let refusal: Response | undefined;
@@ -147,7 +146,7 @@ export async function ask(path: string, { isUnable, ...question }: Question = {}
   }
   if (refusal !== undefined) return refusal;
   if (inability !== undefined) return inability;
-  // Without the network of the house nobody answers. The machine in use is the first to be asked again.
+  // This device is probably offline, so the next request starts with the current computer again.
   silent.clear();
   throw new NoAnswer(failure);
 }

@@ -1,4 +1,4 @@
-// Names that logged in on this device, for the doors of the login page.
+// Names that have logged in on this device, which the login page offers.
 import { store, storedJson } from './stored.ts';
 
 const STORED = 'names';

@@ -1,17 +1,16 @@
-// Questions to machines, and how long to wait. A machine that was killed refuses at once, but a pulled cable says
-// nothing. So a machine that lets a question wait is asked for a sign of life. Without one, all questions to it end
-// together, and the page waits once rather than once for each of its parts.
+// Request timeouts. A killed peer refuses connections at once, but a pulled cable gives no error. So a computer that is
+// slow to respond is probed. If the probe fails, all its requests fail together, and the page waits only once.
 import { prepare } from '../../lib/api/request.ts';
 
-/** Time without an answer after which a machine is asked for a sign of life. */
+/** Time without a response before a computer is probed. */
 const PATIENCE_MS = 500;
-/** Longest wait for that sign. */
+/** The timeout of a probe. */
 const SIGN_MS = 2_000;
-/** Missing signs after which a machine is given up although no other is left. It may only be very busy. */
+/** Failed probes before the last remaining computer is given up. It may only be very busy. */
 const SIGNS_OF_LAST = 3;
-/** Longest wait for an answer from a machine that lives. */
+/** The timeout of a request to a computer that responds to probes. */
 const ANSWER_MS = 30_000;
-/** Quickest answer that every page of the house may read. */
+/** The cheapest route that needs no login. */
 const SIGN = prepare('GET /api/session').path;
 
 interface Asked extends RequestInit {
@@ -23,11 +22,11 @@ interface Asked extends RequestInit {
 
 const silence = (): DOMException => new DOMException('the machine is silent', 'TimeoutError');
 
-/** Questions that wait for one machine. */
+/** The pending requests to one computer. */
 class Waiting {
-  /** Each question with the missing signs that it outlives. */
+  /** Each request, with the number of failed probes that aborts it. */
   readonly open = new Map<AbortController, number>();
-  /** Signs of life that did not come since the machine was heard. */
+  /** Failed probes since the computer last responded. */
   missing = 0;
   heardAt = 0;
   isChecked = false;
@@ -41,7 +40,7 @@ class Waiting {
 export class Questions {
   readonly #machines = new Map<string, Waiting>();
 
-  /** Asks one machine. Throws a TimeoutError if it is silent. */
+  /** Sends a request to one computer. Throws a TimeoutError if it doesn't respond. */
   async ask(
     url: string,
     path: string,
@@ -69,7 +68,7 @@ export class Questions {
       waiting.hear();
       return whole;
     } catch (error) {
-      // A browser may have words of its own for an answer that was cut off.
+      // Browsers report an aborted body with errors of their own.
       throw end.signal.aborted ? end.signal.reason : error;
     } finally {
       clearInterval(watch);
@@ -78,7 +77,7 @@ export class Questions {
     }
   }
 
-  /** Asks for a sign of life. An answer to any other question is one too. */
+  /** Probes a computer. A response to any other request also counts as success. */
   async #check(url: string, waiting: Waiting): Promise<void> {
     if (waiting.isChecked) return;
     waiting.isChecked = true;

@@ -1,4 +1,4 @@
-// The house as people see it: each computer is a room, with whoever listens there and the music that it holds.
+// The model behind the Your house page: each computer is a room, with its listeners, songs and roles.
 import { computed } from '@preact/signals';
 import type { HouseJson } from '../../lib/api/house.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
@@ -7,7 +7,7 @@ import { type Computer, computers, status, statusAt } from './status.ts';
 
 export type Listener = HouseJson[number]['listeners'][number];
 
-/** What a machine does for all. The caretaker hands out the other jobs. */
+/** A role that a computer holds. The coordinator assigns the others. */
 export type Job = 'caretaker' | keyof StatusJson['roles'];
 export const JOBS: readonly Job[] = ['gateway', 'caretaker', 'music', 'users', 'recommendations'];
 
@@ -16,7 +16,7 @@ export interface Room extends Computer {
   readonly listeners: readonly Listener[];
   /** Number of songs; undefined until they are counted. */
   readonly songs: number | undefined;
-  /** Songs that no other computer has that is on. */
+  /** Songs that no other online computer has. */
   readonly only: number;
   /** When it was heard last; 0 if that is not known. */
   readonly heardAt: number;
@@ -28,7 +28,7 @@ export interface Room extends Computer {
   readonly version: string | undefined;
 }
 
-/** Music on its way from one room to another. */
+/** A transfer of audio between two computers. */
 export interface Wire {
   readonly from: string;
   readonly to: string;

@@ -11,7 +11,7 @@ export { NOBODY };
 
 const STORED = 'profile';
 
-/** Undefined until the house has answered. */
+/** Undefined until a computer has responded. */
 export const session = signal<Output<'GET /api/session'> | undefined>(undefined);
 
 const chosen = signal(stored(STORED));
@@ -34,10 +34,10 @@ export const needsLogin = computed(
   () => session.value !== undefined && !session.value.open && !session.value.owner && session.value.user === null,
 );
 
-/** Whether this browser may hear music. */
+/** Whether this browser may use the library. */
 export const isIn = computed(() => session.value !== undefined && !session.value.refused && !needsLogin.value);
 
-/** Waits until this browser may hear music. */
+/** Resolves once this browser may use the library. */
 export async function entered(): Promise<void> {
   let stop = (): void => undefined;
   await new Promise<void>((resolve) => (stop = isIn.subscribe((may) => may && resolve())));
@@ -70,7 +70,7 @@ export async function openSession(): Promise<void> {
   session.value = now;
 }
 
-/** Learns where else the page can go if this machine stops. */
+/** Fetches the computers that the page can fail over to. */
 export async function lookAround(): Promise<void> {
   const known = await api('GET /api/machines');
   pass.value = known.pass;

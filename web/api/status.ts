@@ -16,7 +16,7 @@ export interface Computer {
   readonly isHere: boolean;
 }
 
-/** All computers of the house, always in the same order. */
+/** All computers of the network, in a stable order. */
 export const computers = computed<readonly Computer[]>(() => {
   if (status.value === undefined) return [];
   const { peer, members } = status.value;
@@ -29,7 +29,7 @@ export const computers = computed<readonly Computer[]>(() => {
 /** Name of a computer by its id. */
 export const nameOf = (id: string): string | undefined => computers.value.find((computer) => computer.id === id)?.name;
 
-/** When the status came, for the ages in it. */
+/** When the status was received. The ages in it are relative to this. */
 export let statusAt = 0;
 
 export const askStatus = oneAtATime(async () => {
@@ -44,7 +44,7 @@ effect(() => {
   if (isIn.value) askStatus();
 });
 
-/** Shows the door when somebody closes the house. */
+/** Reloads the session, which shows the login page if the network was made private. */
 effect(() => {
   if (changes.network.value > 0) openSession().catch(console.warn);
 });

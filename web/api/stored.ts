@@ -1,5 +1,4 @@
-// Texts that this browser keeps for the next visit. A browser may forbid that, or have no room left. The page then
-// works all the same, and forgets them.
+// Browser storage. If it is forbidden or full, the page still works, but values last only until it closes.
 
 /** `sessionStorage` forgets when the tab is closed. */
 type Place = 'localStorage' | 'sessionStorage';

@@ -1,5 +1,5 @@
-// Makes this browser a device of the house, on which people can play music from elsewhere. Of several tabs one is the
-// player. The others show and control what it plays.
+// Registers this browser as a device that others can play music on. One tab is the player, and the other tabs are
+// remote controls for it.
 import { signal } from '@preact/signals';
 import { store, stored } from './stored.ts';
 
@@ -23,7 +23,7 @@ export const deviceType = isTablet ? 'tablet' : /Mobi|iPhone/.test(navigator.use
 /** True if this tab makes the sound of this browser. */
 export const isPlayerTab = signal(true);
 
-/** Time that the sound takes from this browser to the ears, beyond what the browser knows. Bluetooth adds some. */
+/** Output latency beyond what the browser reports, such as that of Bluetooth. */
 export const lateMs = signal(0);
 
 type Said = 'free' | 'mine' | 'whose';
@@ -43,7 +43,7 @@ function claim(): void {
   say('whose');
 }
 
-/** Has this tab make the sound from now on. Browsers allow sound where somebody pressed something. */
+/** Makes this tab the player, because browsers only allow audio in a tab that the user has interacted with. */
 export function soundInThisTab(): void {
   if (isPlayerTab.peek()) return;
   isPlayerTab.value = true;

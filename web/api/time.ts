@@ -1,10 +1,10 @@
-// The clock that all machines and pages of the house share. Rooms that play in step start by it.
+// The network clock, which devices use to play in sync.
 import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
 import { api } from './client.ts';
 
 const clock = new FollowingClock(() => performance.now(), Date.now());
 
-/** Time of the house in milliseconds. It counts once `isTimed()`. */
+/** Network time in milliseconds, valid once `isTimed()`. */
 export const houseNow = (): number => clock.now();
 
 /** Clocks of computers drift apart by less than this part of the time. */
@@ -23,7 +23,7 @@ function correct({ least, most }: Lead, isSmooth = false): void {
   set = { errorMs: Math.abs(most - least) / 2, at: performance.now() };
 }
 
-/** Sets the clock by an answer that tells the time, if the answer came quickly enough to be more exact. */
+/** Sets the clock from a timestamp in a response, if the round trip was short enough to improve its accuracy. */
 export function hearTime(houseMs: number, askedAt: number): void {
   const least = houseMs - houseNow();
   const most = least + performance.now() - askedAt;
@@ -45,7 +45,7 @@ let dueAt = 0;
 /** Error from which on the clock jumps to the first comparison. */
 const FAR_MS = 3;
 
-/** Has the clock compared with the house again and again, or no longer. */
+/** Starts or stops synchronising the clock periodically. */
 export function keepTime(isWanted: boolean): void {
   isKept = isWanted;
   turns += 1;

@@ -1,4 +1,4 @@
-// Answers of the house that parts of the page show. An answer is kept, and asked for again when it may have changed.
+// A hook that fetches a route, caches the response, and refetches it when it may have changed.
 import { effect, type ReadonlySignal, useSignal, useSignalEffect } from '@preact/signals';
 import { type Input, type JsonRoute, type Output, prepare } from '../../lib/api/request.ts';
 import { type GetRoute, send } from './client.ts';
@@ -6,13 +6,13 @@ import { changes, returns, type Topic } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 
 export interface Answer<T> {
-  /** The latest answer; undefined before the first one. It stays while the next one is on its way. */
+  /** The latest response, which stays during a refetch; undefined before the first. */
   readonly value?: T;
-  /** Why there is no newer answer. */
+  /** The error of the latest request. */
   readonly error?: Error;
 }
 
-/** Answers to show at once when somebody goes back. */
+/** Cached responses, shown at once when the user goes back. */
 const kept = new Map<string, unknown>();
 const KEPT_MAX = 200;
 

@@ -1,11 +1,11 @@
-// Buttons that consist of a drawing.
+// Buttons.
 import type { ButtonHTMLAttributes, ComponentChildren } from 'preact';
 import { common } from '../locales/texts.ts';
 import { Icon, type IconName } from './icon.tsx';
 
 type ButtonProps = Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'children' | 'icon' | 'label'>;
 
-/** A button without words. Its label is read out, and shown under the pointer. */
+/** A button with only an icon. Its label is the accessible name and the tooltip. */
 export const IconButton = ({
   icon,
   label,
@@ -17,7 +17,7 @@ export const IconButton = ({
   </button>
 );
 
-/** The round yellow button, which starts sound. One on each page is enough. */
+/** The round yellow play button. A page should have at most one. */
 export const Lamp = ({
   isPlaying = false,
   icon = isPlaying ? 'pause' : 'play',

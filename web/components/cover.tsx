@@ -19,10 +19,10 @@ interface CoverProps {
   readonly pixels?: CoverPixels;
 }
 
-/** Distance from the screen at which a picture is asked for. */
+/** Distance from the viewport at which a picture starts loading. */
 const NEAR = '600px';
 
-/** A picture of another machine than the page came from. An `<img>` could not log in there. */
+/** A picture from another computer than the page's origin, which an `<img>` could not log in to. */
 function PictureElsewhere({ path }: { readonly path: string }) {
   const place = useRef<HTMLSpanElement>(null);
   const source = useSignal<string | null>(null);

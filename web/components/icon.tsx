@@ -52,7 +52,7 @@ const DRAWINGS = {
 
 export type IconName = keyof typeof DRAWINGS;
 
-/** A drawing without a name of its own: the control around it says what it does. */
+/** A decorative icon. The control around it has the accessible name. */
 export const Icon = ({ name }: { readonly name: IconName }) => (
   // The drawings are constants of this file.
   <svg class="icon" viewBox="0 0 24 24" aria-hidden="true" dangerouslySetInnerHTML={{ __html: DRAWINGS[name] }} />

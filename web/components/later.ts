@@ -1,10 +1,10 @@
-// Parts of the app that most visitors do not need at once. They are loaded soon after the first page, because the
-// machine that serves them may go off at any time, and no other machine can send them. A build puts them into one file.
+// Lazily loaded modules, which the build puts into one chunk. They are preloaded soon after the first page, because the
+// computer that serves them may go offline at any time, and no other computer can serve them.
 import { loadLaterTexts } from '../locales/language.ts';
 
 const parts: (() => Promise<unknown>)[] = [];
 
-/** Keeps a part for later. @returns a function that loads it now */
+/** Registers a module for preloading. @returns a function that loads it now */
 export function later<T>(load: () => Promise<T>): () => Promise<T> {
   // Modules read their texts on import.
   const loadWithTexts = (): Promise<T> => loadLaterTexts().then(load);
@@ -12,7 +12,7 @@ export function later<T>(load: () => Promise<T>): () => Promise<T> {
   return loadWithTexts;
 }
 
-/** The first brings the file with all of them. */
+/** Loads every registered module. The first one fetches the whole chunk. */
 export async function loadParts(): Promise<void> {
   for (const load of parts) await load().catch(console.warn);
 }

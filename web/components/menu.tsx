@@ -1,4 +1,4 @@
-// A menu beside what was pressed. On a phone it lies at the lower edge.
+// A context menu. On a phone it is a bottom sheet.
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { useCloseOnBack } from './close-on-back.ts';

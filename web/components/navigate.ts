@@ -1,4 +1,4 @@
-// Ways between the pages of the app for what is no link.
+// Programmatic navigation.
 import { hasPreviousPage } from './close-on-back.ts';
 
 /** Goes to another page as a link does, so that it begins at its top. */
@@ -10,7 +10,7 @@ export function navigate(path: string): void {
   link.remove();
 }
 
-/** Goes back to the page before. Somebody who began on this one gets the first page. */
+/** Goes back, or to Home if the visit began on this page. */
 export function goBack(): void {
   if (hasPreviousPage()) history.back();
   else navigate('/');

@@ -1,4 +1,4 @@
-// Texts for places with nothing to show, and for answers that did not come.
+// Empty states and loading errors.
 import type { ComponentChildren } from 'preact';
 import { isGone } from '../api/client.ts';
 import { reasonOf } from './error-message.ts';
@@ -18,7 +18,7 @@ interface NothingProps {
   readonly children?: ComponentChildren;
 }
 
-/** A dark window. */
+/** An empty state, illustrated with a dark window. */
 export const Nothing = ({ title, text, isPage = false, children }: NothingProps) => (
   <section class="nothing">
     <span class="dark-window" aria-hidden="true" />
@@ -35,7 +35,7 @@ interface MissingProps extends Pick<NothingProps, 'title' | 'text'> {
   readonly others: string;
 }
 
-/** Page of an album, artist, genre or playlist that is gone, or did not come. */
+/** The page for an album, artist, genre or playlist that doesn't exist or failed to load. */
 export const Missing = ({ error, title, text, href, others }: MissingProps) =>
   isGone(error) ? (
     <Nothing isPage title={title} text={text}>
@@ -52,7 +52,7 @@ const askAgain = (): void => {
   userDataChanged();
 };
 
-/** Says why something did not come, and asks again when pressed. */
+/** Shows why loading failed, with a retry button. */
 export const Trouble = ({ error }: { readonly error: Error }) => (
   <section class="trouble" role="alert">
     <Icon name="warn" />

@@ -1,4 +1,4 @@
-// A person: an arched door with the first letter of the name.
+// An avatar: the name's initial in an arched door.
 import { shownName } from './names.ts';
 import { hueOf } from './hue.ts';
 import './person.css';

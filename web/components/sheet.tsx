@@ -1,4 +1,4 @@
-// A dialog over the page: in the middle, and on a phone at the lower edge.
+// A modal dialog. On a phone it is a bottom sheet.
 import { signal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useId, useRef } from 'preact/hooks';
@@ -53,5 +53,5 @@ export function closeSheet(): void {
   shown.value = null;
 }
 
-/** The dialog, or the place of messages: an open dialog covers all else, and shows them itself. */
+/** Renders the open dialog, or else the toasts. A dialog covers the page, so it renders the toasts itself. */
 export const SheetPlace = () => shown.value ?? <ToastPlace />;

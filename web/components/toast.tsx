@@ -1,4 +1,4 @@
-// One short message at a time, with a way to undo what it tells.
+// Toasts, shown one at a time, with an optional Undo button.
 import { signal } from '@preact/signals';
 import { common } from '../locales/texts.ts';
 import { Refusal } from '../api/client.ts';
@@ -32,19 +32,20 @@ function end(): void {
   if (next !== undefined) tell(next);
 }
 
-/** Tells what nobody has asked for. It takes no other message away, which may be the only way to undo something. */
+/** Shows a toast that the user didn't trigger. It waits its turn, because the current one may be the only way to
+ *  undo something. */
 export function tellLater(text: string): void {
   waiting.push(text);
   if (toast.value === null) end();
 }
 
-/** Tells what went wrong. */
+/** Shows an error as a toast. */
 export function tellTrouble(error: unknown): void {
   if (!(error instanceof Refusal || error instanceof NoAnswer)) console.error(error);
   tell(reasonOf(error));
 }
 
-/** Undoes what the message tells, if there is one. */
+/** Runs the current toast's undo action, if it has one. */
 export function undoTold(): void {
   const undo = toast.value?.undo;
   toast.value = null;

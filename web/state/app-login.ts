@@ -1,6 +1,5 @@
-// What a music app asks for: an address, a name and a password. A QR code takes them to a phone. No app that we know
-// reads such codes, but every phone's camera opens a link. So the code is a link to a page that shows the three, ready to
-// copy. The password stands behind the #, which browsers send to nobody.
+// The address, name and password for a music app. No known app reads QR codes, but every phone's camera opens links, so
+// the code links to a page that shows all three for copying. The password is in the fragment, which is never sent.
 import { computed } from '@preact/signals';
 import { machines } from '../api/machines.ts';
 import { status } from '../api/status.ts';
@@ -26,7 +25,7 @@ export const isOverTunnel = computed(() => machines.value.some(({ url, tunnel })
 /** Whether this page came through a proxy or a VPN. Its own address is then the only one known to work for its user. */
 export const isRemote = computed(() => isBehindProxy || isOverTunnel.value);
 
-/** The name of the house, which moves to another computer when one goes off. */
+/** The shared address, which moves to another computer when one goes offline. */
 const gateway = computed(() => (isBehindProxy ? undefined : (status.value?.gatewayName ?? undefined)));
 const addressOf = (host: string): string => `http://${host}:${PORT}`;
 

@@ -1,4 +1,4 @@
-// Asks before something that cannot be undone.
+// The confirmation dialog for actions that can't be undone.
 import type { VNode } from 'preact';
 import { Button } from '../controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
@@ -9,7 +9,7 @@ import './forms.css';
 interface Question {
   readonly title: string;
   readonly text: string;
-  /** What the button says that does it. */
+  /** The label of the confirm button. */
   readonly action: string;
   /** Whether nothing is lost by it, so that the button needn't be red. */
   readonly isHarmless?: boolean;

@@ -1,10 +1,10 @@
-// Changes that may be refused. The reason stands beside the control, where it can be mended.
+// Runs a form's action, and shows any error beside the form.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { Refusal } from '../../api/client.ts';
 import { reasonOf } from '../error-message.ts';
 
-/** Better sentences for some refusals, by their codes. */
+/** More specific messages, by error code. */
 type Reasons = Readonly<Record<string, string>>;
 
 export interface Attempt {

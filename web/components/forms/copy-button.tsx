@@ -1,4 +1,4 @@
-// Puts a text on the clipboard. Browsers keep their newer way for pages with a certificate, which a house has not.
+// Copies text to the clipboard. The Clipboard API needs HTTPS, which a home network doesn't have.
 import { Button, IconButton } from '../controls.tsx';
 import { tell } from '../toast.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
@@ -17,7 +17,7 @@ function copyBeside(button: HTMLElement, text: string): void {
 }
 
 /** @param what name of the text
- *  @param children words on the button; without them it is a drawing */
+ *  @param children the button's label; without one, it shows only an icon */
 export const CopyButton = ({
   text,
   what,

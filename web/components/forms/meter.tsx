@@ -1,4 +1,4 @@
-// A bar that says how much of something is done or used.
+// A progress or usage bar.
 export const Meter = ({
   label,
   value,

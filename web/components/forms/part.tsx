@@ -1,4 +1,4 @@
-// One part of the settings, with a heading that the list beside the page leads to.
+// A section of the settings, with a heading that the section navigation links to.
 import type { ComponentChildren } from 'preact';
 
 export const Part = ({

@@ -1,12 +1,11 @@
-// A list of any length. There are rows only for what is on the screen, and what they show is asked for page by page, so
-// that a hundred thousand songs scroll as well as ten.
+// A virtualised list. Only visible rows are rendered, and their items are fetched page by page.
 import { type Signal, useSignal } from '@preact/signals';
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import './long-list.css';
 import type { Pages } from './pages.ts';
 
-/** Rows beyond the edges of the screen, so that a quick hand does not see them appear. */
+/** Extra rows rendered beyond the viewport, so that fast scrolling shows no gaps. */
 const MARGIN_ROWS = 15;
 /** Browsers draw nothing beyond some 17 million pixels. */
 const PIXELS_MAX = 16_000_000;
@@ -16,7 +15,7 @@ interface LongListProps<T> {
   /** Takes the index of the first row on the screen. */
   readonly top?: Signal<number>;
   readonly rowPixels: number;
-  /** Role for those who listen to the page. A list within a table is a `rowgroup`; rows without keys of their own make a `list`. */
+  /** Role for screen readers. A list within a table is a `rowgroup`; rows without keys of their own make a `list`. */
   readonly role?: 'grid' | 'list' | 'presentation' | 'rowgroup';
   readonly label?: string;
   /** Draws one row. An item that has not come yet is undefined: its row has the same height. */

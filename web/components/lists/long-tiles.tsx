@@ -1,4 +1,4 @@
-// Any number of tiles. As in a long list, only those near the screen are drawn.
+// A virtualised grid of tiles.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';

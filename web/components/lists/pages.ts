@@ -1,11 +1,11 @@
-// Items that come page by page, and are kept once they are there.
+// A cache of items that are fetched page by page.
 import { signal } from '@preact/signals';
 
 type Load<T> = (offset: number, limit: number) => Promise<{ readonly total: number; readonly items: readonly T[] }>;
 
 export class Pages<T> {
   readonly total = signal(0);
-  /** Grows with each page that comes, so that the list draws itself again. */
+  /** Incremented with each page that comes, so that the list draws itself again. */
   readonly version = signal(0);
   /** Why the latest page did not come. */
   readonly error = signal<Error | undefined>(undefined);
@@ -64,7 +64,7 @@ export class Pages<T> {
     const turn = this.#turn;
     try {
       const { total, items } = await this.#load(page * this.#size, this.#size);
-      // Answers may overtake each other.
+      // Responses may arrive out of order.
       if (turn < (this.#turns.get(page) ?? 0)) return;
       this.#turns.set(page, turn);
       this.#pages.set(page, items);

@@ -1,5 +1,4 @@
-// A list as one stop of the Tab key: arrows move from row to row, and Tab goes on behind the list. The rows may also be
-// tiles, several beside each other.
+// Arrow key navigation for a list or grid, which is a single tab stop.
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
 

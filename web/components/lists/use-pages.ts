@@ -1,4 +1,4 @@
-// Long lists of the house. They are kept for somebody who goes back to them, and asked for again after changes.
+// Paged lists that are cached for going back, and refetched after changes.
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { changes } from '../../api/live.ts';
 import { Pages } from './pages.ts';
@@ -11,7 +11,7 @@ interface Kept {
 
 /** Items of one answer. */
 const PAGE = 250;
-/** Items to ask for before somebody scrolls there, so that a quick hand finds them. */
+/** Items to prefetch beyond the scroll position. */
 const AHEAD = 3_000;
 
 const kept = new Map<string, Kept>();

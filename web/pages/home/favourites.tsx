@@ -1,4 +1,4 @@
-// Favourites of the house lately, on the first page.
+// The most played songs of recent days, on Home.
 import { CHART_TOPICS } from '../../api/live.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { ChartSongs } from '../../widgets/recommendations/chart-songs.tsx';
@@ -13,7 +13,7 @@ function daysAgo(days: number): number {
   return new Date(now.getFullYear(), now.getMonth(), now.getDate() - days).getTime();
 }
 
-/** Draws nothing before something was played. */
+/** Renders nothing before something was played. */
 export function Favourites() {
   const songs =
     useAnswer('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, CHART_TOPICS).value.value?.songs ??

@@ -1,4 +1,4 @@
-// Where somebody stopped, here or on another device, and how to go on.
+// Offers to resume the listener's last queue, from this device or another.
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { QueueJson } from '../../../lib/api/playback.ts';
@@ -85,7 +85,7 @@ async function followingOf(place: QueueJson): Promise<readonly SongJson[]> {
   return entries.flatMap(({ song }) => song ?? []);
 }
 
-/** Draws nothing for somebody who has not played anything yet. */
+/** Renders nothing for somebody who has not played anything yet. */
 export function GoOn() {
   const elsewhere = useComputed(latestElsewhere).value;
   const then = useSignal<readonly SongJson[]>([]);
@@ -99,7 +99,7 @@ export function GoOn() {
   }, [elsewhere?.savedAtMs]);
   const there = elsewhere && stoppedElsewhere(elsewhere, then.value);
   const here = isShown.current ? stoppedHere() : undefined;
-  // Music that sounds now comes before music that waits.
+  // A playing queue takes priority over a paused one.
   const stopped = elsewhere?.playing && !isPlaying.value ? there : (here ?? there);
   if (stopped === undefined) return null;
   const { song, told, button, goOn, restart } = stopped;

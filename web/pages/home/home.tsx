@@ -1,4 +1,4 @@
-// The first page: where somebody stopped, what is new, and what the house plays most.
+// The home page.
 import { useRef } from 'preact/hooks';
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { QueryOf } from '../../api/client.ts';

@@ -1,4 +1,4 @@
-// The door of a closed house. It shows only names that were used on this device: nobody else sees who lives here.
+// The login page. It only suggests names that were used on this device, so that strangers can't list the accounts.
 import { useSignal } from '@preact/signals';
 import { reasonOf } from '../../components/error-message.ts';
 import { namesHere, rememberName } from '../../api/names-here.ts';

@@ -1,4 +1,4 @@
-// What others in the house listen to right now, and where.
+// Shows what other people are listening to now, and on which devices.
 import { computed } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { type Listener, type Room, rooms } from '../../api/rooms.ts';
@@ -15,13 +15,13 @@ import { queues, sounding } from '../../state/player/shared-queue.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import './sounding-now.css';
 
-/** More of them stand on the page of the house. */
+/** The Your house page shows the rest. */
 const SHOWN = 3;
 
 const playToo = (id: string): Promise<void> =>
   playWhenHere(api('GET /api/songs/:id', { params: { id } }).then((song) => ({ songs: [song], isShuffled: false })));
 
-/** Music that a device of the house plays goes on here in step. An app only tells which song it plays. */
+/** Joins a device's playback in sync. A music app only reports its song, so that plays separately. */
 function join({ player, song }: Listener): Promise<void> {
   const queue = queueOn(player);
   return queue === undefined ? playToo(song.id) : listenAlong(queue);
@@ -70,7 +70,7 @@ export const othersListening = computed<readonly Elsewhere[]>(() =>
     .filter(({ listener }) => !isShownHere(listener.player)),
 );
 
-/** Draws nothing while nobody else listens. */
+/** Renders nothing while nobody else listens. */
 export function SoundingNow() {
   const others = othersListening.value.slice(0, SHOWN);
   if (others.length === 0) return null;

@@ -1,4 +1,4 @@
-// Below the house: on how many computers the music is, who does what for all, and what happened.
+// The details below the house: copies, roles and recent events.
 import type { Room } from '../../api/rooms.ts';
 import { JOBS } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';

@@ -1,4 +1,4 @@
-// The page about the house: which computers are on, who listens where, and what would happen without one of them.
+// The Your house page: online computers, their listeners, and the effect of switching one off.
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { status } from '../../api/status.ts';
@@ -71,13 +71,13 @@ function Say({ all }: { readonly all: readonly Room[] }) {
 
 function Scene({ here }: { readonly here: Room }) {
   const chosen = useSignal(here.id);
-  /** Whether the chosen computer seems to be off. */
+  /** Whether the chosen computer's outage is being previewed. */
   const isTried = useSignal(false);
   const now = { rooms: rooms.value, wires: wires.value };
   const room = now.rooms.find(({ id }) => id === chosen.value) ?? here;
   const off = useOff(room.id);
   const isPossible = room.isOn && now.rooms.some(({ id, isOn }) => isOn && id !== room.id);
-  // A rehearsal ends with another window, and when its computer really goes off.
+  // The preview ends when another computer is chosen, or when this one really goes offline.
   useEffect(() => void (isTried.value = false), [room.id, isPossible]);
   const isRehearsal = isTried.value && isPossible && off !== undefined;
   const shown = isRehearsal ? without(room, off, now) : now;

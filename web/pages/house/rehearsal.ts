@@ -1,4 +1,4 @@
-// What the house would look like without one computer: the same picture with other facts. Nothing is switched off.
+// Simulates the outage of one computer for the preview. Nothing is switched off.
 import type { OutageJson } from '../../../lib/api/house.ts';
 import type { Job, Room, Wire } from '../../api/rooms.ts';
 
@@ -7,7 +7,7 @@ export interface Picture {
   readonly wires: readonly Wire[];
 }
 
-/** Who gets each job of the one that goes off. */
+/** The computers that would take over the offline one's roles. */
 export function jobsAfter({ coordinator, roles }: OutageJson, room: Room): ReadonlyMap<Job, string | null> {
   const jobs = new Map<Job, string | null>(roles.map(({ role, to }) => [role, to]));
   if (room.jobs.includes('caretaker')) jobs.set('caretaker', coordinator);

@@ -1,4 +1,4 @@
-// The question about one computer: may it be switched off, and what would happen then?
+// Explains whether a computer can be switched off safely, and what would happen.
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { OutageJson } from '../../../lib/api/house.ts';
 import { activity } from '../../api/activity.ts';
@@ -14,7 +14,7 @@ import { common } from '../../locales/texts.ts';
 import { jobsAfter } from './rehearsal.ts';
 import { size } from '../../locales/format.ts';
 
-/** What would happen without this computer, asked again whenever the house changes. */
+/** Fetches the effects of this computer's outage, and refetches them when the network changes. */
 export function useOff(id: string): OutageJson | undefined {
   const wanted = useSignal(id);
   const answer = useSignal<{ readonly id: string; readonly off: OutageJson } | undefined>(undefined);
@@ -92,7 +92,7 @@ interface WhatIfProps {
   /** Undefined until a machine has answered. */
   readonly off: OutageJson | undefined;
   readonly isRehearsal: boolean;
-  /** Begins or ends the rehearsal; undefined if there is nothing to show. */
+  /** Starts or ends the preview; undefined if there is nothing to show. */
   readonly onShow: (() => void) | undefined;
 }
 

@@ -1,4 +1,4 @@
-// One window of the house: a computer, what plays there, what it holds and what it does for the others.
+// A computer drawn as a window, with its playback, songs and roles.
 import type { Listener, Room, Wire } from '../../api/rooms.ts';
 import { sounds } from '../../api/rooms.ts';
 import { nameOf, status } from '../../api/status.ts';

@@ -1,4 +1,4 @@
-// What an import would add or has added, and the songs that the library doesn't have.
+// The preview or result of an import, and the songs that the library doesn't have.
 import type { VNode } from 'preact';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
 import { number } from '../../locales/format.ts';

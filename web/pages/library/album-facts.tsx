@@ -1,4 +1,4 @@
-// Where an album is kept, who brought it, and how it sounds.
+// An album's storage locations, contributor and format.
 import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
 import { computers, nameOf } from '../../api/status.ts';
 import { Panes } from '../../components/panes.tsx';

@@ -1,4 +1,4 @@
-// One album: its cover, what is known about it, and its songs.
+// The album page.
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
 import type { AlbumJson, AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';

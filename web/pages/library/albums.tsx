@@ -1,4 +1,4 @@
-// All albums of the house.
+// The list of albums.
 import { Nothing } from '../../components/nothing.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';

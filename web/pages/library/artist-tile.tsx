@@ -1,4 +1,4 @@
-// An artist as a tile: people are doors.
+// An artist's tile.
 import type { ArtistJson } from '../../../lib/api/library.ts';
 import { Tile } from '../../components/lists/tile.tsx';
 import { common } from '../../locales/texts.ts';

@@ -1,4 +1,4 @@
-// One artist: the albums by year, the songs, and albums of others.
+// The artist page.
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
@@ -24,7 +24,7 @@ import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
 
-/** The most that one answer holds. */
+/** The most that one response holds. */
 const SONGS = 1_000;
 /** Songs to show before somebody asks for all. */
 const FIRST_SONGS = 10;

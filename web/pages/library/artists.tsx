@@ -1,4 +1,4 @@
-// All artists of the house, by name.
+// The list of artists.
 import { Nothing } from '../../components/nothing.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';

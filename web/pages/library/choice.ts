@@ -1,4 +1,4 @@
-// Order and filters of a long list. The address of the page keeps them, so that "back" finds them again.
+// The sort order and filters of a long list. They are kept in the URL, so that Back restores them.
 import { useLocation } from 'preact-iso';
 import type { Input, Output } from '../../../lib/api/request.ts';
 import { useAnswer } from '../../api/use-query.ts';
@@ -33,12 +33,12 @@ export interface Chosen<T> {
   readonly error?: Error | undefined;
 }
 
-/** The most that one answer holds. */
+/** The most that one response holds. */
 const ALL = 10_000;
 const WAITING: Items<never> = { total: { value: 0 }, isWaiting: true, at: () => undefined, want: () => undefined };
 
-/** Albums or artists as they were chosen. The house can not tell the loved ones apart yet, so the page does.
- *  @param itemsOf finds the items in an answer */
+/** The sorted and filtered albums or artists. The API can't filter by likes, so the page does.
+ *  @param itemsOf finds the items in a response */
 export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T extends { readonly id: string }>(
   name: Name,
   query: QueryOf<Name>,

@@ -1,4 +1,4 @@
-// One genre: its years, its albums, and the genres that stand next to it.
+// The genre page, with its decades, albums and related genres.
 import { useSignal } from '@preact/signals';
 import { useRoute } from 'preact-iso';
 import type { AlbumJson, GenreJson } from '../../../lib/api/library.ts';
@@ -21,7 +21,7 @@ import { SongList } from '../../widgets/song-list/song-list.tsx';
 
 /** The most albums that one answer holds. */
 const ALL = 10_000;
-/** Songs to play. The house gives them in a mixed order. */
+/** Songs to play. The server shuffles them. */
 const SONGS = 500;
 /** Songs to show of a genre without albums. */
 const SHOWN_SONGS = 100;

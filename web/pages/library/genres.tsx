@@ -10,7 +10,7 @@ import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import './shelf.css';
 
-/** The most that one answer holds. */
+/** The most that one response holds. */
 const ALL = 10_000;
 /** Genres with a shelf of their own. */
 const LARGE = 16;

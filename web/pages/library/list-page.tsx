@@ -1,4 +1,4 @@
-// A page of albums or artists: its name, how many there are, what to leave out, and a tile for each.
+// The shared layout of the album and artist lists.
 import type { ComponentChildren, VNode } from 'preact';
 import { Shelves } from '../../widgets/layout/side.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -12,7 +12,7 @@ import './list-page.css';
 
 interface ListPageProps<T> extends Chosen<T> {
   readonly title: string;
-  /** Name of the order, for those who listen to the page. */
+  /** The name of the sort order, for screen readers. */
   readonly heading: string;
   /** Name of the field that looks for words. */
   readonly filter: string;

@@ -1,5 +1,4 @@
-// Events as the page has read them: from the latest one back to where somebody has scrolled. They come in pages, each
-// from where the last one ended, so a log of any length costs what is looked at.
+// The loaded part of the event log. Older events are fetched with a cursor as the user scrolls.
 import { signal } from '@preact/signals';
 import type { EventJson, LogJson } from '../../../lib/api/log.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
@@ -8,7 +7,7 @@ import { entriesOf, type Entry } from '../../widgets/log/tale.ts';
 
 interface Question {
   readonly last: number;
-  /** Where an earlier answer ended. */
+  /** The cursor at the end of an earlier response. */
   readonly before?: string | undefined;
 }
 
@@ -25,14 +24,14 @@ const isSameThing = (a: EventJson, b: EventJson): boolean => a.key === b.key && 
 export class LogEvents {
   /** Rows, with some that still have to come. */
   readonly total = signal(WAITING_ROWS);
-  /** Grows with each answer. */
+  /** Incremented with each answer. */
   readonly version = signal(0);
   readonly error = signal<Error | undefined>(undefined);
   readonly #ask: (question: Question) => Promise<LogJson>;
   /** The latest first. */
   #events: readonly EventJson[] = [];
   #entries: readonly Entry[] = [];
-  /** Where earlier events begin; null: there are none. */
+  /** The cursor for older events; null if there are none. */
   #end: string | null | undefined;
   /** Logical time before which no machine can add anything. */
   #settled = 0;

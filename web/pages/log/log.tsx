@@ -1,4 +1,4 @@
-// What happened in the house, the latest first.
+// The event log page, newest first.
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useLocation } from 'preact-iso';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
@@ -20,7 +20,7 @@ import './log.css';
 const ROW_PIXELS = 48;
 const PHONE_ROW_PIXELS = 66;
 
-/** What the address of the page asks for. */
+/** The filters in the URL. */
 interface Chosen {
   readonly kind?: Choice | undefined;
   readonly person?: string | undefined;
@@ -66,7 +66,7 @@ function useEvents({ kind, person, computer }: Chosen): LogEvents {
   return events;
 }
 
-/** Keeps what somebody reads in its place when rows come above it. At the upper end of the page new rows are welcome. */
+/** Keeps the scroll position when rows are inserted above, except at the top of the page. */
 function useStillRows(events: LogEvents, rowPixels: number) {
   const top = useSignal(0);
   const box = useRef<HTMLDivElement>(null);

@@ -10,7 +10,7 @@ import { party } from '../../state/player/party.ts';
 import { Porch } from './porch.tsx';
 import { party as words } from '../../locales/texts.ts';
 
-/** Guests hear no news of the house, so their page asks. */
+/** Guests receive no live events, so their page polls. */
 const LOOK_MS = 2_000;
 
 const isLetIn = signal<boolean | undefined>(undefined);

@@ -18,7 +18,7 @@ import { party as words } from '../../locales/texts.ts';
 
 const NEXT_SHOWN = 4;
 
-/** Draws nothing for a song without lyrics, because a room full of guests doesn't need to be told that. */
+/** Renders nothing for a song without lyrics, because a room full of guests doesn't need to be told that. */
 function Lyrics({ song }: { readonly song: SongJson }) {
   const { value: lyrics } = useAnswer('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
   return lyrics === undefined ? null : <Words song={song} />;

@@ -1,4 +1,4 @@
-// The colour that a cover has on the whole, for the light behind it.
+// Finds a cover's average colour, for the glow behind it.
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { urlOf } from '../../api/client.ts';

@@ -1,4 +1,4 @@
-// The song that plays, in large: its cover, its words, and the songs that follow.
+// The Now playing page: cover, lyrics and queue.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { openDevices } from '../../widgets/devices/devices-sheet.tsx';
 import { common, devices, player as words, songMenu } from '../../locales/texts.ts';
@@ -27,10 +27,10 @@ import { isHere } from '../../state/player/shared-queue.ts';
 import { formatOf } from '../../widgets/song-details/formats.tsx';
 import { Rating } from '../../widgets/song-details/rating.tsx';
 
-/** The queue is below the words on a phone. */
+/** The queue is below the lyrics on a phone. */
 const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
 
-/** Which other computers could go on with the song. */
+/** Names the other computers that could continue the song. */
 function Safety({ song }: { readonly song: SongJson }) {
   const [serving] = machines.value;
   const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOn);

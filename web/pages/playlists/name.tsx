@@ -1,4 +1,4 @@
-// The name of a playlist, which is edited where it stands. Enter saves it, Escape takes it back.
+// A playlist's name, edited in place. Enter saves and Escape cancels.
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { playlists as words } from '../../locales/later-texts.ts';
 

@@ -1,5 +1,4 @@
-// An open playlist: the items that somebody looked at, in an order that changes at once when they are moved. Changes of
-// others come in without moving the reader's place.
+// The state of an open playlist. Edits are applied optimistically, and other people's changes keep the scroll position.
 import { computed, signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistPageJson } from '../../../lib/api/playlists.ts';
@@ -18,7 +17,7 @@ const BLOCK = 100;
 /** How long somebody else's song stands out. */
 const FRESH_MS = 2_000;
 
-/** Where the reader is. */
+/** The scroll position. */
 interface Place {
   readonly first: number;
   readonly last: number;
@@ -33,9 +32,9 @@ export class OpenPlaylist {
   readonly isReorderable = computed(() => isDefault(this.view.value) && isDefault(this.about.value?.view ?? {}));
   readonly error = signal<Error | undefined>(undefined);
   readonly total = signal(0);
-  /** Grows with each change of the items. */
+  /** Incremented with each change of the items. */
   readonly version = signal(0);
-  /** Grows when own changes are saved, and the house should be asked again. */
+  /** Incremented when local changes are saved, to trigger a refetch. */
   readonly saved = signal(0);
   /** Items that somebody else has just put in. */
   readonly fresh = signal<ReadonlySet<string>>(new Set());

@@ -10,7 +10,7 @@ import type { View, ViewedPlaylist } from './view.ts';
 
 type Playable = Pick<ViewedPlaylist, 'id' | 'name' | 'songs' | 'view' | 'matching'>;
 
-/** The most that one answer holds. */
+/** The most that one response holds. */
 const PAGE = 1_000;
 
 const itemsFrom = async (id: string, offset: number, view?: View): Promise<readonly ItemJson[]> =>

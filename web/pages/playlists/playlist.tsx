@@ -1,4 +1,4 @@
-// One playlist: what it is called, what can be done with it, and its songs.
+// The playlist page.
 import { lazy, useLocation, useRoute } from 'preact-iso';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { isGone } from '../../api/client.ts';

@@ -1,4 +1,4 @@
-// All playlists of the house.
+// The list of playlists.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { Shelves } from '../../widgets/layout/side.tsx';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';

@@ -1,4 +1,4 @@
-// One condition of a smart playlist, and groups of them.
+// The editors for a smart playlist's conditions and groups.
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
@@ -86,7 +86,7 @@ function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'
   );
 }
 
-/** Genres of the house, which the browser suggests. */
+/** The library's genres, as suggestions for an input. */
 export function GenreNames() {
   const { value } = useAnswer('GET /api/genres', {}).value;
   return (

@@ -242,7 +242,7 @@ interface Finding {
   readonly counts: Counts;
 }
 
-/** Pause after the last change, so that the house is not asked for each letter. */
+/** Debounces the preview while the user is typing. */
 const PAUSE_MS = 250;
 
 /** Songs that the rules would find now. There is one question at a time, since each goes through the whole library. */

@@ -1,4 +1,4 @@
-// Charts of a month or a year in the house: songs, artists, hours.
+// The charts of a month or a year.
 import { useSignal } from '@preact/signals';
 import type { ChartsJson } from '../../../lib/api/recommendations.ts';
 import { CHART_TOPICS } from '../../api/live.ts';

@@ -1,4 +1,4 @@
-// One mix of the day: its songs with their reasons, and what it was made from.
+// A daily mix, with the reason for each song.
 import { useRoute } from 'preact-iso';
 import type { MixJson } from '../../../lib/api/recommendations.ts';
 import { useAnswer } from '../../api/use-query.ts';

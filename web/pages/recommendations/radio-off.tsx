@@ -1,4 +1,4 @@
-// A radio that does not play: somebody comes back to it, or opens its address on another device.
+// The page of a radio that isn't playing.
 import { Lamp } from '../../components/controls.tsx';
 import { common, radio as words } from '../../locales/texts.ts';
 import { type Beginning, startRadio } from '../../state/player/radio.ts';

@@ -1,4 +1,4 @@
-// The radio: what it played, what plays, and what comes next, each song with its reason.
+// The radio page: past, current and upcoming songs, each with its reason.
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
 import type { QueueSourceJson } from '../../../lib/api/playback.ts';

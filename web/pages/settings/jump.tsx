@@ -1,4 +1,4 @@
-// The list of parts beside the settings. It marks the part that is being read.
+// The navigation beside the settings, which highlights the visible section.
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { settings as words } from '../../locales/later-texts.ts';

@@ -1,4 +1,4 @@
-// Light or dark, and the keys.
+// The settings for the theme and the keyboard shortcuts.
 import { showKeys } from '../../widgets/layout/keys.tsx';
 import { type Look as Choice, look } from '../../api/look.ts';
 import { Button } from '../../components/controls.tsx';

@@ -23,7 +23,7 @@ import {
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
 import { Part } from '../../components/forms/part.tsx';
 
-/** What the latest change left behind, and the ways to it. */
+/** Lists what the latest network change left behind. */
 function Changed({ how, network }: Change) {
   const { isBusy, attempt, fault } = useAttempt();
   const bring = async (): Promise<void> => {

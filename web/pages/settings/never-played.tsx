@@ -1,4 +1,4 @@
-// Songs and artists that somebody never wants to hear, and the way back.
+// The list of hidden songs and artists, with buttons to unhide them.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { api, type BodyOf } from '../../api/client.ts';
@@ -9,7 +9,7 @@ import { settings as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { Part } from '../../components/forms/part.tsx';
 
-/** Draws nothing while nothing is hidden. */
+/** Renders nothing while nothing is hidden. */
 export function NeverPlayed() {
   const things =
     useAnswer('GET /api/hidden', { query: { profile: profile.value } }, ['ownHidden']).value.value?.hidden ?? [];

@@ -100,7 +100,7 @@ function Other({ user, isManager }: { readonly user: UserJson; readonly isManage
 
 const comparable = (name: string): string => name.normalize('NFKC').toLowerCase();
 
-/** Names without an account: from before the house was closed, or of people who were removed. */
+/** Names without an account: from before the network became private, or of people who were removed. */
 function Former({ all }: { readonly all: readonly UserJson[] }) {
   const profiles = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']);
   const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));

@@ -1,4 +1,4 @@
-// Where the computer that serves this page stores its copies, and how much space they may take.
+// The location and size limit of this computer's copies.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { StorageJson } from '../../../lib/api/copies.ts';

@@ -7,7 +7,7 @@ import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { Part } from '../../components/forms/part.tsx';
 import { people as words } from '../../locales/later-texts.ts';
 
-/** Takes one of the names that the house knows, or a new one. */
+/** Picks an existing profile, or enters a new name. */
 export function You() {
   const take = (name: string): void => {
     beCalled(name);

@@ -1,4 +1,4 @@
-// Results as somebody types: songs, artists, albums, genres and playlists.
+// The search page, which updates as the user types.
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';

@@ -1,4 +1,4 @@
-// All songs of the house, in a table that scrolls as fast as somebody wants.
+// The table of all songs.
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';

@@ -165,7 +165,7 @@ export class ElementWay implements Way {
     if (this.#song) this.play(this.#song, { atSeconds, paused: !this.#isWanted });
   }
 
-  /** An element can only be hurried. */
+  /** An element can only be synchronised by changing its speed or seeking. */
   keepStep(): number | undefined {
     const wanted = this.#wanted();
     const audio = this.#audio;

@@ -147,7 +147,7 @@ class Ways implements Engine {
     return this.#always ?? (isSliced ? this.#slices : this.#element);
   }
 
-  /** The song, if the way that plays now can play it too. Otherwise that way says that its last song is over. */
+  /** The song, if the current backend can play it too. Otherwise that backend reports the end of its queue. */
   #playedToo(song: Playable | undefined): Playable | undefined {
     return song && this.#wayOf(song) === this.#way ? song : undefined;
   }
@@ -199,7 +199,7 @@ class Ways implements Engine {
     for (const listener of this.#listeners) listener(event);
   }
 
-  /** Passes on what a way says, and goes on to the next song when one is over. */
+  /** Forwards a backend's events, and starts the next song when one ends. */
   #hear(event: EngineEvent): void {
     const [next, orders] = [this.#next, this.#orders];
     if (event.kind === 'song') [this.#song, this.#next] = [event.song, undefined];

@@ -1,4 +1,4 @@
-// Devices that play together: where the sound of this page should be, and how it gets there without being heard.
+// Keeps this page's audio in sync with other devices, through inaudible changes of speed.
 
 /** Second of the current song that should be heard at this moment; undefined for a page that plays for itself. */
 export type Wanted = () => number | undefined;
@@ -10,7 +10,7 @@ export const EXACT_SECONDS = 0.000_3;
 /** Error from which on the sound jumps. It comes from a browser that had no time for its sound. */
 export const JUMP_SECONDS = 0.02;
 
-/** Time by which the word of a browser may be early. */
+/** How far ahead a browser's reported output time may be. */
 const EARLY_MS = 50;
 
 /** Time of a context whose sound comes out of the loudspeakers now. */

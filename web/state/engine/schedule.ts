@@ -31,7 +31,7 @@ const RESTARTS_MAX = 5;
 
 export class SliceWay implements Way {
   readonly #emit: Emit;
-  /** Plays a song in the other way, from this second on. */
+  /** Hands a song over to the other backend at this position. */
   readonly #handOver: (song: Playable, atSeconds: number) => void;
   readonly #wanted: Wanted;
   readonly #bitrates: Bitrates;

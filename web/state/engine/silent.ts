@@ -1,5 +1,4 @@
-// Plays nothing, and counts the time. Music that sounds on other devices is shown and controlled by the same player as
-// music that sounds here.
+// A backend that plays nothing and only tracks the position, so that the same player can control other devices.
 import type { Emit, Playable, PlayOptions, Way } from './types.ts';
 
 export class SilentWay implements Way {

@@ -1,4 +1,4 @@
-// A way out for sound of one sample rate. Slices join without a tick only in a context of their own rate.
+// An audio output for one sample rate. Slices only join without a click in a context of their own rate.
 
 /** Time in which the volume reaches a new level, so that no change clicks. */
 const RAMP_SECONDS = 0.005;

@@ -1,5 +1,4 @@
-// The sound that is to come: decoded slices, each behind the last sample of the one before, also from song to song. All
-// of it is moved when it has to be heard earlier or later.
+// The timeline of scheduled audio: decoded slices back to back, also across songs. It is shifted to stay in sync.
 import { EXACT_SECONDS, gainOfSlice, heardTime, JUMP_SECONDS, type Wanted } from './in-step.ts';
 import type { Speaker } from './speaker.ts';
 import { FADE_SECONDS, type Piece, playedOf, type Sound, type Track } from './track.ts';

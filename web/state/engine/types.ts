@@ -75,7 +75,7 @@ export interface Engine {
   on(listener: (event: EngineEvent) => void): () => void;
 }
 
-/** One way to play sound in a browser. The engine chooses the way for each song. */
+/** A playback backend. The engine chooses one for each song. */
 export interface Way extends Omit<Engine, 'isSilent' | 'on' | 'wanted' | 'quality' | 'conversion'> {
   readonly conversion?: Conversion | undefined;
   /** Continues the song at a lower bitrate, if one is called for now. */

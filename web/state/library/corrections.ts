@@ -1,4 +1,4 @@
-// Corrections of tags, and the way back from them.
+// Edits of song tags, and reverting them.
 import type { CorrectionsJson } from '../../../lib/api/corrections.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api, base64Of, type BodyOf, inGroups, urlOf } from '../../api/client.ts';
@@ -19,7 +19,7 @@ export async function correctTags(ids: readonly string[], tags: Tags): Promise<v
     await api('POST /api/corrections', { body: { profile: profile.value, songs, ...tags } });
 }
 
-/** Takes back all that this person corrected of some songs. */
+/** Reverts all of this person's corrections of these songs. */
 export async function takeBack(ids: readonly string[]): Promise<void> {
   for (const songs of inGroups(ids))
     await api('POST /api/corrections/undo', { body: { profile: profile.value, songs } });

@@ -1,4 +1,4 @@
-// Songs, albums and artists that this person loves, or never wants to hear again.
+// The songs, albums and artists that this person has liked or hidden.
 import { computed, effect, signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api, type BodyOf, inGroups, isGone } from '../../api/client.ts';
@@ -18,10 +18,10 @@ export const hiddenCount = computed(() => hidden.value.size);
 /** The id that a song's marks are listed under, on whichever album it is. Older computers know no recordings. */
 export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
 
-/** Whether this person loves a recording, an album or an artist. */
+/** Whether this person likes a recording, an album or an artist. */
 export const isLoved = (id: string): boolean => loved.value.has(id);
 
-/** Whether this person never wants to hear a song. */
+/** Whether this person has hidden a song. */
 export const isHidden = (song: SongJson): boolean => isAmong(song, hidden.value);
 
 /** Hidden artists are listed by their tracks, which may not stand for their recordings. */
@@ -69,10 +69,10 @@ effect(() => {
   if (isIn.value) readLoved();
 });
 
-/** Kinds of things that can be loved, as the house names them. */
+/** The kinds of items that can be liked, as the API names them. */
 export type Lovable = keyof Pick<BodyOf<'POST /api/stars'>, 'albums' | 'artists' | 'songs'>;
 
-/** Loves some things, or takes that back. The page shows it at once. */
+/** Likes or unlikes items, optimistically. */
 export async function love(kind: Lovable, ids: readonly string[], isWanted: boolean): Promise<void> {
   const before = loved.value;
   const now = new Set(before);

@@ -1,4 +1,4 @@
-// Where this person stopped listening to long recordings and audiobooks. The peers save the positions.
+// This person's positions in long recordings and audiobooks. The peers save them.
 import { effect, signal } from '@preact/signals';
 import type { BookmarkJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -10,10 +10,11 @@ import { isIn, profile } from '../../api/session.ts';
 /** The latest first, under every id of each recording. */
 const bookmarks = signal<ReadonlyMap<string, BookmarkJson>>(new Map());
 
-/** Where a song starts for this person; 0 for ordinary songs. An effect that calls this follows the bookmarks. */
+/** A song's starting position for this person; 0 for ordinary songs. An effect that calls this follows the
+ *  bookmarks. */
 export const resumeSeconds = (song: SongJson): number => (bookmarks.value.get(song.id)?.resumeMs ?? 0) / 1000;
 
-/** Where an audiobook continues: in the chapter that was heard last. Undefined for music, and for a book not yet begun. */
+/** The chapter and position at which an audiobook resumes. Undefined for music, and for a book not yet begun. */
 export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
   const ids = songs.map(({ id }) => id);
   for (const [id, { audiobook, resumeMs }] of bookmarks.peek())

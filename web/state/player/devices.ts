@@ -1,4 +1,4 @@
-// The devices of the house: what they are called, and how loud they are.
+// The names and volumes of the playback devices.
 import { computed, effect, signal } from '@preact/signals';
 import type { DeviceJson } from '../../../lib/api/playback.ts';
 import { api, type BodyOf } from '../../api/client.ts';
@@ -64,7 +64,7 @@ effect(() => {
 
 type Wish = Pick<BodyOf<'POST /api/devices/:id'>, 'lateMs' | 'volume'>;
 
-/** Wishes on their way to the house. A slider that moves tells its place when the last one has arrived. */
+/** Changes that haven't been sent yet. A moving slider sends its next value once the previous one has arrived. */
 const untold = new Map<string, Wish>();
 
 function change(device: string, wish: Wish): void {

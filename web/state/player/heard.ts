@@ -1,11 +1,11 @@
-// Has the house record what this page plays, and what its listener skips.
+// Reports this page's plays and skips.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HeardSong } from '../../../lib/music/play-rule.ts';
 import { ListeningTime } from '../../../lib/music/listened.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 
-/** Measures one song after the other by where it stands. */
+/** Tracks how much of each song was played. */
 export class Heard {
   #song: SongJson | undefined;
   #heard = new HeardSong();

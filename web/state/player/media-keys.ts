@@ -1,4 +1,4 @@
-// The keys of a keyboard or of headphones, the player on a locked screen, and the name of the browser's tab.
+// Media keys, lock screen controls and the tab's title.
 import { effect } from '@preact/signals';
 import { urlOf } from '../../api/client.ts';
 import { artistOf, titleOf } from '../../components/names.ts';

@@ -41,7 +41,7 @@ export const sleep = signal<QueueJson['sleep']>(null);
 export const state = signal<State>('idle');
 /** Seconds of the song that were heard, looked at four times a second. */
 export const position = signal(0);
-/** Grows with each jump, and with each song that begins. */
+/** Incremented with each jump, and with each song that begins. */
 export const jumps = signal(0);
 export const buffered = signal(0);
 export const volume = signal(Number(stored('volume') ?? 1));

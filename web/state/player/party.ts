@@ -1,5 +1,4 @@
-// The party of the house, as this page knows it. Its queue is shown and played like any other one. Votes decide what
-// comes next in it, so songs are added here, and not put into the queue.
+// The state of the party. Its queue plays like any other, but votes decide the order, so songs are added here.
 import { computed, effect, signal } from '@preact/signals';
 import type { PartyJson } from '../../../lib/api/party.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -73,7 +72,7 @@ export async function vote(song: string, isFor: boolean): Promise<void> {
 export const takeOut = (songs: readonly string[]): Promise<unknown> =>
   api('POST /api/party/remove', { body: { songs } });
 
-/** Does for the party what somebody wanted to do with its queue. */
+/** Turns an edit of the party's queue into requests and removals. */
 export function changeParty(before: readonly SongJson[], wanted: readonly SongJson[]): void {
   const [old, now] = [before, wanted].map((songs) => new Set(idsOf(songs))) as [Set<string>, Set<string>];
   const added = wanted.filter(({ id }) => !old.has(id));

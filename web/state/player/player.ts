@@ -1,4 +1,4 @@
-// Buttons of the player. Pages call these functions, and show the signals of now.ts.
+// The player's commands. Its state is in now.ts.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type EntryId, indexOfEntry, newEntryId, started } from '../../../lib/music/queue-edits.ts';
@@ -49,7 +49,7 @@ export interface Start {
   readonly source?: queues.Source | undefined;
   /** Default: as the last list. */
   readonly isShuffled?: boolean;
-  /** Where to begin in that song. Default: at the listener's bookmark. */
+  /** The starting position in that song. Default: the listener's bookmark. */
   readonly seconds?: number;
   /** Fetches the ids of the songs that follow, for a list that is too long to wait for. */
   readonly rest?: () => Promise<readonly string[]>;
@@ -123,7 +123,7 @@ export interface Wish extends Start {
   readonly songs: readonly SongJson[];
 }
 
-/** Plays a list that has to come first. Whoever chooses something else meanwhile hears only that. */
+/** Plays a list once it has loaded, unless the listener has chosen something else by then. */
 export async function playWhenHere(coming: Promise<Wish>): Promise<void> {
   const choice = (choices += 1);
   const { songs, ...start } = await coming;

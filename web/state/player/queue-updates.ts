@@ -29,7 +29,7 @@ export interface QueueUpdatesOptions {
 }
 
 export class QueueUpdates {
-  /** Grows with each update. A response to a request from before that is out of date. */
+  /** Incremented with each update. A response to a request from before that is out of date. */
   count = 0;
   readonly #waiting: { readonly owner: Owner; readonly update: Update }[] = [];
   readonly #options: QueueUpdatesOptions;

@@ -9,7 +9,7 @@ export interface Entry extends Listed {
   readonly reason?: ReasonJson | undefined;
 }
 
-/** Where the songs came from, to name it and to link back to it. */
+/** The origin of the songs, for naming it and linking back to it. */
 export type Source = Pick<QueueSourceJson, 'href' | 'name'>;
 
 export type Repeat = QueueJson['repeat'];

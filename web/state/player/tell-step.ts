@@ -1,4 +1,4 @@
-// Tells the house how far this page is from its place in the music, while several devices play together.
+// Reports this page's sync error while it plays together with other devices.
 import { api } from '../../api/client.ts';
 import { device } from '../../api/this-device.ts';
 

@@ -1,4 +1,4 @@
-// Says in a line what others did with the music of this page.
+// Shows a toast when someone else takes over this page's devices, or starts music on it.
 import { effect } from '@preact/signals';
 import { tell } from '../../components/toast.tsx';
 import { isPlaying } from './now.ts';

@@ -1,4 +1,4 @@
-// Keeps the songs of a radio or a mix as a playlist.
+// Saves the songs of a radio or a mix as a playlist.
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { makePlaylist, removePlaylist } from './making.ts';
 import { mixes as words } from '../../locales/texts.ts';

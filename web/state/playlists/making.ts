@@ -1,4 +1,4 @@
-// Making playlists, filling them, and taking that back.
+// Creating, filling, deleting and restoring playlists.
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import { api, type BodyOf, inGroups, isGone, SONGS_MAX } from '../../api/client.ts';
 import { isGuest, profile } from '../../api/session.ts';
@@ -20,7 +20,7 @@ export const isOwn = (playlist: PlaylistJson): boolean => peopleOf(playlist).eve
 /** A song by its id, or by its names if nobody has it yet. */
 export type Addable = string | NonNullable<ItemJson['called']>;
 
-/** Songs that can be put into a playlist again. A song without names that left the house is lost. */
+/** The items that can be added again. A song that has left the library is lost unless its names are known. */
 export const addable = (items: readonly ItemJson[]): Addable[] =>
   items.flatMap(({ songId, song, called, missing }) => called ?? (song === null ? (missing ?? []) : songId));
 

@@ -36,8 +36,8 @@ async function enter(name: string, password: string): Promise<void> {
   changes.members.value += 1;
 }
 
-/** Changes the password of the person at this browser. That ends the login before the next one is here. Meanwhile the
- *  page keeps what it knows of the person: otherwise it would show the door for a moment. */
+/** Changes the current user's password. That ends the session before the new login completes, so the page keeps the
+ *  old session meanwhile to avoid flashing the login page. */
 async function renew({ id, name }: UserJson, password: string): Promise<void> {
   const before = session.peek();
   const stop = session.subscribe((now) => {
@@ -189,7 +189,7 @@ function AddSheet({ name, rank: suggested }: { readonly name: string; readonly r
   );
 }
 
-/** @param about.name of somebody who was here before the house was closed */
+/** @param about.name of someone who had a profile before the network became private */
 export const openAdd = ({ name = '', rank = 'member' }: { readonly name?: string; readonly rank?: Rank } = {}): void =>
   openSheet(<AddSheet name={name} rank={rank} />);
 

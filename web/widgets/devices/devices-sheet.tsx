@@ -1,4 +1,4 @@
-// The list of devices: where the music sounds, and where else it can.
+// The device picker.
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { DeviceJson, QueueJson } from '../../../lib/api/playback.ts';

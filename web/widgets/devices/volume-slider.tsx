@@ -1,4 +1,4 @@
-// Volume of a device. Anybody in the house may change it.
+// A device's volume, which anyone may change.
 import { IconButton } from '../../components/controls.tsx';
 import { deviceWith, setVolume, volumeOf } from '../../state/player/devices.ts';
 

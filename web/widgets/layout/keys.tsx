@@ -1,4 +1,4 @@
-// Keys that work on every page, unless somebody types. "?" shows them all.
+// Global keyboard shortcuts. "?" lists them.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
 import { recordingOf, toggleLove } from '../../state/library/marks.ts';

@@ -1,4 +1,4 @@
-/** The sign of spotify-peer. */
+/** The spotify-peer logo. */
 export const Mark = () => (
   <svg class="mark" viewBox="0 0 28 28" aria-hidden="true">
     <path fill="var(--mark)" d="M2 12 14 2l12 10v15H2z" />

@@ -1,4 +1,4 @@
-// The words that somebody searches for. The field at the side and the one on the page show the same.
+// The search query, shared by the sidebar's field and the search page's.
 import { signal } from '@preact/signals';
 import { navigate } from '../../components/navigate.ts';
 

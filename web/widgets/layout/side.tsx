@@ -1,4 +1,4 @@
-// The way through the app: at the side of a large screen, and at the foot of a phone.
+// The main navigation: a sidebar on large screens, and tabs on phones.
 import { useLocation } from 'preact-iso';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useAnswer } from '../../api/use-query.ts';
@@ -147,7 +147,7 @@ export function Tabs() {
   );
 }
 
-/** On a phone, the ways to the other parts of the library. */
+/** Links to the other library pages, on phones. */
 export function Shelves() {
   const { path } = useLocation();
   return (

@@ -1,4 +1,4 @@
-// The heart of a song, an album or an artist. Guests have none, since they change nothing.
+// The like button of a song, an album or an artist. Guests don't get one.
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { isLoved, type Lovable, toggleLove } from '../../state/library/marks.ts';

@@ -1,4 +1,4 @@
-// The yellow button of an album, an artist, a genre or a playlist. While their songs play, it pauses them.
+// The play button of an album, an artist, a genre or a playlist. It pauses while their songs are playing.
 import { Button, Lamp } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
 import { isPlaying, queue } from '../../state/player/now.ts';
@@ -6,7 +6,7 @@ import { toggle } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { common, songMenu as words } from '../../locales/texts.ts';
 
-/** Does what may fail, and tells it then. */
+/** Runs an action, and shows a toast if it fails. */
 const attempt = async (work: () => unknown): Promise<void> => {
   try {
     await work();
@@ -43,7 +43,7 @@ interface PlayButtonsProps {
   readonly play: (isShuffled: boolean) => unknown;
 }
 
-/** The yellow button, and one that plays in a mixed order. */
+/** The play and shuffle buttons. */
 export const PlayButtons = ({ source, disabled = false, play }: PlayButtonsProps) => (
   <>
     <PlayLamp source={source} disabled={disabled} play={() => play(false)} />

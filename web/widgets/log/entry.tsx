@@ -1,4 +1,4 @@
-// One line of the log: when, who or what, and a sentence.
+// An entry in the event log.
 import type { VNode } from 'preact';
 import { Icon } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';

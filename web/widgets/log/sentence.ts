@@ -15,7 +15,7 @@ export type Part = Sentence | { readonly name: string; readonly href?: string | 
 /** An event with what those before it tell. */
 export interface Read {
   readonly event: EventJson;
-  /** What was said of the same thing before. */
+  /** The previous event about the same item. */
   readonly before: EventJson | undefined;
   /** Whether a playlist, or a song in it, was there already. */
   readonly isEdit: boolean;

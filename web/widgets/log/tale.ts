@@ -1,5 +1,5 @@
-// Makes the lines of the log. Events that belong together are told in one: six songs that somebody put into a playlist,
-// or the jobs that moved when a computer went off.
+// Groups related events into log entries, such as six songs added to a playlist, or the roles that moved when a
+// computer went offline.
 import type { EventJson } from '../../../lib/api/log.ts';
 import { placeOf } from './place.ts';
 import type { Group, Read, Sentence } from './sentence.ts';

@@ -1,4 +1,4 @@
-// How each kind of event is told. A kind without an entry is one of a newer version, and is left out.
+// The format of each kind of event in the log. Unknown kinds come from newer versions, and are left out.
 import type { EventJson } from '../../../lib/api/log.ts';
 import { jobs, log as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -114,7 +114,7 @@ const LOSSES = new Map<unknown, string>([
   ['deaf', words.fellSilent],
 ]);
 
-/** What one event says of a job: its name, the reason, and the fields with its old and its new holder. */
+/** Extracts an event's role, the reason, and the fields with its old and new holder. */
 function jobIn(event: EventJson) {
   const [job, why, from, to] =
     event.kind === 'election'

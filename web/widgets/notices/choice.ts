@@ -1,4 +1,4 @@
-// Which notices somebody wants, in this browser.
+// The notification preferences of this browser.
 import { signal } from '@preact/signals';
 import { profile } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';

@@ -1,5 +1,5 @@
-// What a person knows already. Notices follow from facts that all machines share, such as the time when an album came.
-// So it makes no difference which machine answers, or how often.
+// Tracks what a person has been notified of. Notifications derive from replicated facts, such as the time when an album
+// was added, so it doesn't matter which computer responds.
 
 interface AddedAlbum {
   readonly id: string;
@@ -27,7 +27,7 @@ export interface Known {
 }
 
 const ALBUMS_MAX = 200;
-/** Time in which a trouble that comes and goes is told once. */
+/** A recurring problem is reported only once in this period. */
 const AGAIN_MS = 24 * 60 * 60_000;
 
 export const firstVisit = (albums: readonly AddedAlbum[], troubles: Iterable<string>, nowMs: number): Known => ({
@@ -56,15 +56,14 @@ export function learnAlbums<T extends AddedAlbum>(
   return { known: { ...known, machines: latestOf(machines, albums), albums: told }, added };
 }
 
-/** Finds the troubles to tell of.
- *  @param present what is wrong now, with the time for which it may be so */
+/** Finds the problems to report. @param present the current problems, each with its grace period */
 export function learnTroubles(
   known: Known,
   present: ReadonlyMap<string, number>,
   nowMs: number,
 ): { known: Known; due: readonly string[]; nextMs: number | undefined } {
   const troubles: Record<string, Trouble> = {};
-  // One that went away is remembered for a while: it may only have been away for the machine that answered.
+  // A resolved problem is remembered for a while, because it may only look resolved to the computer that responded.
   for (const [name, trouble] of Object.entries(known.troubles))
     if (present.has(name) || nowMs - (trouble.toldMs ?? 0) < AGAIN_MS) troubles[name] = trouble;
   const due: string[] = [];

@@ -1,4 +1,4 @@
-// Tells of the new mixes, once a day for each person in this browser.
+// Announces the new mixes, once a day for each person in this browser.
 import { effect } from '@preact/signals';
 import { api } from '../../api/client.ts';
 import { returns } from '../../api/live.ts';
@@ -11,7 +11,7 @@ import { isWanted } from './choice.ts';
 import { notices as words } from '../../locales/later-texts.ts';
 
 const STORED = 'mixes told';
-/** Often enough for a page that is open all night. The house changes the day at four in the morning. */
+/** Often enough for a page that is open all night. The mixes change at four in the morning. */
 const LOOK_MS = 30 * 60_000;
 
 const look = oneAtATime(async () => {

@@ -1,4 +1,4 @@
-// Notices of what changed in the house while somebody was busy with music.
+// Notifications about new music and about problems in the network.
 import { effect } from '@preact/signals';
 import type { ApiEventKind } from '../../../lib/api/events.ts';
 import type { AlbumJson } from '../../../lib/api/library.ts';
@@ -35,14 +35,14 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 const albumsBy = async (limit: number): Promise<readonly AlbumJson[]> =>
   (await api('GET /api/albums', { query: { order: 'newest', limit } })).albums;
 
-/** What is wrong, with the time for which it may be so. */
+/** The current problems, each with its grace period. */
 function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<string, number> {
   const troubles = new Map(foldersMissing.map(({ id }) => [id, 0]));
   // Other machines that are on could hold these songs.
   return toDo > 0 && (songs['1'] ?? 0) > 0 ? troubles.set(ALONE, COPYING_MS) : troubles;
 }
 
-/** One message for all albums that came together. */
+/** Combines albums that arrived together into one message. */
 function musicOf(albums: readonly AlbumJson[]): string {
   const machines = new Set(albums.map(({ addedBy }) => nameOf(addedBy ?? '')).filter((name) => name !== undefined));
   return words.added(

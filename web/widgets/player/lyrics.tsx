@@ -1,4 +1,4 @@
-// The words of a song. With times they follow the music, and a press on a line goes there.
+// A song's lyrics. Synced lyrics follow the music, and clicking a line seeks to it.
 import { useComputed } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';

@@ -1,4 +1,4 @@
-// The line of the song: what was heard, what is ready, and the rest. In the player it runs out of the house.
+// The seek bar, which shows the played and buffered parts of the song.
 import { useSignal } from '@preact/signals';
 import { clock } from '../../locales/format.ts';
 import { buffered, current, position } from '../../state/player/now.ts';
@@ -10,7 +10,7 @@ import { player as words } from '../../locales/texts.ts';
 export const Elapsed = () => <>{clock(position.value)}</>;
 
 export function SeekLine() {
-  /** Where a hand holds the knob. The song jumps there when it lets go. */
+  /** The position of the thumb during a drag. The player seeks on release. */
   const held = useSignal<number | null>(null);
   const seconds = (current.value?.durationMs ?? 0) / 1000;
   const at = held.value ?? position.value;

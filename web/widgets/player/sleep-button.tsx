@@ -1,4 +1,4 @@
-// The moon: stops the music later.
+// The sleep timer button.
 import { IconButton } from '../../components/controls.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { tell } from '../../components/toast.tsx';

@@ -65,7 +65,7 @@ export const NewSource = () =>
     )
   );
 
-/** Tells it to those who listen to the page. */
+/** Announces a failover to screen readers. */
 export const SaidSource = () => (
   <span class="unseen" role="status">
     {told.value && `${words.wentOff(told.value.from.name)}, ${words.nowFrom} ${told.value.to.name}`}

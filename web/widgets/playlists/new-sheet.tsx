@@ -31,7 +31,7 @@ function NewSheet() {
   const imported = useSignal<ImportedJson | null>(null);
   const trouble = useSignal('');
 
-  /** Does one thing at a time. What goes wrong is told in the dialog, where it can be mended. */
+  /** Runs one action at a time, and shows any error in the dialog. */
   const attempt = async (work: () => Promise<void>): Promise<void> => {
     if (isBusy.value) return;
     isBusy.value = true;
@@ -129,7 +129,7 @@ function NewSheet() {
   );
 }
 
-/** Songs that a file names and the house does not have. */
+/** Lists the songs in a file that the library doesn't have. */
 const Report = ({ imported: { id, name, songs, missing, streams } }: { readonly imported: ImportedJson }) => (
   <Sheet title={name} onClose={closeSheet}>
     {missing.length > 0 && (

@@ -1,4 +1,4 @@
-// Page of a playlist that is on its way, or cannot come.
+// The loading and error states of the playlist page.
 import { Missing } from '../../components/nothing.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';

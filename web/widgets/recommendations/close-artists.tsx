@@ -10,7 +10,7 @@ import { near as words } from '../../locales/texts.ts';
 const SONGS = 60;
 const ARTISTS = 6;
 
-/** Draws nothing if nobody is close.
+/** Renders nothing if nobody is close.
  *  @param song one of the artist's songs, which speaks for all */
 export function CloseArtists({ artist, song }: { readonly artist: ArtistJson; readonly song: string }) {
   const found =

@@ -37,7 +37,7 @@ const Waiting = () => (
   </>
 );
 
-/** Draws nothing in a house with too few songs. */
+/** Renders nothing if the library is too small for mixes. */
 export function MixesShelf() {
   const { value, error } = useAnswer('GET /api/mixes', { query: { profile: profile.value } }).value;
   const mixes = value?.mixes ?? (error === undefined ? Array.from({ length: MIXES }, () => undefined) : []);

@@ -1,4 +1,4 @@
-// The dialog that puts tags right for the whole house. Files stay as they are.
+// The dialog that corrects tags for everyone. The files aren't modified.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';

@@ -28,7 +28,7 @@ export interface List<T> {
   readonly remove?: { readonly label: string; act(items: readonly T[]): void } | undefined;
   /** Default: whether its song is the one that is playing. */
   isCurrent?(item: T): boolean;
-  /** What is known of a song that the library no longer has. */
+  /** The known details of a song that the library no longer has. */
   missing?(item: T): { readonly title: string; readonly detail: string; readonly durationMs: number };
   /** The track number, for rows without a cover. */
   numberOf?(item: T): number;

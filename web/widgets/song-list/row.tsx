@@ -1,4 +1,4 @@
-// One row of a song list. The line under it is as long as the song, so that an album shows its shape.
+// A row of a song list. The length of its underline shows the song's duration.
 import type { VNode } from 'preact';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';

@@ -20,7 +20,7 @@ export class Selection<T> {
   readonly focused = signal(0);
   /** The row from which Shift selects. */
   #anchor = 0;
-  /** Grows with each change, so that a range that was slow to fetch doesn't replace a later one. */
+  /** Incremented with each change, so that a range that was slow to fetch doesn't replace a later one. */
   #turn = 0;
 
   clear(): void {

@@ -51,7 +51,7 @@ async function addToLast(songs: readonly SongJson[]): Promise<void> {
     );
 }
 
-/** Opens the dialog that puts tags right for the whole house. */
+/** Opens the dialog that corrects tags for everyone. */
 export async function correct(songs: readonly SongJson[]): Promise<void> {
   const { correctSheet } = await correcting();
   openSheet(correctSheet(songs));

@@ -54,7 +54,7 @@ function codingOf(stsd: Box): Coding {
   return { rateIndex, channels };
 }
 
-/** Where each frame begins, and where it ends. */
+/** Finds the start and end of each frame. */
 function framesOf(table: Box, fileBytes: number): { readonly starts: Float64Array; readonly ends: Float64Array } {
   const sizes = numbersOf(boxAt(table, 'stsz'), 4);
   const runs = numbersOf(boxAt(table, 'stsc'), 8);

@@ -2,14 +2,14 @@
 import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
-import { Side, Tabs } from './widgets/layout/side.tsx';
+import { Sidebar, Tabs } from './widgets/layout/side.tsx';
 import { frame as words } from './locales/texts.ts';
 import { isConnected } from './api/live.ts';
 import { needsLogin, session } from './api/session.ts';
-import { later } from './components/later.ts';
-import { MenuPlace } from './components/menu.tsx';
-import { SheetPlace } from './components/sheet.tsx';
-import { tellTrouble } from './components/toast.tsx';
+import { lazyModule } from './components/later.ts';
+import { MenuOutlet } from './components/menu.tsx';
+import { SheetOutlet } from './components/sheet.tsx';
+import { showError } from './components/toast.tsx';
 import { ExpiredLink } from './widgets/layout/expired-link.tsx';
 import { IndexingBanner } from './widgets/layout/indexing-banner.tsx';
 import { MovedBanner } from './widgets/layout/moved-banner.tsx';
@@ -21,7 +21,7 @@ import { WhosListening } from './widgets/profiles/whos-listening.tsx';
 import './app.css';
 
 function page<T extends string>(load: () => Promise<{ readonly [K in T]: ComponentType }>, name: T) {
-  const loaded = later(load);
+  const loaded = lazyModule(load);
   return lazy(() => loaded().then((module) => module[name]));
 }
 
@@ -57,9 +57,9 @@ const MusicApp = page(() => import('./pages/settings/music-app.tsx'), 'MusicApp'
 const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery');
 const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
 
-later(() => import('./state/player/told.ts'));
-later(() => import('./widgets/notices/notices.ts'));
-later(() => import('./widgets/notices/morning.ts'));
+lazyModule(() => import('./state/player/told.ts'));
+lazyModule(() => import('./widgets/notices/notices.ts'));
+lazyModule(() => import('./widgets/notices/morning.ts'));
 
 const NoPage = () => (
   <section>
@@ -95,7 +95,7 @@ function Page() {
       <StorageBanner />
       <IndexingBanner />
       <WhosListening />
-      <ErrorBoundary onError={tellTrouble}>
+      <ErrorBoundary onError={showError}>
         <Router onRouteChange={arrive}>
           <Route path="/" component={Home} />
           <Route path="/albums" component={Albums} />
@@ -127,7 +127,7 @@ function Page() {
           <Route default component={NoPage} />
         </Router>
       </ErrorBoundary>
-      <MenuPlace />
+      <MenuOutlet />
     </main>
   );
 }
@@ -136,7 +136,7 @@ export function App() {
   if (session.value === undefined) return <IndexingBanner />;
   if (session.value.refused) {
     return (
-      <ErrorBoundary onError={tellTrouble}>
+      <ErrorBoundary onError={showError}>
         <Refused />
       </ErrorBoundary>
     );
@@ -144,14 +144,14 @@ export function App() {
   if (needsLogin.value) {
     const pageWithoutLogin = { '/music-app': <MusicApp />, '/party': <GuestParty /> }[location.pathname];
     return (
-      <ErrorBoundary onError={tellTrouble}>
+      <ErrorBoundary onError={showError}>
         {/* QR codes lead phones without a login to these pages. */}
         {pageWithoutLogin === undefined ? (
           <Login />
         ) : (
           <main>
             {pageWithoutLogin}
-            <SheetPlace />
+            <SheetOutlet />
           </main>
         )}
       </ErrorBoundary>
@@ -163,15 +163,15 @@ export function App() {
         {words.skip}
       </a>
       <div class="frame">
-        <Side />
+        <Sidebar />
         <Page />
-        <ErrorBoundary onError={tellTrouble}>
+        <ErrorBoundary onError={showError}>
           <QueuePanel />
         </ErrorBoundary>
       </div>
       <PlayerBar />
       <Tabs />
-      <SheetPlace />
+      <SheetOutlet />
     </LocationProvider>
   );
 }

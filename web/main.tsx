@@ -5,9 +5,9 @@ import { followKeys } from './widgets/layout/keys.tsx';
 import './api/look.ts';
 import { listen } from './api/live.ts';
 import { arriveFromMove } from './state/player/move.ts';
-import { entered, openSession } from './api/session.ts';
+import { waitForAccess, openSession } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
-import { loadParts } from './components/later.ts';
+import { preloadModules } from './components/later.ts';
 import { restorePlace } from './state/player/now.ts';
 import { language } from './locales/language.ts';
 import './style/tokens.css';
@@ -29,10 +29,10 @@ async function start(): Promise<void> {
     ))
   )
     await sleep(PAUSE_MS);
-  await entered();
+  await waitForAccess();
   restorePlace();
   await sleep(FIRST_PAGE_MS);
-  await loadParts();
+  await preloadModules();
 }
 
 document.documentElement.lang = language;

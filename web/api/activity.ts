@@ -2,7 +2,7 @@
 import { effect, signal } from '@preact/signals';
 import type { HouseJson } from '../../lib/api/house.ts';
 import { api } from './client.ts';
-import { isIn } from './session.ts';
+import { hasAccess } from './session.ts';
 
 const EVERY_MS = 1_000;
 
@@ -12,7 +12,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 
 async function look(): Promise<void> {
   clearTimeout(timer);
-  if (document.hidden || !isIn.peek()) return;
+  if (document.hidden || !hasAccess.peek()) return;
   const now = await api('GET /api/house').catch((): HouseJson => []);
   // Most seconds nothing happens, and nothing has to be drawn.
   if (JSON.stringify(now) !== JSON.stringify(activity.peek())) activity.value = now;
@@ -22,5 +22,5 @@ async function look(): Promise<void> {
 
 document.addEventListener('visibilitychange', () => void look());
 effect(() => {
-  if (isIn.value) void look();
+  if (hasAccess.value) void look();
 });

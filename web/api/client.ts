@@ -10,11 +10,11 @@ import {
   type RouteName,
 } from '../../lib/api/request.ts';
 import { recordGuestRequest } from './guest-activity.ts';
-import { ask, NoAnswer } from './machines.ts';
+import { fetchWithFailover, NoResponseError } from './machines.ts';
 
 /** An error response from the API, with its code and message. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
+export class ApiError extends Error {
+  override readonly name = 'ApiError';
   readonly status: number;
   readonly code: string;
   /** The route that was called, if the request went through `api`. */
@@ -28,13 +28,13 @@ export class Refusal extends Error {
 }
 
 /** Whether an error means that the requested item was deleted or never existed. */
-export const isGone = (error: Error | undefined): boolean =>
-  error instanceof Refusal && (error.code === 'NOT_FOUND' || error.code === 'BAD_USAGE');
+export const isNotFound = (error: Error | undefined): boolean =>
+  error instanceof ApiError && (error.code === 'NOT_FOUND' || error.code === 'BAD_USAGE');
 
 /** Parses an error response. */
-export async function refusalOf(answer: Response): Promise<Refusal> {
+export async function readApiError(answer: Response): Promise<ApiError> {
   const said = (await answer.json().catch(() => undefined)) as Partial<ErrorJson> | undefined;
-  return new Refusal(answer.status, said?.error?.code ?? 'INTERNAL', said?.error?.message ?? answer.statusText);
+  return new ApiError(answer.status, said?.error?.code ?? 'INTERNAL', said?.error?.message ?? answer.statusText);
 }
 
 export type GetRoute = Extract<RouteName, `GET ${string}`>;
@@ -44,8 +44,8 @@ export type BodyOf<Name extends RouteName> = NonNullable<Input<Name>['body']>;
 /** Sends a request and parses the JSON response. Use `api` unless the request is already prepared. */
 export async function send({ method, path, body }: PreparedRequest, signal?: AbortSignal): Promise<unknown> {
   const content = method === 'POST' && { method, headers: { 'content-type': 'application/json' }, body };
-  const response = await ask(path, { ...content, signal });
-  if (!response.ok) throw await refusalOf(response);
+  const response = await fetchWithFailover(path, { ...content, signal });
+  if (!response.ok) throw await readApiError(response);
   return response.json();
 }
 
@@ -53,7 +53,7 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Calls a route. Throws a Refusal for an API error, and NoAnswer if no machine responds. */
+/** Calls a route. Throws an ApiError for an API error, and NoResponseError if no machine responds. */
 export const api = <Name extends JsonRoute>(
   name: Name,
   ...[input]: InputArguments<Name, RequestOptions>
@@ -64,7 +64,7 @@ export const api = <Name extends JsonRoute>(
       return response;
     },
     (error: unknown) => {
-      if (error instanceof Refusal) error.route = name;
+      if (error instanceof ApiError) error.route = name;
       throw error;
     },
   ) as Promise<Output<Name>>;
@@ -87,8 +87,8 @@ export function uploadHere<Name extends JsonRoute>(name: Name, input: Input<Name
 }
 
 async function fetchHere(route: RouteName, path: string, request: RequestInit): Promise<unknown> {
-  const response = await fetch(path, request).catch((error: unknown) => Promise.reject(new NoAnswer(error)));
-  if (!response.ok) throw Object.assign(await refusalOf(response), { route });
+  const response = await fetch(path, request).catch((error: unknown) => Promise.reject(new NoResponseError(error)));
+  if (!response.ok) throw Object.assign(await readApiError(response), { route });
   return response.json();
 }
 

@@ -4,10 +4,10 @@ import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataCh
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { LISTENING_TOPICS } from '../../lib/user-data-kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
-import { ask } from './machines.ts';
-import { isIn, openSession, profile } from './session.ts';
+import { fetchWithFailover } from './machines.ts';
+import { hasAccess, openSession, profile } from './session.ts';
 import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
-import { device, deviceType, isPlayerTab, tabsAsked } from './this-device.ts';
+import { device, deviceType, isPlayerTab, playerTabChosen } from './this-device.ts';
 
 const KINDS: readonly ApiEventKind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
 
@@ -63,7 +63,7 @@ export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_TO
 export const isConnected = signal(true);
 
 /** Counts reconnections, so that failed requests can be retried. */
-export const returns = signal(0);
+export const reconnections = signal(0);
 
 /** The peer sends a keep-alive every 5 s. */
 const SILENCE_MS = 8_000;
@@ -76,7 +76,7 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 /** Invalidates every topic, because events may have been missed. */
 const refresh = (): void =>
   batch(() => {
-    returns.value += 1;
+    reconnections.value += 1;
     for (const kind of KINDS) changes[kind].value += 1;
     userDataChanged();
   });
@@ -102,7 +102,7 @@ function publish(update: StreamUpdate): void {
 function followOtherTabs(): void {
   let missed: StreamUpdate | undefined;
   receiveRelayed((update) => {
-    if (!isIn.peek()) return;
+    if (!hasAccess.peek()) return;
     if (needsEvents.peek()) apply(update);
     else missed = typeof update === 'object' ? 'connected' : update;
   });
@@ -114,7 +114,7 @@ function followOtherTabs(): void {
 
 /** The address of the stream that this tab should hold, if any. The peer learns the player and its person from it. */
 const wantedStream = computed(() => {
-  if (!shouldHold.value || !isIn.value) return undefined;
+  if (!shouldHold.value || !hasAccess.value) return undefined;
   const query: QueryOf<'GET /api/events'> = isPlayerTab.value
     ? { device, type: deviceType, profile: profile.value }
     : {};
@@ -160,11 +160,11 @@ async function follow(answer: Response, url: string): Promise<void> {
 /** Listens for as long as the page is open. Whatever ends the stream, the next machine is asked at once. */
 export async function listen(): Promise<never> {
   followOtherTabs();
-  await tabsAsked;
+  await playerTabChosen;
   for (;;) {
     const url = await nextStream();
     relay();
-    const answer = await ask(url, { isStream: true }).catch(() => undefined);
+    const answer = await fetchWithFailover(url, { isStream: true }).catch(() => undefined);
     isConnected.value = answer !== undefined;
     if (answer === undefined) relay('unreachable');
     else if (answer.status === FORBIDDEN) publish('forbidden');

@@ -2,15 +2,15 @@
 import { effect, signal } from '@preact/signals';
 import { store, stored } from './stored.ts';
 
-export type Look = 'dark' | 'device' | 'light';
+export type Theme = 'dark' | 'device' | 'light';
 
 const STORED = 'look';
 const kept = stored(STORED);
 
-export const look = signal<Look>(kept === 'dark' || kept === 'light' ? kept : 'device');
+export const chosenTheme = signal<Theme>(kept === 'dark' || kept === 'light' ? kept : 'device');
 
 effect(() => {
-  store(STORED, look.value);
-  if (look.value === 'device') delete document.documentElement.dataset['theme'];
-  else document.documentElement.dataset['theme'] = look.value;
+  store(STORED, chosenTheme.value);
+  if (chosenTheme.value === 'device') delete document.documentElement.dataset['theme'];
+  else document.documentElement.dataset['theme'] = chosenTheme.value;
 });

@@ -1,6 +1,6 @@
 // Failover between the computers that can serve this page, starting with the one that it was loaded from.
 import { signal } from '@preact/signals';
-import { Questions } from './requests.ts';
+import { RequestTracker } from './requests.ts';
 import { store, storedJson } from './stored.ts';
 
 export interface Machine {
@@ -34,14 +34,14 @@ const others = known.filter(({ url }) => url !== here.url);
 export const machines = signal<readonly Machine[]>([known.find(({ url }) => url === here.url) ?? here, ...others]);
 
 /** The bearer token for computers that didn't serve this page; null on an open network. */
-export const pass = signal<string | null>(null);
+export const accessToken = signal<string | null>(null);
 
 export const handover = signal<Handover | null>(null);
 
 /** Addresses of machines that did not answer last time, the latest at the end. They are asked after all others. */
 const silent = new Set<string>();
 
-const questions = new Questions();
+const questions = new RequestTracker();
 
 /** Updates the list of computers, keeping the current one first. */
 export function learnMachines(known: readonly Machine[]): void {
@@ -62,7 +62,7 @@ export function learnMachines(known: readonly Machine[]): void {
 }
 
 /** Moves a computer to the end of the failover order. */
-export function passOver(url: string): void {
+export function markUnresponsive(url: string): void {
   silent.delete(url);
   silent.add(url);
 }
@@ -77,14 +77,14 @@ function answered(machine: Machine): void {
 }
 
 /** No computer responded. */
-export class NoAnswer extends Error {
+export class NoResponseError extends Error {
   constructor(cause: unknown) {
     super('no machine of the house answers', { cause });
   }
 }
 
 /** The options of fetch(), with those for failover. */
-export interface Question extends Omit<RequestInit, 'headers' | 'signal'> {
+export interface FailoverRequest extends Omit<RequestInit, 'headers' | 'signal'> {
   readonly headers?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal | undefined;
   /** Whether the body is streamed. Otherwise it has been read completely when the response is returned. */
@@ -96,11 +96,11 @@ export interface Question extends Omit<RequestInit, 'headers' | 'signal'> {
 function askOne(
   { url }: Machine,
   path: string,
-  { headers, ...question }: Question & { readonly isLast: boolean },
+  { headers, ...question }: FailoverRequest & { readonly isLast: boolean },
 ): Promise<Response> {
   const isElsewhere = url !== location.origin;
   const login: Record<string, string> =
-    isElsewhere && pass.peek() !== null ? { authorization: `Bearer ${pass.peek()}` } : {};
+    isElsewhere && accessToken.peek() !== null ? { authorization: `Bearer ${accessToken.peek()}` } : {};
   return questions.ask(url, path, { ...question, headers: { ...headers, ...login } });
 }
 
@@ -117,7 +117,10 @@ function nextAfter(asked: ReadonlySet<string>): Machine | undefined {
 
 /** Sends a request to the current computer, then to the others in turn. Throws NoResponseError if none responds. A
  *  POST isn't retried after a timeout, because it may have been applied. */
-export async function ask(path: string, { isUnable, ...question }: Question = {}): Promise<Response> {
+export async function fetchWithFailover(
+  path: string,
+  { isUnable, ...question }: FailoverRequest = {},
+): Promise<Response> {
   const asked = new Set<string>();
   let refusal: Response | undefined;
   let inability: Response | undefined;
@@ -140,13 +143,13 @@ export async function ask(path: string, { isUnable, ...question }: Question = {}
     } catch (error) {
       if (question.signal?.aborted) throw error;
       failure = error;
-      passOver(machine.url);
-      if (question.method === 'POST' && isSilence(error)) throw new NoAnswer(error);
+      markUnresponsive(machine.url);
+      if (question.method === 'POST' && isSilence(error)) throw new NoResponseError(error);
     }
   }
   if (refusal !== undefined) return refusal;
   if (inability !== undefined) return inability;
   // This device is probably offline, so the next request starts with the current computer again.
   silent.clear();
-  throw new NoAnswer(failure);
+  throw new NoResponseError(failure);
 }

@@ -4,7 +4,7 @@ import { store, storedJson } from './stored.ts';
 const STORED = 'names';
 const KEPT = 4;
 
-export const namesHere = (): readonly string[] => storedJson(STORED) ?? [];
+export const recentNames = (): readonly string[] => storedJson(STORED) ?? [];
 
 export const rememberName = (name: string): void =>
-  store(STORED, JSON.stringify([name, ...namesHere().filter((one) => one !== name)].slice(0, KEPT)));
+  store(STORED, JSON.stringify([name, ...recentNames().filter((one) => one !== name)].slice(0, KEPT)));

@@ -37,7 +37,7 @@ class Waiting {
   }
 }
 
-export class Questions {
+export class RequestTracker {
   readonly #machines = new Map<string, Waiting>();
 
   /** Sends a request to one computer. Throws a TimeoutError if it doesn't respond. */

@@ -8,8 +8,8 @@ import { type Computer, computers, status, statusAt } from './status.ts';
 export type Listener = HouseJson[number]['listeners'][number];
 
 /** A role that a computer holds. The coordinator assigns the others. */
-export type Job = 'caretaker' | keyof StatusJson['roles'];
-export const JOBS: readonly Job[] = ['gateway', 'caretaker', 'music', 'users', 'recommendations'];
+export type Job = 'coordinator' | keyof StatusJson['roles'];
+export const JOBS: readonly Job[] = ['gateway', 'coordinator', 'music', 'users', 'recommendations'];
 
 export interface Room extends Computer {
   readonly jobs: readonly Job[];
@@ -43,16 +43,17 @@ export const rooms = computed<readonly Room[]>(() => {
   const activities = new Map(activity.value.map((machine) => [machine.id, machine]));
   const held = new Map(now.copies?.machines?.map((machine) => [machine.id, machine] as const));
   const members = new Map(now.members.map((member) => [member.id, member]));
-  const holderOf = (job: Job): string | null => (job === 'caretaker' ? (now.coordinator?.id ?? null) : now.roles[job]);
+  const holderOf = (job: Job): string | null =>
+    job === 'coordinator' ? (now.coordinator?.id ?? null) : now.roles[job];
   const unreachable = new Map(now.unreachable?.map((member) => [member.id, member]));
   const unmet = [...unreachable.values()]
     .filter(({ id }) => !computers.value.some((computer) => computer.id === id))
-    .map(({ id, name }) => ({ id, name, isOn: false, isHere: false }));
+    .map(({ id, name }) => ({ id, name, isOnline: false, isLocal: false }));
   return [...computers.value, ...unmet].map((computer) => ({
     ...computer,
     isRemote: members.get(computer.id)?.distant === true,
     isUnreachable: unreachable.has(computer.id),
-    version: (computer.isHere ? now.peer : members.get(computer.id))?.version ?? undefined,
+    version: (computer.isLocal ? now.peer : members.get(computer.id))?.version ?? undefined,
     jobs: JOBS.filter((job) => holderOf(job) === computer.id),
     listeners: activities.get(computer.id)?.listeners ?? [],
     songs: held.get(computer.id)?.songs,
@@ -63,7 +64,7 @@ export const rooms = computed<readonly Room[]>(() => {
 
 /** The busiest first. */
 export const wires = computed<readonly Wire[]>(() => {
-  const known = new Set(computers.value.filter(({ isOn }) => isOn).map(({ id }) => id));
+  const known = new Set(computers.value.filter(({ isOnline }) => isOnline).map(({ id }) => id));
   return activity.value
     .flatMap(({ id, sends }) =>
       sends.map(({ to, copy, bytesPerSecond }) => ({ from: id, to, isCopy: copy, bytesPerSecond })),
@@ -73,4 +74,4 @@ export const wires = computed<readonly Wire[]>(() => {
 });
 
 /** Whether sound comes out of a computer, and not only of phones that it serves. */
-export const sounds = ({ listeners }: Pick<Room, 'listeners'>): boolean => listeners.some(({ here }) => here);
+export const isPlayingAudio = ({ listeners }: Pick<Room, 'listeners'>): boolean => listeners.some(({ here }) => here);

@@ -3,7 +3,7 @@ import { computed, signal } from '@preact/signals';
 import type { Output } from '../../lib/api/request.ts';
 import { api } from './client.ts';
 import { claimGuestActivity, NOBODY } from './guest-activity.ts';
-import { learnMachines, pass } from './machines.ts';
+import { learnMachines, accessToken } from './machines.ts';
 import { store, stored } from './stored.ts';
 import { setCommand } from '../../lib/command.ts';
 
@@ -35,17 +35,17 @@ export const needsLogin = computed(
 );
 
 /** Whether this browser may use the library. */
-export const isIn = computed(() => session.value !== undefined && !session.value.refused && !needsLogin.value);
+export const hasAccess = computed(() => session.value !== undefined && !session.value.refused && !needsLogin.value);
 
 /** Resolves once this browser may use the library. */
-export async function entered(): Promise<void> {
+export async function waitForAccess(): Promise<void> {
   let stop = (): void => undefined;
-  await new Promise<void>((resolve) => (stop = isIn.subscribe((may) => may && resolve())));
+  await new Promise<void>((resolve) => (stop = hasAccess.subscribe((may) => may && resolve())));
   stop();
 }
 
 /** Takes a name, on an open network. The first name also gets what this browser saved as Guest. */
-export function beCalled(name: string): void {
+export function setProfile(name: string): void {
   if (chosen.peek() === null) claimGuestActivity(name);
   store(STORED, name);
   chosen.value = name;
@@ -71,19 +71,19 @@ export async function openSession(): Promise<void> {
 }
 
 /** Fetches the computers that the page can fail over to. */
-export async function lookAround(): Promise<void> {
+export async function refreshMachines(): Promise<void> {
   const known = await api('GET /api/machines');
-  pass.value = known.pass;
+  accessToken.value = known.pass;
   learnMachines(known.machines);
 }
 
-/** Throws Refusal for a wrong name or password. */
+/** Throws ApiError for a wrong name or password. */
 export async function logIn(name: string, password: string): Promise<void> {
   session.value = await api('POST /api/login', { body: { name, password } });
 }
 
 export async function logOut(): Promise<void> {
   await api('POST /api/logout');
-  pass.value = null;
+  accessToken.value = null;
   location.assign('/');
 }

@@ -4,16 +4,16 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { api } from './client.ts';
 import { changes } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
-import { isIn, lookAround, openSession } from './session.ts';
+import { hasAccess, refreshMachines, openSession } from './session.ts';
 
 export const status = signal<StatusJson | undefined>(undefined);
 
 export interface Computer {
   readonly id: string;
   readonly name: string;
-  readonly isOn: boolean;
+  readonly isOnline: boolean;
   /** Whether this page came from it. */
-  readonly isHere: boolean;
+  readonly isLocal: boolean;
 }
 
 /** All computers of the network, in a stable order. */
@@ -22,8 +22,10 @@ export const computers = computed<readonly Computer[]>(() => {
   const { peer, members } = status.value;
   const others = members
     .filter(({ state, apart }) => state !== 'left' && apart == null)
-    .map(({ id, name, state }) => ({ id, name, isOn: state !== 'dead', isHere: false }));
-  return [{ id: peer.id, name: peer.name, isOn: true, isHere: true }, ...others].sort((a, b) => (a.id < b.id ? -1 : 1));
+    .map(({ id, name, state }) => ({ id, name, isOnline: state !== 'dead', isLocal: false }));
+  return [{ id: peer.id, name: peer.name, isOnline: true, isLocal: true }, ...others].sort((a, b) =>
+    a.id < b.id ? -1 : 1,
+  );
 });
 
 /** Name of a computer by its id. */
@@ -32,16 +34,16 @@ export const nameOf = (id: string): string | undefined => computers.value.find((
 /** When the status was received. The ages in it are relative to this. */
 export let statusAt = 0;
 
-export const askStatus = oneAtATime(async () => {
+export const refreshStatus = oneAtATime(async () => {
   const now = await api('GET /api/status');
   statusAt = Date.now();
   status.value = now;
 });
-const askMachines = oneAtATime(lookAround);
+const askMachines = oneAtATime(refreshMachines);
 
 effect(() => {
   for (const kind of ['members', 'network', 'scan', 'catalog', 'cache'] as const) void changes[kind].value;
-  if (isIn.value) askStatus();
+  if (hasAccess.value) refreshStatus();
 });
 
 /** Reloads the session, which shows the login page if the network was made private. */
@@ -51,5 +53,5 @@ effect(() => {
 
 effect(() => {
   void changes.members.value;
-  if (isIn.value) askMachines();
+  if (hasAccess.value) askMachines();
 });

@@ -24,7 +24,7 @@ export const deviceType = isTablet ? 'tablet' : /Mobi|iPhone/.test(navigator.use
 export const isPlayerTab = signal(true);
 
 /** Output latency beyond what the browser reports, such as that of Bluetooth. */
-export const lateMs = signal(0);
+export const latencyMs = signal(0);
 
 type Said = 'free' | 'mine' | 'whose';
 
@@ -44,7 +44,7 @@ function claim(): void {
 }
 
 /** Makes this tab the player, because browsers only allow audio in a tab that the user has interacted with. */
-export function soundInThisTab(): void {
+export function becomePlayerTab(): void {
   if (isPlayerTab.peek()) return;
   isPlayerTab.value = true;
   say('mine');
@@ -52,6 +52,6 @@ export function soundInThisTab(): void {
 
 claim();
 /** Resolves when other tabs had the time to say that they are the player. */
-export const tabsAsked = new Promise<void>((resolve) => setTimeout(resolve, ANSWER_MS / 2));
+export const playerTabChosen = new Promise<void>((resolve) => setTimeout(resolve, ANSWER_MS / 2));
 addEventListener('pagehide', () => isPlayerTab.peek() && say('free'));
 addEventListener('pageshow', ({ persisted }) => persisted && claim());

@@ -5,7 +5,7 @@ import { api } from './client.ts';
 const clock = new FollowingClock(() => performance.now(), Date.now());
 
 /** Network time in milliseconds, valid once `isTimed()`. */
-export const houseNow = (): number => clock.now();
+export const networkNow = (): number => clock.now();
 
 /** Clocks of computers drift apart by less than this part of the time. */
 const DRIFT = 0.000_1;
@@ -24,8 +24,8 @@ function correct({ least, most }: Lead, isSmooth = false): void {
 }
 
 /** Sets the clock from a timestamp in a response, if the round trip was short enough to improve its accuracy. */
-export function hearTime(houseMs: number, askedAt: number): void {
-  const least = houseMs - houseNow();
+export function applyTimeSample(houseMs: number, askedAt: number): void {
+  const least = houseMs - networkNow();
   const most = least + performance.now() - askedAt;
   if (!isKept && (most - least) / 2 < errorNow()) correct({ least, most });
 }
@@ -35,7 +35,7 @@ const askHouse = async (): Promise<number> => (await api('GET /api/time')).house
 /** Asks for the time once, where no other answer tells it. */
 export async function learnTime(): Promise<void> {
   const askedAt = performance.now();
-  hearTime(await askHouse(), askedAt);
+  applyTimeSample(await askHouse(), askedAt);
 }
 
 let isKept = false;
@@ -55,7 +55,7 @@ export function keepTime(isWanted: boolean): void {
 async function keep(turn: number): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, dueAt - performance.now()));
-    const lead = turn === turns ? await compare(houseNow, askHouse).catch(() => undefined) : undefined;
+    const lead = turn === turns ? await compare(networkNow, askHouse).catch(() => undefined) : undefined;
     if (turn !== turns) return;
     if (lead) correct(lead, errorNow() < FAR_MS);
     dueAt = performance.now() + clock.pauseMs;

@@ -2,10 +2,10 @@
 import { effect, type ReadonlySignal, useSignal, useSignalEffect } from '@preact/signals';
 import { type Input, type JsonRoute, type Output, prepare } from '../../lib/api/request.ts';
 import { type GetRoute, send } from './client.ts';
-import { changes, returns, type Topic } from './live.ts';
+import { changes, reconnections, type Topic } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 
-export interface Answer<T> {
+export interface QueryResult<T> {
   /** The latest response, which stays during a refetch; undefined before the first. */
   readonly value?: T;
   /** The error of the latest request. */
@@ -25,14 +25,14 @@ function keep(path: string, value: unknown): void {
 
 /** Fetches a route, and fetches it again after each change of these kinds.
  *  @param input null if there is nothing to fetch yet */
-export function useAnswer<Name extends GetRoute & JsonRoute>(
+export function useQuery<Name extends GetRoute & JsonRoute>(
   name: Name,
   input: Input<Name> | null,
   kinds: readonly Topic[] = ['catalog'],
-): ReadonlySignal<Answer<Output<Name>>> {
+): ReadonlySignal<QueryResult<Output<Name>>> {
   const path = input === null ? null : prepare(name, input).path;
   const wanted = useSignal(path);
-  const known = (): Answer<Output<Name>> => ({ value: kept.get(path ?? '') as Output<Name> | undefined });
+  const known = (): QueryResult<Output<Name>> => ({ value: kept.get(path ?? '') as Output<Name> | undefined });
   const answer = useSignal(known());
   if (wanted.peek() !== path) {
     wanted.value = path;
@@ -54,7 +54,7 @@ export function useAnswer<Name extends GetRoute & JsonRoute>(
       }
     });
     const end = effect(() => {
-      void returns.value;
+      void reconnections.value;
       for (const kind of kinds) void changes[kind].value;
       ask();
     });

@@ -18,7 +18,7 @@ export const IconButton = ({
 );
 
 /** The round yellow play button. A page should have at most one. */
-export const Lamp = ({
+export const RoundButton = ({
   isPlaying = false,
   icon = isPlaying ? 'pause' : 'play',
   children,

@@ -2,8 +2,8 @@
 import { computed, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { urlOf } from '../api/client.ts';
-import { returns } from '../api/live.ts';
-import { ask, machines } from '../api/machines.ts';
+import { reconnections } from '../api/live.ts';
+import { fetchWithFailover, machines } from '../api/machines.ts';
 import './cover.css';
 import { hueOf } from './hue.ts';
 import { initialsOf } from './initials.ts';
@@ -27,11 +27,11 @@ function PictureElsewhere({ path }: { readonly path: string }) {
   const place = useRef<HTMLSpanElement>(null);
   const source = useSignal<string | null>(null);
   useSignalEffect(() => {
-    void returns.value;
+    void reconnections.value;
     if (source.peek() !== null || place.current === null) return;
     const gone = new AbortController();
     const load = async (): Promise<void> => {
-      const answer = await ask(path, { signal: gone.signal }).catch(() => undefined);
+      const answer = await fetchWithFailover(path, { signal: gone.signal }).catch(() => undefined);
       if (answer?.ok && !gone.signal.aborted) source.value = URL.createObjectURL(await answer.blob());
     };
     const observer = new IntersectionObserver(

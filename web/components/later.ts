@@ -5,7 +5,7 @@ import { loadLaterTexts } from '../locales/language.ts';
 const parts: (() => Promise<unknown>)[] = [];
 
 /** Registers a module for preloading. @returns a function that loads it now */
-export function later<T>(load: () => Promise<T>): () => Promise<T> {
+export function lazyModule<T>(load: () => Promise<T>): () => Promise<T> {
   // Modules read their texts on import.
   const loadWithTexts = (): Promise<T> => loadLaterTexts().then(load);
   parts.push(loadWithTexts);
@@ -13,6 +13,6 @@ export function later<T>(load: () => Promise<T>): () => Promise<T> {
 }
 
 /** Loads every registered module. The first one fetches the whole chunk. */
-export async function loadParts(): Promise<void> {
+export async function preloadModules(): Promise<void> {
   for (const load of parts) await load().catch(console.warn);
 }

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { useCloseOnBack } from './close-on-back.ts';
 import { Icon, type IconName } from './icon.tsx';
 import './menu.css';
-import { tellTrouble } from './toast.tsx';
+import { showError } from './toast.tsx';
 
 export interface MenuItem {
   readonly icon: IconName;
@@ -82,7 +82,7 @@ function Menu({ label, items, at }: OpenMenu) {
             onClick={(event) => {
               event.stopPropagation();
               close();
-              Promise.resolve(act()).catch(tellTrouble);
+              Promise.resolve(act()).catch(showError);
             }}
           >
             <Icon name={icon} />
@@ -95,4 +95,4 @@ function Menu({ label, items, at }: OpenMenu) {
   );
 }
 
-export const MenuPlace = () => (menu.value === null ? null : <Menu {...menu.value} />);
+export const MenuOutlet = () => (menu.value === null ? null : <Menu {...menu.value} />);

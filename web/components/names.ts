@@ -7,4 +7,4 @@ export const titleOf = ({ title }: SongJson): string => title || common.unknownT
 export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;
 
 /** A profile's name in the language of the page. */
-export const shownName = (name: string): string => (name === NOBODY ? common.guest : name);
+export const displayName = (name: string): string => (name === NOBODY ? common.guest : name);

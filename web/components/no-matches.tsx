@@ -1,13 +1,13 @@
 // The empty state of a filtered list, with a link that searches the whole library instead.
 import { Icon } from './icon.tsx';
-import { Nothing } from './nothing.tsx';
+import { EmptyState } from './nothing.tsx';
 import { lists as words } from '../locales/later-texts.ts';
 
-export const NoneWith = ({ text }: { readonly text: string }) => (
-  <Nothing title={words.noneWith(text)} text={words.noneWithMore}>
+export const NoMatches = ({ text }: { readonly text: string }) => (
+  <EmptyState title={words.noneWith(text)} text={words.noneWithMore}>
     <a class="button" href={`/search?q=${encodeURIComponent(text)}`}>
       <Icon name="search" />
       {words.searchAll(text)}
     </a>
-  </Nothing>
+  </EmptyState>
 );

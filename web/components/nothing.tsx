@@ -1,7 +1,7 @@
 // Empty states and loading errors.
 import type { ComponentChildren } from 'preact';
-import { isGone } from '../api/client.ts';
-import { reasonOf } from './error-message.ts';
+import { isNotFound } from '../api/client.ts';
+import { errorMessage } from './error-message.ts';
 import { changes, userDataChanged } from '../api/live.ts';
 import { common } from '../locales/texts.ts';
 import { Button } from './controls.tsx';
@@ -19,7 +19,7 @@ interface NothingProps {
 }
 
 /** An empty state, illustrated with a dark window. */
-export const Nothing = ({ title, text, isPage = false, children }: NothingProps) => (
+export const EmptyState = ({ title, text, isPage = false, children }: NothingProps) => (
   <section class="nothing">
     <span class="dark-window" aria-hidden="true" />
     {isPage ? <h1>{title}</h1> : <h2>{title}</h2>}
@@ -36,15 +36,15 @@ interface MissingProps extends Pick<NothingProps, 'title' | 'text'> {
 }
 
 /** The page for an album, artist, genre or playlist that doesn't exist or failed to load. */
-export const Missing = ({ error, title, text, href, others }: MissingProps) =>
-  isGone(error) ? (
-    <Nothing isPage title={title} text={text}>
+export const NotFound = ({ error, title, text, href, others }: MissingProps) =>
+  isNotFound(error) ? (
+    <EmptyState isPage title={title} text={text}>
       <a class="button" href={href}>
         {others}
       </a>
-    </Nothing>
+    </EmptyState>
   ) : (
-    <Trouble error={error} />
+    <LoadError error={error} />
   );
 
 const askAgain = (): void => {
@@ -53,12 +53,12 @@ const askAgain = (): void => {
 };
 
 /** Shows why loading failed, with a retry button. */
-export const Trouble = ({ error }: { readonly error: Error }) => (
+export const LoadError = ({ error }: { readonly error: Error }) => (
   <section class="trouble" role="alert">
     <Icon name="warn" />
     <div>
       <h2>{common.didNotCome}</h2>
-      <p>{reasonOf(error)}</p>
+      <p>{errorMessage(error)}</p>
       <Button class="main" onClick={askAgain}>
         {common.tryAgain}
       </Button>

@@ -1,5 +1,5 @@
 // An avatar: the name's initial in an arched door.
-import { shownName } from './names.ts';
+import { displayName } from './names.ts';
 import { hueOf } from './hue.ts';
 import './person.css';
 
@@ -10,9 +10,9 @@ export const Person = ({ name, isBig = false }: { readonly name: string; readonl
     class={`person ${isBig ? 'big' : ''}`}
     style={{ '--hue': hueOf(name) }}
     role="img"
-    aria-label={shownName(name)}
-    title={shownName(name)}
+    aria-label={displayName(name)}
+    title={displayName(name)}
   >
-    {firstLetter(shownName(name))}
+    {firstLetter(displayName(name))}
   </span>
 );

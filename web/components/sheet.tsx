@@ -6,7 +6,7 @@ import { common } from '../locales/texts.ts';
 import { useCloseOnBack } from './close-on-back.ts';
 import { IconButton } from './controls.tsx';
 import './sheet.css';
-import { ToastPlace } from './toast.tsx';
+import { ToastOutlet } from './toast.tsx';
 
 interface SheetProps {
   readonly title: string;
@@ -37,7 +37,7 @@ export function Sheet({ title, isWide = false, onClose, children }: SheetProps) 
         </div>
         {children}
       </div>
-      <ToastPlace />
+      <ToastOutlet />
     </dialog>
   );
 }
@@ -54,4 +54,4 @@ export function closeSheet(): void {
 }
 
 /** Renders the open dialog, or else the toasts. A dialog covers the page, so it renders the toasts itself. */
-export const SheetPlace = () => shown.value ?? <ToastPlace />;
+export const SheetOutlet = () => shown.value ?? <ToastOutlet />;

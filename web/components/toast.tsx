@@ -1,9 +1,9 @@
 // Toasts, shown one at a time, with an optional Undo button.
 import { signal } from '@preact/signals';
 import { common } from '../locales/texts.ts';
-import { Refusal } from '../api/client.ts';
-import { reasonOf } from './error-message.ts';
-import { NoAnswer } from '../api/machines.ts';
+import { ApiError } from '../api/client.ts';
+import { errorMessage } from './error-message.ts';
+import { NoResponseError } from '../api/machines.ts';
 import { Button } from './controls.tsx';
 import './toast.css';
 
@@ -20,7 +20,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 /** Messages that wait until nothing else is shown. */
 const waiting: string[] = [];
 
-export function tell(text: string, undo?: () => unknown): void {
+export function showToast(text: string, undo?: () => unknown): void {
   clearTimeout(timer);
   toast.value = undo === undefined ? { text } : { text, undo };
   timer = setTimeout(end, SHOWN_MS);
@@ -29,36 +29,36 @@ export function tell(text: string, undo?: () => unknown): void {
 function end(): void {
   toast.value = null;
   const next = waiting.shift();
-  if (next !== undefined) tell(next);
+  if (next !== undefined) showToast(next);
 }
 
 /** Shows a toast that the user didn't trigger. It waits its turn, because the current one may be the only way to
  *  undo something. */
-export function tellLater(text: string): void {
+export function queueToast(text: string): void {
   waiting.push(text);
   if (toast.value === null) end();
 }
 
 /** Shows an error as a toast. */
-export function tellTrouble(error: unknown): void {
-  if (!(error instanceof Refusal || error instanceof NoAnswer)) console.error(error);
-  tell(reasonOf(error));
+export function showError(error: unknown): void {
+  if (!(error instanceof ApiError || error instanceof NoResponseError)) console.error(error);
+  showToast(errorMessage(error));
 }
 
 /** Runs the current toast's undo action, if it has one. */
-export function undoTold(): void {
+export function undoToast(): void {
   const undo = toast.value?.undo;
   toast.value = null;
-  if (undo !== undefined) void Promise.resolve(undo()).catch(tellTrouble);
+  if (undo !== undefined) void Promise.resolve(undo()).catch(showError);
 }
 
-export const ToastPlace = () => (
+export const ToastOutlet = () => (
   <div role="status">
     {toast.value !== null && (
       <div class="toast night">
         <span>{toast.value.text}</span>
         {toast.value.undo !== undefined && (
-          <Button onClick={undoTold}>
+          <Button onClick={undoToast}>
             {common.undo} <kbd>Ctrl Z</kbd>
           </Button>
         )}

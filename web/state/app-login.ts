@@ -30,19 +30,19 @@ const gateway = computed(() => (isBehindProxy ? undefined : (status.value?.gatew
 const addressOf = (host: string): string => `http://${host}:${PORT}`;
 
 /** The LAN address of one computer, for phones that do not know names that end in .local. */
-export const numbers = computed(
+export const lanAddress = computed(
   () => machines.value.find(({ url, tunnel }) => !tunnel && isNumbers(url) && !isOnlyHere(url))?.url,
 );
 
 const serverAtHome = computed(() =>
-  gateway.value === undefined ? (numbers.value ?? location.origin) : addressOf(gateway.value),
+  gateway.value === undefined ? (lanAddress.value ?? location.origin) : addressOf(gateway.value),
 );
 
 export const server = computed(() => (isRemote.value ? location.origin : serverAtHome.value));
 
 /** Address that a phone without a VPN, such as a party guest's, can open; undefined if none is known. */
 export const originForPhones = computed(() => {
-  const origin = numbers.value ?? serverAtHome.value;
+  const origin = lanAddress.value ?? serverAtHome.value;
   return isOnlyHere(origin) ? undefined : origin;
 });
 

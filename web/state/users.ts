@@ -1,6 +1,6 @@
 // People of a closed network, and what this browser may do with them.
 import type { UserJson } from '../../lib/api/users.ts';
-import { useAnswer } from '../api/use-query.ts';
+import { useQuery } from '../api/use-query.ts';
 import { session } from '../api/session.ts';
 
 export interface Users {
@@ -14,11 +14,7 @@ export interface Users {
 
 export function useUsers(): Users {
   const { open = true, owner = false, user } = session.value ?? {};
-  const { value: all, error } = useAnswer('GET /api/users', open ? null : {}, [
-    'accounts',
-    'profiles',
-    'network',
-  ]).value;
+  const { value: all, error } = useQuery('GET /api/users', open ? null : {}, ['accounts', 'profiles', 'network']).value;
   const hasOwner = all?.some(({ rank }) => rank === 'owner') ?? true;
   return {
     all,

@@ -166,14 +166,14 @@ t.test('a change is sent to one machine only, since it may have been made before
     Reflect.deleteProperty(globalThis, 'location');
   });
   Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
-  const { ask, learnMachines, machines } = await webModule('api/machines.ts');
+  const { fetchWithFailover, learnMachines, machines } = await webModule('api/machines.ts');
   learnMachines(['a', 'b'].map((name) => ({ name, url: `http://${name}` })));
   const asked: unknown[] = [];
   globalThis.fetch = async (url) => {
     asked.push(url);
     throw new DOMException('', 'TimeoutError');
   };
-  await t.rejects(ask('/api/plays', { method: 'POST' }));
+  await t.rejects(fetchWithFailover('/api/plays', { method: 'POST' }));
   t.same(asked, ['/api/plays']);
 
   const urls = (): string[] => machines.value.map(({ url }: { url: string }) => url);
@@ -190,7 +190,7 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
   const { fetch } = globalThis;
   speaks('en');
   Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
-  const { hearTime, houseNow, isTimed, keepTime } = await webModule('api/time.ts');
+  const { applyTimeSample, networkNow, isTimed, keepTime } = await webModule('api/time.ts');
   t.teardown(() => {
     keepTime(false);
     globalThis.fetch = fetch;
@@ -198,16 +198,16 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
     Reflect.deleteProperty(globalThis, 'navigator');
   });
   const houseMs = (): number => 5e11 + performance.now();
-  const error = (): number => Math.abs(houseNow() - houseMs());
+  const error = (): number => Math.abs(networkNow() - houseMs());
   t.notOk(isTimed());
   // A busy machine takes a while for each of these lines.
   const stopped = performance.now();
   Object.defineProperty(performance, 'now', { value: () => stopped, configurable: true });
-  hearTime(houseMs(), performance.now() - 60);
+  applyTimeSample(houseMs(), performance.now() - 60);
   t.ok(isTimed() && error() < 31, 'an answer after 60 ms is wrong by half of that');
-  hearTime(houseMs() - 2, performance.now() - 4);
+  applyTimeSample(houseMs() - 2, performance.now() - 4);
   t.ok(error() < 1, 'a quicker one counts more');
-  hearTime(houseMs(), performance.now() - 60);
+  applyTimeSample(houseMs(), performance.now() - 60);
   t.ok(error() < 1, 'a slower one counts for nothing');
   Reflect.deleteProperty(performance, 'now');
   const asked = new Promise<void>((resolve) => {
@@ -219,7 +219,7 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
   });
   keepTime(true);
   await asked;
-  const [before, shown, after] = [houseMs(), houseNow(), houseMs()];
+  const [before, shown, after] = [houseMs(), networkNow(), houseMs()];
   t.ok(shown > before + 48 && shown < after + 52, 'comparisons follow a house that has changed its time');
 });
 

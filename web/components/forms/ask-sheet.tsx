@@ -35,4 +35,4 @@ function AskSheet({ title, text, action, isHarmless, act }: Question): VNode {
   );
 }
 
-export const askFirst = (question: Question): void => openSheet(<AskSheet {...question} />);
+export const askToConfirm = (question: Question): void => openSheet(<AskSheet {...question} />);

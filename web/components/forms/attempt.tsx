@@ -1,8 +1,8 @@
 // Runs a form's action, and shows any error beside the form.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { Refusal } from '../../api/client.ts';
-import { reasonOf } from '../error-message.ts';
+import { ApiError } from '../../api/client.ts';
+import { errorMessage } from '../error-message.ts';
 
 /** More specific messages, by error code. */
 type Reasons = Readonly<Record<string, string>>;
@@ -25,7 +25,7 @@ export function useAttempt(): Attempt {
     try {
       await work();
     } catch (error) {
-      reason.value = (error instanceof Refusal && reasons[error.code]) || reasonOf(error);
+      reason.value = (error instanceof ApiError && reasons[error.code]) || errorMessage(error);
     }
     isBusy.value = false;
     return reason.value === '';

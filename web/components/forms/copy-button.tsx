@@ -1,6 +1,6 @@
 // Copies text to the clipboard. The Clipboard API needs HTTPS, which a home network doesn't have.
 import { Button, IconButton } from '../controls.tsx';
-import { tell } from '../toast.tsx';
+import { showToast } from '../toast.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 
 function copyBeside(button: HTMLElement, text: string): void {
@@ -13,7 +13,7 @@ function copyBeside(button: HTMLElement, text: string): void {
   const isCopied = document.execCommand('copy');
   field.remove();
   button.focus();
-  tell(isCopied ? words.copied : words.notCopied);
+  showToast(isCopied ? words.copied : words.notCopied);
 }
 
 /** @param what name of the text

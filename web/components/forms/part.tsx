@@ -1,7 +1,7 @@
 // A section of the settings, with a heading that the section navigation links to.
 import type { ComponentChildren } from 'preact';
 
-export const Part = ({
+export const Section = ({
   id,
   title,
   about,

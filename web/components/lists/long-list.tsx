@@ -34,7 +34,7 @@ interface SeenRowsOptions {
 }
 
 /** The rows on the screen, and some beyond its edges. */
-export function useSeenRows(
+export function useVisibleRows(
   box: RefObject<HTMLElement | null>,
   rowPixels: number,
   { marginRows = MARGIN_ROWS, topRow }: SeenRowsOptions,
@@ -65,7 +65,7 @@ export function useSeenRows(
 /** Rows that scroll with the whole page. */
 export function LongList<T>({ pages, top, rowPixels, role = 'grid', label, row }: LongListProps<T>) {
   const box = useRef<HTMLDivElement>(null);
-  const { first, last } = useSeenRows(box, rowPixels, { topRow: top });
+  const { first, last } = useVisibleRows(box, rowPixels, { topRow: top });
   const version = pages.version.value;
   const total = Math.min(pages.total.value, Math.floor(PIXELS_MAX / rowPixels));
   const end = Math.min(last, total - 1);

@@ -2,10 +2,10 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { useSeenRows } from './long-list.tsx';
+import { useVisibleRows } from './long-list.tsx';
 import './long-tiles.css';
 import { useRowKeys } from './row-keys.ts';
-import { WaitingTile } from './tile.tsx';
+import { SkeletonTile } from './tile.tsx';
 
 const MARGIN_ROWS = 4;
 /** Tiles to show before anything has come. */
@@ -39,7 +39,7 @@ export function LongTiles<T>({ items, label, arePeople = false, tile }: LongTile
   const list = useRef<HTMLUListElement>(null);
   const size = useSignal({ columns: 6, rowPixels: 260 });
   const { columns, rowPixels } = size.value;
-  const { first, last } = useSeenRows(box, rowPixels, { marginRows: MARGIN_ROWS });
+  const { first, last } = useVisibleRows(box, rowPixels, { marginRows: MARGIN_ROWS });
   useRowKeys(list, true);
   useLayoutEffect(() => {
     // The style sheet says how many tiles stand in a row, and how high they are.
@@ -75,7 +75,7 @@ export function LongTiles<T>({ items, label, arePeople = false, tile }: LongTile
           const item = items.at(start + i);
           return (
             <li key={start + i} aria-setsize={total} aria-posinset={start + i + 1}>
-              {item === undefined ? <WaitingTile isPerson={arePeople} /> : tile(item)}
+              {item === undefined ? <SkeletonTile isPerson={arePeople} /> : tile(item)}
             </li>
           );
         })}

@@ -42,7 +42,7 @@ export function Tiles({ children }: { readonly children: ComponentChildren }) {
   );
 }
 
-export const WaitingTile = ({ isPerson = false }: { readonly isPerson?: boolean }) => (
+export const SkeletonTile = ({ isPerson = false }: { readonly isPerson?: boolean }) => (
   <div class={`tile ${isPerson ? 'tile-person' : ''}`} aria-hidden="true">
     <span class="cover waiting" />
     <div class="tile-names">

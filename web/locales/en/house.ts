@@ -17,11 +17,11 @@ const also = (count: number, state: string): string => (count === 0 ? '' : `, ${
 
 export const jobs = {
   gateway: ['Gateway', 'Serves the web app at the shared address'],
-  caretaker: ['Coordinator', 'Assigns the other roles'],
+  coordinator: ['Coordinator', 'Assigns the other roles'],
   music: ['Copies', 'Keeps songs on several computers'],
   users: ['Accounts', 'Keeps account names unique'],
   recommendations: ['Mixes', 'Creates everyone’s daily mixes'],
-} as Readonly<Record<'caretaker' | keyof StatusJson['roles'], Role>>;
+} as Readonly<Record<'coordinator' | keyof StatusJson['roles'], Role>>;
 
 export const house = {
   on: ({ on, off, unreachable }: Counts): string =>

@@ -7,7 +7,7 @@ const also = (count: number, state: string): string => (count === 0 ? '' : `, ${
 
 export const jobs: Texts['jobs'] = {
   gateway: ['Acceso web', 'Sirve la aplicación en la dirección común'],
-  caretaker: ['Coordinación', 'Asigna las demás funciones'],
+  coordinator: ['Coordinación', 'Asigna las demás funciones'],
   music: ['Copias', 'Mantiene las canciones en varios ordenadores'],
   users: ['Cuentas', 'Evita nombres de cuenta repetidos'],
   recommendations: ['Mixes', 'Crea los mixes diarios de cada persona'],

@@ -1,6 +1,6 @@
 // The most played songs of recent days, on Home.
 import { CHART_TOPICS } from '../../api/live.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { ChartSongs } from '../../widgets/recommendations/chart-songs.tsx';
 import { charts as words } from '../../locales/texts.ts';
 
@@ -16,7 +16,7 @@ function daysAgo(days: number): number {
 /** Renders nothing before something was played. */
 export function Favourites() {
   const songs =
-    useAnswer('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, CHART_TOPICS).value.value?.songs ??
+    useQuery('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, CHART_TOPICS).value.value?.songs ??
     [];
   if (songs.length === 0) return null;
   return (

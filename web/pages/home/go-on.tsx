@@ -7,22 +7,22 @@ import { namesOf } from '../../state/player/devices.ts';
 import { api } from '../../api/client.ts';
 import { hasName, profile } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
-import { Button, Lamp } from '../../components/controls.tsx';
+import { Button, RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { current, isPlaying, position, queue } from '../../state/player/now.ts';
-import { seek, soundOn, toggle } from '../../state/player/player.ts';
+import { seek, transferPlayback, toggle } from '../../state/player/player.ts';
 import { playHere } from '../../state/player/play-there.ts';
 import {
-  isHere,
+  playsHere,
   isMine,
   isSame,
   isSameName,
   queues,
   secondsOf,
   shown,
-  sounding,
+  activeDevices,
 } from '../../state/player/shared-queue.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import { clock, day } from '../../locales/format.ts';
@@ -49,9 +49,9 @@ function stoppedHere(): Stopped | undefined {
     seek(0);
     if (!isPlaying.value) toggle();
   };
-  if (isPlaying.value && !isHere.value) {
-    const goOn = (): void => soundOn([device]);
-    return { song, then, told: words.playsOn(namesOf(sounding.value)), button: words.playHere, goOn, restart };
+  if (isPlaying.value && !playsHere.value) {
+    const goOn = (): void => transferPlayback([device]);
+    return { song, then, told: words.playsOn(namesOf(activeDevices.value)), button: words.playHere, goOn, restart };
   }
   // The button tells the seconds while the music stands still.
   if (isPlaying.value) return { song, then, told: words.playing, button: common.pause, goOn: toggle, restart };
@@ -74,8 +74,8 @@ function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped 
     then,
     told: isOn ? words.playsOn(namesOf(place.devices)) : words.stoppedElsewhere(day(savedAtMs)),
     button: isOn ? words.playHere : words.goOn(clock(secondsOf(place))),
-    goOn: () => void playHere(place).catch(tellTrouble),
-    restart: () => void playHere(place, { seconds: 0 }).catch(tellTrouble),
+    goOn: () => void playHere(place).catch(showError),
+    restart: () => void playHere(place, { seconds: 0 }).catch(showError),
   };
 }
 
@@ -86,7 +86,7 @@ async function followingOf(place: QueueJson): Promise<readonly SongJson[]> {
 }
 
 /** Renders nothing for somebody who has not played anything yet. */
-export function GoOn() {
+export function ContinueListening() {
   const elsewhere = useComputed(latestElsewhere).value;
   const then = useSignal<readonly SongJson[]>([]);
   /** Music that begins later must not push the page down under the finger that began it. */
@@ -119,9 +119,9 @@ export function GoOn() {
           {artistOf(song)}, {titleOf(song)}
         </p>
         <div class="line wrap">
-          <Lamp isPlaying={button === common.pause} onClick={goOn}>
+          <RoundButton isPlaying={button === common.pause} onClick={goOn}>
             {button}
-          </Lamp>
+          </RoundButton>
           <Button onClick={restart}>{words.fromStart}</Button>
         </div>
         <ol class="go-on-next wide">

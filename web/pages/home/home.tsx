@@ -2,23 +2,23 @@
 import { useRef } from 'preact/hooks';
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { QueryOf } from '../../api/client.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { Favourites } from './favourites.tsx';
 import { MixesShelf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { useRowKeys } from '../../components/lists/row-keys.ts';
-import { WaitingTile } from '../../components/lists/tile.tsx';
+import { SkeletonTile } from '../../components/lists/tile.tsx';
 import { common, home as words } from '../../locales/texts.ts';
-import { later } from '../../components/later.ts';
+import { lazyModule } from '../../components/later.ts';
 import { JoinBanner } from './join-banner.tsx';
 import { isFirstRun } from '../../state/first-run.ts';
-import { GoOn } from './go-on.tsx';
+import { ContinueListening } from './go-on.tsx';
 import './home.css';
-import { othersListening, SoundingNow } from './sounding-now.tsx';
+import { othersListening, ListeningNow } from './sounding-now.tsx';
 import { ErrorBoundary, lazy } from 'preact-iso';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { Shortcuts } from './shortcuts.tsx';
 
 const ALBUMS = 6;
@@ -36,7 +36,7 @@ const AlbumShelf = ({ albums }: { readonly albums: readonly AlbumJson[] | undefi
       {albums === undefined
         ? Array.from({ length: ALBUMS }, (_, i) => (
             <li key={i}>
-              <WaitingTile />
+              <SkeletonTile />
             </li>
           ))
         : albums.map((album) => (
@@ -49,13 +49,13 @@ const AlbumShelf = ({ albums }: { readonly albums: readonly AlbumJson[] | undefi
 };
 
 const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => (
-  <AlbumShelf albums={useAnswer('GET /api/albums', { query: { ...query, limit: ALBUMS } }).value.value?.albums} />
+  <AlbumShelf albums={useQuery('GET /api/albums', { query: { ...query, limit: ALBUMS } }).value.value?.albums} />
 );
 
 /** New plays appear on the next visit, so that the page doesn't move while someone is using it. */
 function RecentlyPlayed() {
   const query = { profile: profile.value, limit: ALBUMS };
-  const albums = useAnswer('GET /api/history/recent', { query }, []).value.value?.albums ?? [];
+  const albums = useQuery('GET /api/history/recent', { query }, []).value.value?.albums ?? [];
   if (albums.length === 0) return null;
   return (
     <section>
@@ -68,7 +68,7 @@ function RecentlyPlayed() {
   );
 }
 
-const loadWelcome = later(() => import('./welcome.tsx'));
+const loadWelcome = lazyModule(() => import('./welcome.tsx'));
 const Welcome = lazy(() => loadWelcome().then((module) => module.Welcome));
 
 /** Time in which a page that opens may still move. */
@@ -82,7 +82,7 @@ export function Home() {
   if (status.value === undefined || status.value.catalog.indexingPercent != null) return null;
   if (isFirstRun.value)
     return (
-      <ErrorBoundary onError={tellTrouble}>
+      <ErrorBoundary onError={showError}>
         <Welcome />
       </ErrorBoundary>
     );
@@ -90,8 +90,8 @@ export function Home() {
     <>
       <JoinBanner />
       <Shortcuts />
-      <GoOn key={profile.value} />
-      {soundsOnTop.current && <SoundingNow />}
+      <ContinueListening key={profile.value} />
+      {soundsOnTop.current && <ListeningNow />}
       <RecentlyPlayed />
       <MixesShelf />
       <section>
@@ -101,7 +101,7 @@ export function Home() {
         </div>
         <AlbumRow query={{ order: 'newest' }} />
       </section>
-      {!soundsOnTop.current && <SoundingNow />}
+      {!soundsOnTop.current && <ListeningNow />}
       <Favourites />
       <section>
         <div class="heading">

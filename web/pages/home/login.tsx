@@ -1,7 +1,7 @@
 // The login page. It only suggests names that were used on this device, so that strangers can't list the accounts.
 import { useSignal } from '@preact/signals';
-import { reasonOf } from '../../components/error-message.ts';
-import { namesHere, rememberName } from '../../api/names-here.ts';
+import { errorMessage } from '../../components/error-message.ts';
+import { recentNames, rememberName } from '../../api/names-here.ts';
 import { logIn } from '../../api/session.ts';
 import { Icon } from '../../components/icon.tsx';
 import { hueOf } from '../../components/hue.ts';
@@ -31,7 +31,7 @@ const Door = ({
 );
 
 export function Login() {
-  const names = namesHere();
+  const names = recentNames();
   const chosen = useSignal<string | null>(names[0] ?? null);
   const trouble = useSignal('');
   const isAsking = useSignal(false);
@@ -45,7 +45,7 @@ export function Login() {
       await logIn(name, String(form.get('password')));
       rememberName(name);
     } catch (error) {
-      trouble.value = reasonOf(error);
+      trouble.value = errorMessage(error);
       isAsking.value = false;
     }
   };

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { isGuest, profile } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Icon } from '../../components/icon.tsx';
 import { common } from '../../locales/texts.ts';
 import './shortcuts.css';
@@ -10,7 +10,7 @@ import './shortcuts.css';
 const PLAYLISTS_SHOWN = 5;
 
 export function Shortcuts(): VNode | null {
-  const all = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value ?? [];
+  const all = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value ?? [];
   if (isGuest.value) return null;
   const isOwn = ({ owner }: (typeof all)[number]): boolean => owner === profile.value;
   const playlists = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))].slice(0, PLAYLISTS_SHOWN);

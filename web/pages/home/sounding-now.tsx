@@ -7,11 +7,11 @@ import { isGuest } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { Button } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { canSync, deviceWith } from '../../state/player/devices.ts';
-import { playWhenHere } from '../../state/player/player.ts';
+import { playWhenLoaded } from '../../state/player/player.ts';
 import { listenAlong } from '../../state/player/play-there.ts';
-import { queues, sounding } from '../../state/player/shared-queue.ts';
+import { queues, activeDevices } from '../../state/player/shared-queue.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import './sounding-now.css';
 
@@ -19,7 +19,7 @@ import './sounding-now.css';
 const SHOWN = 3;
 
 const playToo = (id: string): Promise<void> =>
-  playWhenHere(api('GET /api/songs/:id', { params: { id } }).then((song) => ({ songs: [song], isShuffled: false })));
+  playWhenLoaded(api('GET /api/songs/:id', { params: { id } }).then((song) => ({ songs: [song], isShuffled: false })));
 
 /** Joins a device's playback in sync. A music app only reports its song, so that plays separately. */
 function join({ player, song }: Listener): Promise<void> {
@@ -48,7 +48,7 @@ const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: 
           {song.artist || common.unknownArtist}
         </span>
       </span>
-      <Button onClick={() => void join(listener).catch(tellTrouble)}>
+      <Button onClick={() => void join(listener).catch(showError)}>
         {queueOn(player) ? words.listenAlong : words.playToo}
       </Button>
     </li>
@@ -56,7 +56,7 @@ const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: 
 };
 
 /** True if this page hears or controls that music already. */
-const isShownHere = (player: string): boolean => player === device || sounding.value.includes(player);
+const isShownHere = (player: string): boolean => player === device || activeDevices.value.includes(player);
 
 interface Elsewhere {
   readonly room: Room;
@@ -71,7 +71,7 @@ export const othersListening = computed<readonly Elsewhere[]>(() =>
 );
 
 /** Renders nothing while nobody else listens. */
-export function SoundingNow() {
+export function ListeningNow() {
   const others = othersListening.value.slice(0, SHOWN);
   if (others.length === 0) return null;
   return (

@@ -3,15 +3,15 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { api, urlOf } from '../../api/client.ts';
-import { beCalled, hasName, profile, session } from '../../api/session.ts';
+import { setProfile, hasName, profile, session } from '../../api/session.ts';
 import { computers, status } from '../../api/status.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { Button, Lamp } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { useQuery } from '../../api/use-query.ts';
+import { Button, RoundButton } from '../../components/controls.tsx';
+import { showError } from '../../components/toast.tsx';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { number } from '../../locales/format.ts';
 import { openJoin } from '../../widgets/accounts/network-sheets.tsx';
-import { playWhenHere } from '../../state/player/player.ts';
+import { playWhenLoaded } from '../../state/player/player.ts';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
@@ -68,26 +68,26 @@ function PrivateNetwork(): VNode | null {
 }
 
 function NoSongs(): VNode | null {
-  const { value: folders = [] } = useAnswer('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value;
+  const { value: folders = [] } = useQuery('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value;
   const { ownSongs, scanning } = status.value?.catalog ?? {};
   return folders.length > 0 && ownSongs === 0 && !scanning ? <p>{words.noSongs}</p> : null;
 }
 
 const playSomething = (): Promise<void> =>
-  playWhenHere(api('GET /api/songs', { query: { limit: 200 } }).then(({ songs }) => ({ songs, isShuffled: true })));
+  playWhenLoaded(api('GET /api/songs', { query: { limit: 200 } }).then(({ songs }) => ({ songs, isShuffled: true })));
 
 function Listen({ songs }: { readonly songs: number }): VNode {
   if (songs === 0) return <Sample />;
   return (
     <>
       <span class="soft">{words.found(songs)}</span>
-      <Lamp onClick={() => void playSomething().catch(tellTrouble)}>{words.play}</Lamp>
+      <RoundButton onClick={() => void playSomething().catch(showError)}>{words.play}</RoundButton>
     </>
   );
 }
 
 export function Welcome(): VNode {
-  const online = computers.value.filter(({ isOn }) => isOn).length;
+  const online = computers.value.filter(({ isOnline }) => isOnline).length;
   const songs = status.value?.catalog.songs ?? 0;
   const transfer = status.value?.replication.transfer;
   const title = songs > 0 ? words.titleReady : online > 1 ? words.titleMany : words.title;
@@ -119,8 +119,8 @@ export function Welcome(): VNode {
               <b>{words.name}</b>
               <span class="soft">{words.nameMore}</span>
               <div class="line wrap">
-                {!hasName.value && <ProfileChips onChoose={beCalled} />}
-                <NameField onName={beCalled} savesOnBlur />
+                {!hasName.value && <ProfileChips onChoose={setProfile} />}
+                <NameField onName={setProfile} savesOnBlur />
                 <span class="soft cut" role="status">
                   {hasName.value && words.hello(profile.value)}
                 </span>

@@ -43,7 +43,7 @@ function Keeps() {
   );
 }
 
-export function Cellar({ all }: { readonly all: readonly Room[] }) {
+export function HouseDetails({ all }: { readonly all: readonly Room[] }) {
   const held = JOBS.flatMap((job) => {
     const holder = all.find(({ jobs }) => jobs.includes(job));
     return holder === undefined ? [] : [[job, holder.name] as const];
@@ -53,7 +53,9 @@ export function Cellar({ all }: { readonly all: readonly Room[] }) {
       <Keeps />
       <section>
         <h2>{words.work}</h2>
-        <p class="soft">{all.some(({ isOn, isRemote }) => isOn && isRemote) ? words.workHere : words.workMore}</p>
+        <p class="soft">
+          {all.some(({ isOnline, isRemote }) => isOnline && isRemote) ? words.workHere : words.workMore}
+        </p>
         <ul class="work">
           {held.map(([job, holder]) => (
             <li key={job}>

@@ -3,7 +3,7 @@ import type { Room, Wire } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
-import type { Picture } from './rehearsal.ts';
+import type { HouseState } from './rehearsal.ts';
 import { house as words } from '../../locales/later-texts.ts';
 
 /** From so many computers on, the windows are small. */
@@ -21,7 +21,7 @@ export function Facade({
   chosen,
   onChoose,
 }: {
-  readonly picture: Picture;
+  readonly picture: HouseState;
   readonly chosen: string;
   readonly onChoose: (id: string) => void;
 }) {

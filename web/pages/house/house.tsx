@@ -6,13 +6,13 @@ import { type Room, rooms, wires } from '../../api/rooms.ts';
 import { Person } from '../../components/person.tsx';
 import { copies as copyWords, house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { Cellar } from './cellar.tsx';
+import { HouseDetails } from './cellar.tsx';
 import { Facade } from './facade.tsx';
 import './house.css';
-import { without } from './rehearsal.ts';
+import { simulateOutage } from './rehearsal.ts';
 import { NetworkTrouble } from './trouble.tsx';
 import { Unreachable } from './unreachable.tsx';
-import { useOff, WhatIf } from './what-if.tsx';
+import { useOutage, WhatIf } from './what-if.tsx';
 import { size } from '../../locales/format.ts';
 
 const peopleIn = (all: readonly Room[]): readonly string[] => [
@@ -20,8 +20,8 @@ const peopleIn = (all: readonly Room[]): readonly string[] => [
 ];
 
 function Say({ all }: { readonly all: readonly Room[] }) {
-  const on = all.filter(({ isOn }) => isOn).length;
-  const unreachable = all.filter(({ isOn, isUnreachable }) => !isOn && isUnreachable).length;
+  const on = all.filter(({ isOnline }) => isOnline).length;
+  const unreachable = all.filter(({ isOnline, isUnreachable }) => !isOnline && isUnreachable).length;
   const missing = status.value?.copies?.missing ?? 0;
   const shortfall = status.value?.copies?.shortfall;
   const unreadable = status.value?.copies?.unreadable ?? [];
@@ -75,12 +75,12 @@ function Scene({ here }: { readonly here: Room }) {
   const isTried = useSignal(false);
   const now = { rooms: rooms.value, wires: wires.value };
   const room = now.rooms.find(({ id }) => id === chosen.value) ?? here;
-  const off = useOff(room.id);
-  const isPossible = room.isOn && now.rooms.some(({ id, isOn }) => isOn && id !== room.id);
+  const off = useOutage(room.id);
+  const isPossible = room.isOnline && now.rooms.some(({ id, isOnline }) => isOnline && id !== room.id);
   // The preview ends when another computer is chosen, or when this one really goes offline.
   useEffect(() => void (isTried.value = false), [room.id, isPossible]);
   const isRehearsal = isTried.value && isPossible && off !== undefined;
-  const shown = isRehearsal ? without(room, off, now) : now;
+  const shown = isRehearsal ? simulateOutage(room, off, now) : now;
   return (
     <div class="house-page">
       <section class="house-scene">
@@ -95,12 +95,12 @@ function Scene({ here }: { readonly here: Room }) {
         </div>
         <Facade picture={shown} chosen={room.id} onChoose={(id) => (chosen.value = id)} />
       </section>
-      <Cellar all={now.rooms} />
+      <HouseDetails all={now.rooms} />
     </div>
   );
 }
 
 export function House() {
-  const here = rooms.value.find(({ isHere }) => isHere);
+  const here = rooms.value.find(({ isLocal }) => isLocal);
   return here === undefined ? <h1>{common.housePage}</h1> : <Scene here={here} />;
 }

@@ -2,7 +2,7 @@
 import type { OutageJson } from '../../../lib/api/house.ts';
 import type { Job, Room, Wire } from '../../api/rooms.ts';
 
-export interface Picture {
+export interface HouseState {
   readonly rooms: readonly Room[];
   readonly wires: readonly Wire[];
 }
@@ -10,17 +10,17 @@ export interface Picture {
 /** The computers that would take over the offline one's roles. */
 export function jobsAfter({ coordinator, roles }: OutageJson, room: Room): ReadonlyMap<Job, string | null> {
   const jobs = new Map<Job, string | null>(roles.map(({ role, to }) => [role, to]));
-  if (room.jobs.includes('caretaker')) jobs.set('caretaker', coordinator);
+  if (room.jobs.includes('coordinator')) jobs.set('coordinator', coordinator);
   return jobs;
 }
 
-export function without(leaving: Room, off: OutageJson, { rooms, wires }: Picture): Picture {
+export function simulateOutage(leaving: Room, off: OutageJson, { rooms, wires }: HouseState): HouseState {
   const jobs = jobsAfter(off, leaving);
   const sources = new Map(
     off.listeners.flatMap(({ player, from: [first] }) => (first ? [[player, first] as const] : [])),
   );
   const changed = rooms.map((room): Room => {
-    if (room.id === leaving.id) return { ...room, isOn: false, jobs: [], listeners: [], heardAt: 0 };
+    if (room.id === leaving.id) return { ...room, isOnline: false, jobs: [], listeners: [], heardAt: 0 };
     const more = [...jobs].filter(([, to]) => to === room.id).map(([job]) => job);
     return more.length === 0 ? room : { ...room, jobs: [...room.jobs, ...more] };
   });

@@ -1,6 +1,6 @@
 // Computers that others are connected to while this page's computer is not, and what to do about each.
 import { useEffect } from 'preact/hooks';
-import { askStatus, status } from '../../api/status.ts';
+import { refreshStatus, status } from '../../api/status.ts';
 import { unreachable as words } from '../../locales/later-texts.ts';
 
 /** No event announces a change in the connections between other computers. */
@@ -8,7 +8,7 @@ const RECHECK_MS = 30_000;
 
 export function Unreachable() {
   useEffect(() => {
-    const recheck = (): void => void (document.hidden || askStatus());
+    const recheck = (): void => void (document.hidden || refreshStatus());
     recheck();
     const timer = setInterval(recheck, RECHECK_MS);
     return () => clearInterval(timer);

@@ -15,7 +15,7 @@ import { jobsAfter } from './rehearsal.ts';
 import { size } from '../../locales/format.ts';
 
 /** Fetches the effects of this computer's outage, and refetches them when the network changes. */
-export function useOff(id: string): OutageJson | undefined {
+export function useOutage(id: string): OutageJson | undefined {
   const wanted = useSignal(id);
   const answer = useSignal<{ readonly id: string; readonly off: OutageJson } | undefined>(undefined);
   wanted.value = id;
@@ -39,7 +39,7 @@ function sentencesOf(off: OutageJson, room: Room): readonly string[] {
   });
   const jobs = new Map<string | null, string[]>();
   for (const [job, to] of jobsAfter(off, room)) jobs.set(to, [...(jobs.get(to) ?? []), jobNames[job][0]]);
-  const hasRemote = rooms.value.some(({ isOn, isRemote }) => isOn && isRemote);
+  const hasRemote = rooms.value.some(({ isOnline, isRemote }) => isOnline && isRemote);
   const takers = [...jobs].map(([to, names]) => {
     const all = names.join(', ');
     return to === null
@@ -58,7 +58,7 @@ function outlook(): string {
 }
 
 function Answer({ room, off }: { readonly room: Room; readonly off: OutageJson | undefined }) {
-  const isLast = computers.value.every(({ id, isOn }) => !isOn || id === room.id);
+  const isLast = computers.value.every(({ id, isOnline }) => !isOnline || id === room.id);
   // It may be playing music or holding roles for others, so switching it off can't be called safe from here.
   if (room.isUnreachable) {
     return (
@@ -67,22 +67,22 @@ function Answer({ room, off }: { readonly room: Room; readonly off: OutageJson |
           <Icon name="warn" />
           {words.isUnreachable}
         </p>
-        {!room.isOn && room.only > 0 && <p>{words.missingWithout(common.songs(room.only))}</p>}
+        {!room.isOnline && room.only > 0 && <p>{words.missingWithout(common.songs(room.only))}</p>}
       </>
     );
   }
-  const isSafe = room.only === 0 && !(room.isOn && isLast);
+  const isSafe = room.only === 0 && !(room.isOnline && isLast);
   const verdict =
-    room.only > 0 ? (room.isOn ? words.wait(room.only) : words.isOff) : room.isOn ? words.safe : words.isOff;
+    room.only > 0 ? (room.isOnline ? words.wait(room.only) : words.isOff) : room.isOnline ? words.safe : words.isOff;
   return (
     <>
       <p class={`verdict ${isSafe ? '' : 'no'}`}>
         <Icon name={isSafe ? 'check' : 'warn'} />
-        {room.isOn && isLast ? words.lastOne : verdict}
+        {room.isOnline && isLast ? words.lastOne : verdict}
       </p>
-      {!room.isOn && <p>{room.only > 0 ? words.missingWithout(common.songs(room.only)) : words.noneMissing}</p>}
-      {room.isOn && !isLast && room.only > 0 && <p>{outlook()}</p>}
-      {room.isOn && !isLast && off !== undefined && sentencesOf(off, room).map((one) => <p key={one}>{one}</p>)}
+      {!room.isOnline && <p>{room.only > 0 ? words.missingWithout(common.songs(room.only)) : words.noneMissing}</p>}
+      {room.isOnline && !isLast && room.only > 0 && <p>{outlook()}</p>}
+      {room.isOnline && !isLast && off !== undefined && sentencesOf(off, room).map((one) => <p key={one}>{one}</p>)}
     </>
   );
 }

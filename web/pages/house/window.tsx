@@ -1,6 +1,6 @@
 // A computer drawn as a window, with its playback, songs and roles.
 import type { Listener, Room, Wire } from '../../api/rooms.ts';
-import { sounds } from '../../api/rooms.ts';
+import { isPlayingAudio } from '../../api/rooms.ts';
 import { nameOf, status } from '../../api/status.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
@@ -12,7 +12,7 @@ import { number, timeOfDay, transferRate } from '../../locales/format.ts';
 
 export const JOB_ICONS = {
   gateway: 'door',
-  caretaker: 'key',
+  coordinator: 'key',
   music: 'copies',
   users: 'book',
   recommendations: 'spark',
@@ -20,8 +20,8 @@ export const JOB_ICONS = {
 
 function stateOf(room: Room): string {
   if (room.isUnreachable) return words.unreachable;
-  if (!room.isOn) return room.heardAt > 0 ? words.offSince(timeOfDay(room.heardAt)) : words.off;
-  if (room.isHere) return words.here;
+  if (!room.isOnline) return room.heardAt > 0 ? words.offSince(timeOfDay(room.heardAt)) : words.off;
+  if (room.isLocal) return words.here;
   const member = status.value?.members.find(({ id }) => id === room.id);
   if (member?.state === 'suspect') return words.noAnswer;
   if (member?.leaving) return words.leaving;
@@ -64,11 +64,11 @@ const Song = ({ listener: { person, song } }: { readonly listener: Listener }) =
   </span>
 );
 
-const Shelf = ({ room: { songs, only, isOn }, share }: { readonly room: Room; readonly share: number }) => (
+const Shelf = ({ room: { songs, only, isOnline }, share }: { readonly room: Room; readonly share: number }) => (
   <span class="window-shelf" style={{ '--share': share }}>
     <i />
     <span class="small number">
-      {songs !== undefined && (isOn || only > 0 ? common.songs(songs) : words.elsewhereToo(common.songs(songs)))}
+      {songs !== undefined && (isOnline || only > 0 ? common.songs(songs) : words.elsewhereToo(common.songs(songs)))}
     </span>
   </span>
 );
@@ -89,7 +89,7 @@ const PEOPLE_SHOWN = 2;
 
 export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: WindowProps) {
   const listener = room.listeners.find(({ here }) => here);
-  const light = !room.isOn ? 'off' : sounds(room) ? 'plays' : 'idle';
+  const light = !room.isOnline ? 'off' : isPlayingAudio(room) ? 'plays' : 'idle';
   // A small window has no room for both a song and the version.
   const version = room.version === undefined || (isSmall && listener !== undefined) ? '' : words.version(room.version);
   const state = stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '');
@@ -116,7 +116,7 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: 
           ))}
           {room.listeners.length > PEOPLE_SHOWN && <b>+{number(room.listeners.length - PEOPLE_SHOWN)}</b>}
           <span class="window-jobs">
-            {room.isOn && room.only > 0 && (
+            {room.isOnline && room.only > 0 && (
               <span class="job only">
                 <Panes computers={1} />
                 {number(room.only)} {words.onlyHere}

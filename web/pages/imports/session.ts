@@ -3,8 +3,8 @@
 import { effect, signal } from '@preact/signals';
 import type { ImportJson } from '../../../lib/api/imports.ts';
 import { IMPORT_FILE_BYTES_MAX } from '../../../lib/limits.ts';
-import { apiHere, Refusal, uploadHere } from '../../api/client.ts';
-import { reasonOf } from '../../components/error-message.ts';
+import { apiHere, ApiError, uploadHere } from '../../api/client.ts';
+import { errorMessage } from '../../components/error-message.ts';
 import { profile } from '../../api/session.ts';
 import { store, stored } from '../../api/stored.ts';
 import { showsServerMessages } from '../../locales/error-text.ts';
@@ -28,13 +28,13 @@ export function startOver(): void {
 
 /** The server's message names the file and says what is wrong with it, but is always in English. */
 function describe(error: unknown, name: string): string {
-  if (!(error instanceof Refusal) || !showsServerMessages) return `${name}: ${reasonOf(error)}`;
+  if (!(error instanceof ApiError) || !showsServerMessages) return `${name}: ${errorMessage(error)}`;
   return error.message.includes(name) ? `${error.message}.` : `${name}: ${error.message}.`;
 }
 
 async function upload(id: string, file: File): Promise<ImportJson> {
   if (file.size > IMPORT_FILE_BYTES_MAX)
-    throw new Refusal(413, 'TOO_LARGE', words.tooLarge(file.name, size(IMPORT_FILE_BYTES_MAX)));
+    throw new ApiError(413, 'TOO_LARGE', words.tooLarge(file.name, size(IMPORT_FILE_BYTES_MAX)));
   return uploadHere('POST /api/imports/:id/files', { params: { id }, query: { name: file.name } }, file);
 }
 
@@ -61,9 +61,9 @@ async function busyWith(work: () => Promise<void>): Promise<void> {
   try {
     await work();
   } catch (error) {
-    const hasExpired = error instanceof Refusal && error.code === 'NOT_FOUND';
+    const hasExpired = error instanceof ApiError && error.code === 'NOT_FOUND';
     current.value = undefined;
-    problems.value = [hasExpired ? words.expired : words.failed(reasonOf(error))];
+    problems.value = [hasExpired ? words.expired : words.failed(errorMessage(error))];
   } finally {
     isBusy.value = false;
     reading.value = undefined;

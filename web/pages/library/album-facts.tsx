@@ -8,7 +8,7 @@ import { albumPage as words } from '../../locales/later-texts.ts';
 /** Names of the computers that are on and have every song. */
 const holdersOf = (tracks: readonly TrackJson[]): string[] =>
   computers.value
-    .filter(({ id, isOn }) => isOn && tracks.every(({ providers }) => providers.includes(id)))
+    .filter(({ id, isOnline }) => isOnline && tracks.every(({ providers }) => providers.includes(id)))
     .map(({ name }) => name);
 
 const sizeOf = (bytes: number): string =>

@@ -2,13 +2,13 @@
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
 import type { AlbumJson, AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { api, isGone } from '../../api/client.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { api, isNotFound } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
-import { Missing } from '../../components/nothing.tsx';
+import { NotFound } from '../../components/nothing.tsx';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { resumeChapter, resumeSeconds } from '../../state/player/bookmarks.ts';
 import { playSongs } from '../../state/player/player.ts';
@@ -18,7 +18,7 @@ import { AlbumFacts } from './album-facts.tsx';
 import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import './album.css';
-import { LoveButton } from '../../widgets/library/love-button.tsx';
+import { LikeButton } from '../../widgets/library/love-button.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
@@ -36,7 +36,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
   return (
     <div class="line wrap actions">
       <PlayButtons source={source} play={play} />
-      <LoveButton kind="albums" id={album.id} label={words.love} />
+      <LikeButton kind="albums" id={album.id} label={words.love} />
       <IconButton
         icon="queue"
         label={songMenu.addToQueue}
@@ -108,7 +108,7 @@ const OTHERS = 12;
 function OtherAlbums({ album }: { readonly album: AlbumJson }) {
   const [artist] = album.artists;
   const others =
-    useAnswer(
+    useQuery(
       'GET /api/albums',
       artist === undefined ? null : { query: { artist: artist.id, order: 'year', limit: OTHERS + 1 } },
     ).value.value?.albums.filter(({ id }) => id !== album.id) ?? [];
@@ -157,14 +157,14 @@ const Waiting = () => (
 /** An album that may have got another id, since its tags were corrected. Old ids lead to it too. */
 function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; readonly error?: Error | undefined } {
   const { route } = useLocation();
-  const { value: page, error } = useAnswer('GET /api/albums/:id', { params: { id } }, ['catalog', 'members']).value;
+  const { value: page, error } = useQuery('GET /api/albums/:id', { params: { id } }, ['catalog', 'members']).value;
   const now = page?.album.id;
   useEffect(() => {
     const path = `/albums/${now}`;
     if (now !== undefined && location.pathname !== path) history.replaceState(history.state, '', path);
   }, [now, id]);
   // Somebody took a correction back while the album was open: its songs know where they are now.
-  const song = isGone(error) ? page?.tracks[0]?.id : undefined;
+  const song = isNotFound(error) ? page?.tracks[0]?.id : undefined;
   useEffect(() => {
     if (song === undefined) return;
     api('GET /api/songs/:id', { params: { id: song } }).then(
@@ -178,8 +178,8 @@ function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; read
 export function Album() {
   const { id = '' } = useRoute().params;
   const { page, error } = useAlbum(id);
-  if (error !== undefined && (page === undefined || isGone(error)))
-    return <Missing error={error} title={words.gone} text={words.goneMore} href="/albums" others={words.allAlbums} />;
+  if (error !== undefined && (page === undefined || isNotFound(error)))
+    return <NotFound error={error} title={words.gone} text={words.goneMore} href="/albums" others={words.allAlbums} />;
   if (page === undefined) return <Waiting />;
   const { album, tracks } = page;
   return (

@@ -1,11 +1,11 @@
 // The list of albums.
-import { Nothing } from '../../components/nothing.tsx';
+import { EmptyState } from '../../components/nothing.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
-import { NoneWith } from '../../components/no-matches.tsx';
+import { NoMatches } from '../../components/no-matches.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
 
@@ -27,10 +27,10 @@ function Order({ order, choose }: { readonly order: string; readonly choose: (ch
 }
 
 const NoAlbums = ({ q, only, order }: Choice) => {
-  if (q) return <NoneWith text={q} />;
-  if (only === 'loved') return <Nothing title={words.noLovedAlbums} text={words.noLovedMore} />;
-  if (order === 'played') return <Nothing title={words.nonePlayed} text={words.nonePlayedMore} />;
-  return <Nothing title={words.noAlbums} text={words.noAlbumsMore} />;
+  if (q) return <NoMatches text={q} />;
+  if (only === 'loved') return <EmptyState title={words.noLovedAlbums} text={words.noLovedMore} />;
+  if (order === 'played') return <EmptyState title={words.nonePlayed} text={words.nonePlayedMore} />;
+  return <EmptyState title={words.noAlbums} text={words.noAlbumsMore} />;
 };
 
 export function Albums() {

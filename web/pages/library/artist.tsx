@@ -3,13 +3,13 @@ import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
 import type { AlbumJson, ArtistJson, ArtistPageJson, TrackJson } from '../../../lib/api/library.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { isGone } from '../../api/client.ts';
-import { CloseArtists } from '../../widgets/recommendations/close-artists.tsx';
+import { useQuery } from '../../api/use-query.ts';
+import { isNotFound } from '../../api/client.ts';
+import { SimilarArtists } from '../../widgets/recommendations/close-artists.tsx';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { Missing } from '../../components/nothing.tsx';
+import { NotFound } from '../../components/nothing.tsx';
 import { useRowKeys } from '../../components/lists/row-keys.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { playSongs } from '../../state/player/player.ts';
@@ -18,8 +18,8 @@ import { artistPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import './artist.css';
-import { LoveButton } from '../../widgets/library/love-button.tsx';
-import { isLoved, recordingOf, withoutHidden } from '../../state/library/marks.ts';
+import { LikeButton } from '../../widgets/library/love-button.tsx';
+import { isLiked, recordingOf, withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
@@ -43,7 +43,7 @@ function Actions({
     <div class="line wrap actions">
       <PlayButtons source={source} disabled={songs.length === 0} play={play} />
       <RadioButton from={[artist.id]} name={artist.name} />
-      <LoveButton kind="artists" id={artist.id} label={words.love} />
+      <LikeButton kind="artists" id={artist.id} label={words.love} />
       <span class="soft">{words.has(artist.albums, artist.songs)}</span>
     </div>
   );
@@ -76,7 +76,7 @@ function ByYear({ artist, albums }: ArtistPageJson) {
 function Songs({ songs, source }: { readonly songs: readonly TrackJson[]; readonly source: Source }) {
   const isLovedOnly = useSignal(false);
   const areAll = useSignal(false);
-  const loved = songs.filter((song) => isLoved(recordingOf(song)));
+  const loved = songs.filter((song) => isLiked(recordingOf(song)));
   const wanted = isLovedOnly.value && loved.length > 0 ? loved : songs;
   const shown = areAll.value ? wanted : wanted.slice(0, FIRST_SONGS);
   return (
@@ -129,13 +129,15 @@ const Waiting = () => (
 
 export function Artist() {
   const { id = '' } = useRoute().params;
-  const { value: page, error } = useAnswer('GET /api/artists/:id', { params: { id } }).value;
-  const { value: tracks } = useAnswer('GET /api/artists/:id/songs', { params: { id }, query: { limit: SONGS } }, [
+  const { value: page, error } = useQuery('GET /api/artists/:id', { params: { id } }).value;
+  const { value: tracks } = useQuery('GET /api/artists/:id/songs', { params: { id }, query: { limit: SONGS } }, [
     'catalog',
     'members',
   ]).value;
-  if (error !== undefined && (page === undefined || isGone(error)))
-    return <Missing error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />;
+  if (error !== undefined && (page === undefined || isNotFound(error)))
+    return (
+      <NotFound error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />
+    );
   if (page === undefined) return <Waiting />;
   const { artist, albums, appearsOn } = page;
   const source = { name: artist.name, href: `/artists/${id}` };
@@ -150,7 +152,7 @@ export function Artist() {
       </section>
       {albums.length > 0 && <ByYear {...page} />}
       {songs.length > 0 && <Songs key={id} songs={songs} source={source} />}
-      {songs[0] !== undefined && <CloseArtists artist={artist} song={songs[0].id} />}
+      {songs[0] !== undefined && <SimilarArtists artist={artist} song={songs[0].id} />}
       {appearsOn.length > 0 && <AppearsOn albums={appearsOn} />}
     </>
   );

@@ -1,16 +1,16 @@
 // The list of artists.
-import { Nothing } from '../../components/nothing.tsx';
+import { EmptyState } from '../../components/nothing.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
-import { NoneWith } from '../../components/no-matches.tsx';
+import { NoMatches } from '../../components/no-matches.tsx';
 
 const NoArtists = ({ q, only }: Choice) => {
-  if (q) return <NoneWith text={q} />;
-  if (only === 'loved') return <Nothing title={words.noLovedArtists} text={words.noLovedMore} />;
-  return <Nothing title={words.noArtists} text={words.noArtistsMore} />;
+  if (q) return <NoMatches text={q} />;
+  if (only === 'loved') return <EmptyState title={words.noLovedArtists} text={words.noLovedMore} />;
+  return <EmptyState title={words.noArtists} text={words.noArtistsMore} />;
 };
 
 export function Artists() {

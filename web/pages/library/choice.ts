@@ -1,12 +1,12 @@
 // The sort order and filters of a long list. They are kept in the URL, so that Back restores them.
 import { useLocation } from 'preact-iso';
 import type { Input, Output } from '../../../lib/api/request.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { api, type QueryOf, type RequestOptions, urlOf } from '../../api/client.ts';
 import { allOf, type Items } from '../../components/lists/long-tiles.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { usePages } from '../../components/lists/use-pages.ts';
-import { isLoved } from '../../state/library/marks.ts';
+import { isLiked } from '../../state/library/marks.ts';
 
 export interface Choice {
   /** Words that names have to contain. */
@@ -53,9 +53,9 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
     const answer = await api(name, inputOf({ offset, limit }));
     return { total: answer.total, items: itemsOf(answer) };
   });
-  const { value, error } = useAnswer(name, isLovedOnly ? inputOf({ limit: ALL }) : null).value;
+  const { value, error } = useQuery(name, isLovedOnly ? inputOf({ limit: ALL }) : null).value;
   if (!isLovedOnly) return { items: pages, error: pages.isWaiting ? pages.error.value : undefined };
   return value === undefined
     ? { items: WAITING, error }
-    : { items: allOf(itemsOf(value).filter(({ id }) => isLoved(id))) };
+    : { items: allOf(itemsOf(value).filter(({ id }) => isLiked(id))) };
 }

@@ -2,20 +2,20 @@
 import { useSignal } from '@preact/signals';
 import { useRoute } from 'preact-iso';
 import type { AlbumJson, GenreJson } from '../../../lib/api/library.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { api, isGone } from '../../api/client.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { api, isNotFound } from '../../api/client.ts';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
 import { hueOf } from '../../components/hue.ts';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
-import { Missing } from '../../components/nothing.tsx';
-import { playWhenHere } from '../../state/player/player.ts';
+import { NotFound } from '../../components/nothing.tsx';
+import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
-import { PlayLamp } from '../../widgets/library/play-lamp.tsx';
+import { PlayButton } from '../../widgets/library/play-lamp.tsx';
 import './shelf.css';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 
@@ -32,7 +32,7 @@ const NEXT = 8;
 function play({ id, songs }: GenreJson, source: Source): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, songs - SONGS));
   const coming = api('GET /api/genres/:id/songs', { params: { id }, query: { limit: SONGS, offset } });
-  return playWhenHere(coming.then((tracks) => ({ songs: withoutHidden(tracks.songs), source, isShuffled: true })));
+  return playWhenLoaded(coming.then((tracks) => ({ songs: withoutHidden(tracks.songs), source, isShuffled: true })));
 }
 
 const decadeOf = ({ year }: AlbumJson): number => Math.floor(year / 10) * 10;
@@ -82,7 +82,7 @@ function Years({ name, albums, chosen, onChoose }: YearsProps) {
 
 /** Genres that share most albums with this one. */
 function NextToIt({ name, albums }: { readonly name: string; readonly albums: readonly AlbumJson[] }) {
-  const known = useAnswer('GET /api/genres', { query: { limit: ALL } }, []).value.value?.genres ?? [];
+  const known = useQuery('GET /api/genres', { query: { limit: ALL } }, []).value.value?.genres ?? [];
   const shared = new Map<string, number>();
   for (const { genres } of albums) for (const other of genres) shared.set(other, (shared.get(other) ?? 0) + 1);
   shared.delete(name);
@@ -107,7 +107,7 @@ function NextToIt({ name, albums }: { readonly name: string; readonly albums: re
 
 function LooseSongs({ genre, source }: { readonly genre: GenreJson; readonly source: Source }) {
   const songs =
-    useAnswer('GET /api/genres/:id/songs', { params: { id: genre.id }, query: { limit: SHOWN_SONGS, offset: 0 } }).value
+    useQuery('GET /api/genres/:id/songs', { params: { id: genre.id }, query: { limit: SHOWN_SONGS, offset: 0 } }).value
       .value?.songs ?? [];
   return (
     <section>
@@ -159,9 +159,9 @@ const Waiting = () => (
 
 export function Genre() {
   const { id = '' } = useRoute().params;
-  const { value: page, error } = useAnswer('GET /api/genres/:id', { params: { id }, query: { limit: ALL } }).value;
-  if (error !== undefined && (page === undefined || isGone(error)))
-    return <Missing error={error} title={words.gone} text={words.goneMore} href="/genres" others={words.allGenres} />;
+  const { value: page, error } = useQuery('GET /api/genres/:id', { params: { id }, query: { limit: ALL } }).value;
+  if (error !== undefined && (page === undefined || isNotFound(error)))
+    return <NotFound error={error} title={words.gone} text={words.goneMore} href="/genres" others={words.allGenres} />;
   if (page === undefined) return <Waiting />;
   const { genre, albums, total } = page;
   const source = { name: genre.name, href: `/genres/${id}` };
@@ -172,7 +172,7 @@ export function Genre() {
           {genre.name}
         </h1>
         <div class="line wrap actions">
-          <PlayLamp source={source} play={() => play(genre, source)} />
+          <PlayButton source={source} play={() => play(genre, source)} />
           <RadioButton from={[id]} name={genre.name} />
           <span class="soft">{words.has(genre.songs, total)}</span>
         </div>

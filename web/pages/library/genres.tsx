@@ -1,11 +1,11 @@
 // All genres, on shelves. The wider a shelf is, the more songs stand on it.
 import { useSignal } from '@preact/signals';
 import type { GenreJson } from '../../../lib/api/library.ts';
-import { Shelves } from '../../widgets/layout/side.tsx';
-import { useAnswer } from '../../api/use-query.ts';
+import { LibraryTabs } from '../../widgets/layout/side.tsx';
+import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { hueOf } from '../../components/hue.ts';
-import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/nothing.tsx';
 import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import './shelf.css';
@@ -21,7 +21,7 @@ const COVERS = 5;
 
 /** @param most songs of the largest genre */
 function Shelf({ genre: { id, name, songs }, most }: { readonly genre: GenreJson; readonly most: number }) {
-  const albums = useAnswer('GET /api/albums', { query: { genre: id, order: 'year', limit: COVERS } }, []).value.value
+  const albums = useQuery('GET /api/albums', { query: { genre: id, order: 'year', limit: COVERS } }, []).value.value
     ?.albums;
   const cover = albums?.find((album) => album.cover !== null)?.cover;
   return (
@@ -78,18 +78,18 @@ const Waiting = () => (
 );
 
 export function Genres() {
-  const { value, error } = useAnswer('GET /api/genres', { query: { limit: ALL } }).value;
+  const { value, error } = useQuery('GET /api/genres', { query: { limit: ALL } }).value;
   const genres = [...(value?.genres ?? [])].sort((a, b) => b.songs - a.songs);
   const [large, small] = [genres.slice(0, LARGE), genres.slice(LARGE)];
   return (
     <>
-      <Shelves />
+      <LibraryTabs />
       <div class="genres-title">
         <h1>{common.genresPage}</h1>
         {large.length > 0 && <p class="soft">{words.wide}</p>}
       </div>
-      {value === undefined && (error === undefined ? <Waiting /> : <Trouble error={error} />)}
-      {value !== undefined && large.length === 0 && <Nothing title={words.none} text={words.noneMore} />}
+      {value === undefined && (error === undefined ? <Waiting /> : <LoadError error={error} />)}
+      {value !== undefined && large.length === 0 && <EmptyState title={words.none} text={words.noneMore} />}
       <div class="shelf-board">
         {large.map((genre) => (
           <Shelf key={genre.id} genre={genre} most={large[0]?.songs ?? 1} />

@@ -1,9 +1,9 @@
 // The shared layout of the album and artist lists.
 import type { ComponentChildren, VNode } from 'preact';
-import { Shelves } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/side.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { LongTiles } from '../../components/lists/long-tiles.tsx';
-import { Trouble } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/nothing.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
@@ -39,7 +39,7 @@ export function ListPage<T>({
   const { isWaiting, total } = items;
   return (
     <>
-      <Shelves />
+      <LibraryTabs />
       <div class="list-title">
         <h1>{title}</h1>
         <span class="soft number" role="status">
@@ -73,7 +73,7 @@ export function ListPage<T>({
       </div>
       <h2 class="unseen">{heading}</h2>
       {error !== undefined ? (
-        <Trouble error={error} />
+        <LoadError error={error} />
       ) : !isWaiting && total.value === 0 ? (
         nothing
       ) : (

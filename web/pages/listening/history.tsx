@@ -2,8 +2,8 @@
 import { useLocation } from 'preact-iso';
 import type { RecentJson } from '../../../lib/api/plays.ts';
 import { profile } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { useQuery } from '../../api/use-query.ts';
+import { EmptyState, LoadError } from '../../components/nothing.tsx';
 import { history as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { day, timeOfDay } from '../../locales/format.ts';
@@ -31,9 +31,9 @@ const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
 function Content({ isTop }: { readonly isTop: boolean }) {
   // The top lists only need the time of the first play.
   const query = { profile: profile.value, limit: isTop ? 1 : RECENT_SONGS };
-  const { value, error } = useAnswer('GET /api/history/recent', { query }, ['catalog', 'ownPlays']).value;
-  if (value === undefined) return error === undefined ? <div aria-busy="true" /> : <Trouble error={error} />;
-  if (value.firstPlayedAtMs === null) return <Nothing title={words.none} text={words.noneMore} />;
+  const { value, error } = useQuery('GET /api/history/recent', { query }, ['catalog', 'ownPlays']).value;
+  if (value === undefined) return error === undefined ? <div aria-busy="true" /> : <LoadError error={error} />;
+  if (value.firstPlayedAtMs === null) return <EmptyState title={words.none} text={words.noneMore} />;
   return isTop ? <MostPlayed since={value.firstPlayedAtMs} /> : <Recent songs={value.songs} />;
 }
 

@@ -1,8 +1,8 @@
 // Liked Songs, most recently liked first.
-import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/nothing.tsx';
 import { liked as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { Shelves } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/side.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
@@ -16,7 +16,7 @@ const source = { name: common.likedPage, href: '/liked' };
 
 function Content() {
   const { value, error } = useLikedSongs();
-  if (value === undefined) return error === undefined ? <Waiting /> : <Trouble error={error} />;
+  if (value === undefined) return error === undefined ? <Waiting /> : <LoadError error={error} />;
   const { songs, missing } = value;
   const durationMs = songs.reduce((sum, song) => sum + song.durationMs, 0);
   return (
@@ -42,11 +42,11 @@ function Content() {
       {songs.length > 0 ? (
         <SongList songs={songs} source={source} />
       ) : (
-        <Nothing title={words.none} text={words.noneMore}>
+        <EmptyState title={words.none} text={words.noneMore}>
           <a class="button" href="/songs">
             {words.browse}
           </a>
-        </Nothing>
+        </EmptyState>
       )}
     </>
   );
@@ -54,7 +54,7 @@ function Content() {
 
 export const Liked = () => (
   <>
-    <Shelves />
+    <LibraryTabs />
     <Content />
   </>
 );

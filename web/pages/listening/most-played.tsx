@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso';
 import type { TopJson } from '../../../lib/api/plays.ts';
 import { profile } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { Trouble } from '../../components/nothing.tsx';
+import { useQuery } from '../../api/use-query.ts';
+import { LoadError } from '../../components/nothing.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { history as words } from '../../locales/later-texts.ts';
 import { charts, common } from '../../locales/texts.ts';
@@ -73,7 +73,7 @@ export function MostPlayed({ since }: { readonly since: number }) {
     Array.from({ length }, (_, ago) => periodOf(ago)).filter(({ to }, ago) => ago === 0 || to > since);
   const [months, years] = [sinceThen(MONTHS_MAX, monthsAgo), sinceThen(YEARS_MAX, yearsAgo)];
   const period = [...months, ...years].find(({ name }) => name === query['period']) ?? monthsAgo(0);
-  const { value: top, error } = useAnswer(
+  const { value: top, error } = useQuery(
     'GET /api/history/top',
     { query: { profile: profile.value, from: period.from, to: period.to, limit: TOP } },
     ['catalog', 'ownPlays'],
@@ -86,7 +86,7 @@ export function MostPlayed({ since }: { readonly since: number }) {
           {top && charts.sum(top.plays, common.length(top.durationMs))}
         </span>
       </div>
-      {top === undefined ? error !== undefined && <Trouble error={error} /> : <Lists top={top} period={period} />}
+      {top === undefined ? error !== undefined && <LoadError error={error} /> : <Lists top={top} period={period} />}
     </>
   );
 }

@@ -2,10 +2,10 @@
 import { effect, useSignal, useSignalEffect } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
-import { changes, returns } from '../../api/live.ts';
+import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { profile } from '../../api/session.ts';
-import type { Answer } from '../../api/use-query.ts';
+import type { QueryResult } from '../../api/use-query.ts';
 
 /** The most that one response holds. */
 const PAGE = 1_000;
@@ -32,8 +32,8 @@ async function load(name: string): Promise<LikedSongs> {
   return { songs, missing: byId.size - songs.length };
 }
 
-export function useLikedSongs(): Answer<LikedSongs> {
-  const known = (): Answer<LikedSongs> => (latest?.name === profile.peek() ? { value: latest.value } : {});
+export function useLikedSongs(): QueryResult<LikedSongs> {
+  const known = (): QueryResult<LikedSongs> => (latest?.name === profile.peek() ? { value: latest.value } : {});
   const answer = useSignal(known());
   useSignalEffect(() => {
     const name = profile.value;
@@ -50,7 +50,7 @@ export function useLikedSongs(): Answer<LikedSongs> {
       }
     });
     const stop = effect(() => {
-      void [returns.value, changes.ownStars.value, changes.catalog.value, changes.members.value];
+      void [reconnections.value, changes.ownStars.value, changes.catalog.value, changes.members.value];
       reload();
     });
     return () => {

@@ -2,14 +2,14 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useLocation } from 'preact-iso';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { api, type QueryOf, urlOf } from '../../api/client.ts';
-import { changes, returns } from '../../api/live.ts';
+import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { computers, status } from '../../api/status.ts';
 import { LongList } from '../../components/lists/long-list.tsx';
 import { withQuery } from '../../components/navigate.ts';
-import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/nothing.tsx';
 import { log as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { EntryLine } from '../../widgets/log/entry.tsx';
@@ -60,7 +60,7 @@ function useEvents({ kind, person, computer }: Chosen): LogEvents {
   const current = useSignal(refresh);
   current.value = refresh;
   useSignalEffect(() => {
-    void [changes.userData.value, changes.members.value, returns.value];
+    void [changes.userData.value, changes.members.value, reconnections.value];
     current.value();
   });
   return events;
@@ -94,7 +94,7 @@ function Who({
   readonly chosen: Chosen;
   readonly choose: (who: Chosen) => void;
 }) {
-  const people = useAnswer('GET /api/profiles', {}, ['userData']).value.value ?? [];
+  const people = useQuery('GET /api/profiles', {}, ['userData']).value.value ?? [];
   const value = person === undefined ? (computer ?? '') : `person ${person}`;
   return (
     <select
@@ -161,9 +161,9 @@ export function Log() {
         ))}
       </div>
       {events.isWaiting && events.error.value !== undefined ? (
-        <Trouble error={events.error.value} />
+        <LoadError error={events.error.value} />
       ) : isEmpty ? (
-        <Nothing
+        <EmptyState
           title={isNarrowed ? words.noneChosen : words.none}
           text={isNarrowed ? words.noneChosenMore : words.noneMore}
         />

@@ -1,4 +1,4 @@
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 
 /** Runs a button's action, and shows a message if it fails. */
-export const act = (work: Promise<unknown>): void => void work.catch(tellTrouble);
+export const act = (work: Promise<unknown>): void => void work.catch(showError);

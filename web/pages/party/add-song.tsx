@@ -1,7 +1,7 @@
 // The search field for requesting a song.
 import { useSignal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
@@ -13,7 +13,7 @@ import { party as words } from '../../locales/texts.ts';
 export function AddSong() {
   const typed = useSignal('');
   const asked = typed.value.trim();
-  const { value: found } = useAnswer('GET /api/party/search', asked === '' ? null : { query: { q: asked } }, []).value;
+  const { value: found } = useQuery('GET /api/party/search', asked === '' ? null : { query: { q: asked } }, []).value;
   const add = async (song: SongJson): Promise<void> => {
     await addToParty([song]);
     typed.value = '';

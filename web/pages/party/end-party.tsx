@@ -4,7 +4,7 @@ import { api } from '../../api/client.ts';
 import { profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { isSameName } from '../../state/player/shared-queue.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 import { mayChange, party } from '../../state/player/party.ts';
 import { party as words } from '../../locales/texts.ts';
 
@@ -18,6 +18,6 @@ const mayEnd = computed(() => {
 });
 
 const askToEnd = (): void =>
-  askFirst({ title: words.endAsk, text: words.endMore, action: words.end, act: () => api('POST /api/party/end') });
+  askToConfirm({ title: words.endAsk, text: words.endMore, action: words.end, act: () => api('POST /api/party/end') });
 
 export const EndParty = () => (mayEnd.value ? <Button onClick={askToEnd}>{words.end}</Button> : null);

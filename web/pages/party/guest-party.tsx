@@ -1,13 +1,13 @@
 // The party for guests without an account. A link and a name let them in.
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { api, Refusal } from '../../api/client.ts';
-import { beCalled, lookAround, profile } from '../../api/session.ts';
-import { Nothing } from '../../components/nothing.tsx';
-import { Mark } from '../../widgets/layout/mark.tsx';
+import { api, ApiError } from '../../api/client.ts';
+import { setProfile, refreshMachines, profile } from '../../api/session.ts';
+import { EmptyState } from '../../components/nothing.tsx';
+import { Logo } from '../../widgets/layout/mark.tsx';
 import { PartyPage } from './party-page.tsx';
 import { party } from '../../state/player/party.ts';
-import { Porch } from './porch.tsx';
+import { NamePrompt } from './porch.tsx';
 import { party as words } from '../../locales/texts.ts';
 
 /** Guests receive no live events, so their page polls. */
@@ -18,18 +18,18 @@ const isLetIn = signal<boolean | undefined>(undefined);
 async function look(): Promise<void> {
   try {
     const now = await api('GET /api/party');
-    if (now.you !== null && now.you !== profile.peek()) beCalled(now.you);
+    if (now.you !== null && now.you !== profile.peek()) setProfile(now.you);
     party.value = now;
     isLetIn.value = true;
   } catch (error) {
-    if (error instanceof Refusal) isLetIn.value = false;
+    if (error instanceof ApiError) isLetIn.value = false;
   }
 }
 
 /** Finds out whether this browser has been let in. */
 async function knock(): Promise<void> {
   await look();
-  if (isLetIn.value) await lookAround();
+  if (isLetIn.value) await refreshMachines();
 }
 
 async function enter(name: string, key: string): Promise<void> {
@@ -50,20 +50,20 @@ function GuestView() {
   const link = location.hash.slice(1);
   if (isLetIn.value === undefined) return null;
   if (isLetIn.value) return <PartyPage />;
-  if (link !== '' && !wasIn.current) return <Porch onEnter={(name) => enter(name, link)} />;
+  if (link !== '' && !wasIn.current) return <NamePrompt onEnter={(name) => enter(name, link)} />;
   return (
-    <Nothing isPage title={words.isOver} text={words.isOverMore}>
+    <EmptyState isPage title={words.isOver} text={words.isOverMore}>
       <a class="button" href="/">
         {words.logIn}
       </a>
-    </Nothing>
+    </EmptyState>
   );
 }
 
 export const GuestParty = () => (
   <div class="party-guest-page">
     <div class="brand">
-      <Mark />
+      <Logo />
       <span>spotify-peer</span>
     </div>
     <GuestView />

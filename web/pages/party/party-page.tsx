@@ -1,6 +1,6 @@
 // The party page: the invitation, the current song, and the upcoming songs with their votes.
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { beCalled, hasName } from '../../api/session.ts';
+import { setProfile, hasName } from '../../api/session.ts';
 import { Person } from '../../components/person.tsx';
 import { control } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
@@ -11,7 +11,7 @@ import { Invitation } from './invitation.tsx';
 import { NowPlaying } from './now-playing.tsx';
 import { hasJoined, mayChange, party, partyQueue } from '../../state/player/party.ts';
 import './party.css';
-import { Porch } from './porch.tsx';
+import { NamePrompt } from './porch.tsx';
 import { StartParty } from './start-party.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { party as words } from '../../locales/texts.ts';
@@ -56,7 +56,7 @@ export function PartyPage() {
   const { queue, playing } = party.value;
   if (queue === null) return <StartParty onStarted={() => (hasJustStarted.value = true)} />;
   // Without names, everybody's votes would count as one.
-  if (!hasName.value) return <Porch onEnter={async (name) => beCalled(name)} />;
+  if (!hasName.value) return <NamePrompt onEnter={async (name) => setProfile(name)} />;
   return (
     <section class="party">
       <Header />

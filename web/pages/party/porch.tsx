@@ -1,6 +1,6 @@
 // Asks for a name, so that requests and votes can be told apart.
 import { useSignal } from '@preact/signals';
-import { reasonOf } from '../../components/error-message.ts';
+import { errorMessage } from '../../components/error-message.ts';
 import { party as words } from '../../locales/texts.ts';
 
 interface PorchProps {
@@ -13,7 +13,7 @@ export function NameForm({ action, onEnter }: PorchProps & { readonly action: st
   const enter = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get('name'));
-    await onEnter(name).catch((error: unknown) => (trouble.value = reasonOf(error)));
+    await onEnter(name).catch((error: unknown) => (trouble.value = errorMessage(error)));
   };
   return (
     <>
@@ -36,7 +36,7 @@ export function NameForm({ action, onEnter }: PorchProps & { readonly action: st
   );
 }
 
-export const Porch = ({ onEnter }: PorchProps) => (
+export const NamePrompt = ({ onEnter }: PorchProps) => (
   <section class="party-intro">
     <h1 class="huge">{words.enterTitle}</h1>
     <p class="soft">{words.enterMore}</p>

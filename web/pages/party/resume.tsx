@@ -2,12 +2,12 @@
 import type { DeviceJson, QueueJson } from '../../../lib/api/playback.ts';
 import { profile } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
-import { Button, Lamp } from '../../components/controls.tsx';
+import { Button, RoundButton } from '../../components/controls.tsx';
 import { devices, nameOfDevice } from '../../state/player/devices.ts';
 import { isPlaying } from '../../state/player/now.ts';
-import { soundOn, toggle } from '../../state/player/player.ts';
+import { transferPlayback, toggle } from '../../state/player/player.ts';
 import { control, isSameName, queues } from '../../state/player/shared-queue.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 import { act } from './act.ts';
 import { mayChange, partyQueue } from '../../state/player/party.ts';
 import { party as words } from '../../locales/texts.ts';
@@ -15,14 +15,14 @@ import { party as words } from '../../locales/texts.ts';
 /** @param on the device to play on. Default: the party's current devices */
 async function resume(queue: QueueJson, on?: string): Promise<void> {
   await control(queue);
-  if (on !== undefined) soundOn([on]);
+  if (on !== undefined) transferPlayback([on]);
   if (!isPlaying.peek()) toggle();
 }
 
 function resumeOnSpeaker(queue: QueueJson, speaker: DeviceJson): void {
   const other = queues.peek().find((one) => one.playing && one.devices.includes(speaker.id));
   if (other === undefined || isSameName(other.person, profile.peek())) return act(resume(queue, speaker.id));
-  askFirst({
+  askToConfirm({
     title: words.takeOverAsk(nameOfDevice(speaker)),
     text: words.takeOverMore(other.person),
     action: words.resume,
@@ -37,7 +37,7 @@ export function Resume() {
   if (queue.devices.length > 0) {
     return (
       <div class="party-resume">
-        <Lamp onClick={() => act(resume(queue))}>{words.resume}</Lamp>
+        <RoundButton onClick={() => act(resume(queue))}>{words.resume}</RoundButton>
       </div>
     );
   }

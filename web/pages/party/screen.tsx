@@ -1,11 +1,11 @@
 // The party on a big screen: the cover, synced lyrics, the upcoming songs and the QR code.
 import { useEffect } from 'preact/hooks';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
-import { Words } from '../../widgets/player/lyrics.tsx';
+import { SongLyrics } from '../../widgets/player/lyrics.tsx';
 import { control } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { Invitation } from './invitation.tsx';
@@ -20,8 +20,8 @@ const NEXT_SHOWN = 4;
 
 /** Renders nothing for a song without lyrics, because a room full of guests doesn't need to be told that. */
 function Lyrics({ song }: { readonly song: SongJson }) {
-  const { value: lyrics } = useAnswer('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
-  return lyrics === undefined ? null : <Words song={song} />;
+  const { value: lyrics } = useQuery('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
+  return lyrics === undefined ? null : <SongLyrics song={song} />;
 }
 
 export function PartyScreen() {

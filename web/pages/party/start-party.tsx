@@ -1,11 +1,11 @@
 // The party page while no party is running.
 import { api } from '../../api/client.ts';
-import { beCalled, hasName, profile } from '../../api/session.ts';
+import { setProfile, hasName, profile } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
-import { Lamp } from '../../components/controls.tsx';
+import { RoundButton } from '../../components/controls.tsx';
 import { titleOf } from '../../components/names.ts';
 import { current, engine, queue } from '../../state/player/now.ts';
-import { sounding } from '../../state/player/shared-queue.ts';
+import { activeDevices } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { mayChange } from '../../state/player/party.ts';
 import { NameForm } from './porch.tsx';
@@ -23,10 +23,10 @@ export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
         profile: name,
         songs: [...new Set(songs)],
         positionMs: Math.max(0, Math.round(engine.position * 1_000)),
-        devices: sounding.peek().length > 0 ? sounding.peek() : [device],
+        devices: activeDevices.peek().length > 0 ? activeDevices.peek() : [device],
       },
     });
-    if (!hasName.peek()) beCalled(name);
+    if (!hasName.peek()) setProfile(name);
     onStarted();
   };
   const song = current.value;
@@ -43,9 +43,9 @@ export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
       {song !== undefined &&
         mayChange.value &&
         (hasName.value ? (
-          <Lamp icon="spark" onClick={() => act(start(profile.peek()))}>
+          <RoundButton icon="spark" onClick={() => act(start(profile.peek()))}>
             {words.begin}
-          </Lamp>
+          </RoundButton>
         ) : (
           <NameForm action={words.begin} onEnter={start} />
         ))}

@@ -9,7 +9,7 @@ import { number } from '../../locales/format.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { isSameName } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
-import { mayChange, party, takeOut, vote } from '../../state/player/party.ts';
+import { mayChange, party, removeFromParty, vote } from '../../state/player/party.ts';
 import { party as words } from '../../locales/texts.ts';
 
 type Entry = PartyJson['songs'][number];
@@ -55,7 +55,7 @@ function Row({ entry }: { readonly entry: Entry }) {
         <span class="number">{number(votes.length)}</span>
       </button>
       {mayChange.value && (
-        <IconButton icon="close" label={words.takeOut(titleOf(song))} onClick={() => act(takeOut([id]))} />
+        <IconButton icon="close" label={words.takeOut(titleOf(song))} onClick={() => act(removeFromParty([id]))} />
       )}
     </li>
   );

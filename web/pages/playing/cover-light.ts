@@ -2,13 +2,13 @@
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { urlOf } from '../../api/client.ts';
-import { ask } from '../../api/machines.ts';
+import { fetchWithFailover } from '../../api/machines.ts';
 import { hueOf } from '../../components/hue.ts';
 
 const lights = signal<ReadonlyMap<string, string>>(new Map());
 
 async function look(cover: string): Promise<void> {
-  const answer = await ask(urlOf('GET /api/covers/:id', { params: { id: cover }, query: { size: 96 } }));
+  const answer = await fetchWithFailover(urlOf('GET /api/covers/:id', { params: { id: cover }, query: { size: 96 } }));
   if (!answer.ok) return;
   const picture = await createImageBitmap(await answer.blob());
   const canvas = document.createElement('canvas');
@@ -20,7 +20,7 @@ async function look(cover: string): Promise<void> {
 }
 
 /** Colour of the song's cover. Until it is known, and without a cover, that of the drawn one. */
-export function lightOf({ cover, album, title }: SongJson): string {
+export function coverColor({ cover, album, title }: SongJson): string {
   const known = cover == null ? undefined : lights.value.get(cover);
   if (cover != null && known === undefined) look(cover).catch(console.warn);
   return known ?? `hsl(${hueOf(album || title)} 32% 40%)`;

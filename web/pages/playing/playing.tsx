@@ -5,7 +5,7 @@ import { common, devices, player as words, songMenu } from '../../locales/texts.
 import { machines } from '../../api/machines.ts';
 import { computers, nameOf } from '../../api/status.ts';
 import { isGuest } from '../../api/session.ts';
-import { LoveButton } from '../../widgets/library/love-button.tsx';
+import { LikeButton } from '../../widgets/library/love-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
 import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
@@ -14,16 +14,16 @@ import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { goBack } from '../../components/navigate.ts';
 import { clock, number } from '../../locales/format.ts';
-import { lightOf } from './cover-light.ts';
-import { Words } from '../../widgets/player/lyrics.tsx';
+import { coverColor } from './cover-light.ts';
+import { SongLyrics } from '../../widgets/player/lyrics.tsx';
 import './playing.css';
 import { Controls } from '../../widgets/player/player-controls.tsx';
 import { conversion, current, queue } from '../../state/player/now.ts';
 import { QueueList } from '../../widgets/player/queue-list.tsx';
-import { Elapsed, SeekLine } from '../../widgets/player/seek-line.tsx';
+import { Elapsed, SeekBar } from '../../widgets/player/seek-line.tsx';
 import { SleepButton } from '../../widgets/player/sleep-button.tsx';
 import { elsewhere } from '../../state/player/devices.ts';
-import { isHere } from '../../state/player/shared-queue.ts';
+import { playsHere } from '../../state/player/shared-queue.ts';
 import { formatOf } from '../../widgets/song-details/formats.tsx';
 import { Rating } from '../../widgets/song-details/rating.tsx';
 
@@ -33,7 +33,7 @@ const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({
 /** Names the other computers that could continue the song. */
 function Safety({ song }: { readonly song: SongJson }) {
   const [serving] = machines.value;
-  const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOn);
+  const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOnline);
   const others = song.providers.filter((id) => isOn(id) && nameOf(id) !== serving?.name).map(nameOf);
   return (
     <p class="line soft small">
@@ -70,7 +70,7 @@ const Song = ({ song }: { readonly song: SongJson }) => (
         )}
       </div>
       <span class="line push">
-        {!isGuest.value && <LoveButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
+        {!isGuest.value && <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
         <IconButton
           icon="more"
           label={songMenu.moreAbout(titleOf(song))}
@@ -84,7 +84,7 @@ const Song = ({ song }: { readonly song: SongJson }) => (
       <span class="soft small push">{heardFormat(song)}</span>
     </div>
     <div class="playing-deck slim">
-      <SeekLine />
+      <SeekBar />
       <div class="line number small soft">
         <span>
           <Elapsed />
@@ -93,7 +93,7 @@ const Song = ({ song }: { readonly song: SongJson }) => (
       </div>
       <Controls />
     </div>
-    {isHere.value ? (
+    {playsHere.value ? (
       <Safety song={song} />
     ) : (
       elsewhere.value && <p class="soft small">{words.playingWhere(elsewhere.value)}</p>
@@ -114,7 +114,7 @@ export function Playing() {
       </section>
     );
   }
-  const light = lightOf(song);
+  const light = coverColor(song);
   const isOfSource = entries[index]?.isAdded === false;
   return (
     <div class="playing-page" style={{ '--light': light }}>
@@ -141,7 +141,7 @@ export function Playing() {
       </div>
       <Song song={song} />
       <section aria-label={words.lyrics}>
-        <Words song={song} />
+        <SongLyrics song={song} />
       </section>
       <QueueList />
     </div>

@@ -2,9 +2,9 @@
 import type { VNode } from 'preact';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { isGuest } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
@@ -12,7 +12,7 @@ import '../../components/forms/forms.css';
 import { restorePlaylist } from '../../state/playlists/making.ts';
 
 export function DeletedPlaylists(): VNode | null {
-  const deleted = useAnswer('GET /api/playlists/deleted', isGuest.value ? null : {}, PLAYLIST_TOPICS).value.value ?? [];
+  const deleted = useQuery('GET /api/playlists/deleted', isGuest.value ? null : {}, PLAYLIST_TOPICS).value.value ?? [];
   if (deleted.length === 0) return null;
   return (
     <section>
@@ -34,10 +34,7 @@ export function DeletedPlaylists(): VNode | null {
               </span>
             </span>
             {restorable && (
-              <Button
-                aria-label={`${words.restore} ${name}`}
-                onClick={() => void restorePlaylist(id).catch(tellTrouble)}
-              >
+              <Button aria-label={`${words.restore} ${name}`} onClick={() => void restorePlaylist(id).catch(showError)}>
                 {words.restore}
               </Button>
             )}

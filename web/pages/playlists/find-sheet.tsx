@@ -2,14 +2,14 @@
 import { useSignal } from '@preact/signals';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { SongNames } from '../../components/song-names.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
-import { use } from '../../state/playlists/last-used.ts';
-import { addSongs, takeOut } from '../../state/playlists/making.ts';
+import { showError } from '../../components/toast.tsx';
+import { setLastUsed } from '../../state/playlists/last-used.ts';
+import { addSongs, removeItems } from '../../state/playlists/making.ts';
 import '../../widgets/playlists/sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { songMenu } from '../../locales/texts.ts';
@@ -21,7 +21,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
   /** Items that were added here, by their songs. Another press takes a song out again. */
   const added = useSignal<ReadonlyMap<string, readonly string[]>>(new Map());
   const asked = typed.value.trim();
-  const { value: found } = useAnswer(
+  const { value: found } = useQuery(
     'GET /api/search',
     asked === '' ? null : { query: { q: asked, limit: SHOWN } },
     [],
@@ -35,7 +35,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
     if (items !== undefined) {
       now.delete(song);
       added.value = now;
-      await takeOut(id, items);
+      await removeItems(id, items);
     } else {
       added.value = now.set(song, []);
       const made = await addSongs(id, [song]).catch((error: unknown) => {
@@ -43,7 +43,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
         throw error;
       });
       added.value = new Map(added.value).set(song, made);
-      use({ id, name });
+      setLastUsed({ id, name });
     }
   };
   return (
@@ -68,7 +68,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
               type="button"
               class="choice"
               aria-pressed={added.value.has(song.id)}
-              onClick={() => void toggle(song).catch(tellTrouble)}
+              onClick={() => void toggle(song).catch(showError)}
             >
               <Icon name={added.value.has(song.id) ? 'check' : 'plus'} />
               <SongNames song={song} />

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import { Person } from '../../components/person.tsx';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { showToast, showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { titleOf } from '../../components/names.ts';
@@ -29,19 +29,19 @@ function move(playlist: OpenPlaylist, moves: readonly Move<ItemJson>[]): void {
   const isRepeat = recent.moves.at(-1)?.item.id === moves.at(-1)?.item.id && performance.now() - recent.atMs < MOVES_MS;
   const all = [...(isRepeat ? recent.moves : []), ...moves];
   recent = { moves: all, atMs: performance.now() };
-  for (const { item, to } of moves) playlist.move(item.id, to).catch(tellTrouble);
+  for (const { item, to } of moves) playlist.move(item.id, to).catch(showError);
   const undo = async (): Promise<void> => {
     recent = { moves: [], atMs: 0 };
     await Promise.all([...all].reverse().map(({ item, from }) => playlist.move(item.id, from)));
   };
   const place = Math.min(...moves.map(({ to }) => to)) + 1;
-  tell(words.moved(describe(moves.map(({ item }) => item)), place), undo);
+  showToast(words.moved(describe(moves.map(({ item }) => item)), place), undo);
 }
 
 function remove(playlist: OpenPlaylist, items: readonly ItemJson[]): void {
   const { saved, undo } = playlist.takeOut(items);
-  tell(words.tookOut(describe(items)), undo);
-  saved.catch(tellTrouble);
+  showToast(words.tookOut(describe(items)), undo);
+  saved.catch(showError);
 }
 
 const itemsOf = (playlist: OpenPlaylist): LongItems<ItemJson> => ({
@@ -74,7 +74,7 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
     columns: ({ song }) => <AlbumCell song={song} />,
     more: ({ addedBy }) => isShared && addedBy != null && <Person name={addedBy} />,
     classOf: ({ id }) => (playlist.fresh.value.has(id) ? 'item fresh' : 'item'),
-    onPlay: (_item, at) => void playPlaylist(about, { at }).catch(tellTrouble),
+    onPlay: (_item, at) => void playPlaylist(about, { at }).catch(showError),
     onMove: canEdit && playlist.isReorderable.value ? (moves) => move(playlist, moves) : undefined,
     remove: canEdit ? { label: words.takeOut, act: (items) => remove(playlist, items) } : undefined,
   };

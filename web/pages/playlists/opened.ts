@@ -3,11 +3,11 @@ import { computed, signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistPageJson } from '../../../lib/api/playlists.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
-import { api, Refusal } from '../../api/client.ts';
+import { api, ApiError } from '../../api/client.ts';
 import { changes, changesOfPlaylist } from '../../api/live.ts';
 import { profile } from '../../api/session.ts';
-import { tell } from '../../components/toast.tsx';
-import { addable, addSongs, takeOut } from '../../state/playlists/making.ts';
+import { showToast } from '../../components/toast.tsx';
+import { addable, addSongs, removeItems } from '../../state/playlists/making.ts';
 import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from './view.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -106,10 +106,10 @@ export class OpenPlaylist {
       return isSame || top === 0 ? 0 : this.#shiftOf(before.slice(top, this.seen.peek().last), top);
     } catch (error) {
       if (turn !== this.#turn) return 0;
-      const isUnsupported = !isDefault(view) && error instanceof Refusal && error.code === 'BAD_USAGE';
+      const isUnsupported = !isDefault(view) && error instanceof ApiError && error.code === 'BAD_USAGE';
       if (isUnsupported) {
         this.view.value = {};
-        tell(words.cannotSort);
+        showToast(words.cannotSort);
       } else this.error.value = error as Error;
       return 0;
     }
@@ -136,7 +136,7 @@ export class OpenPlaylist {
         this.#closeGaps(removed.map(({ place }) => place));
       },
       () =>
-        takeOut(
+        removeItems(
           this.id,
           items.map(({ id }) => id),
         ),

@@ -4,7 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
-import { playWhenHere, type Wish } from '../../state/player/player.ts';
+import { playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import type { View, ViewedPlaylist } from './view.ts';
 
@@ -31,7 +31,7 @@ export const sourceOf = ({ id, name }: Pick<PlaylistJson, 'id' | 'name'>): Sourc
 });
 
 /** The songs of one page, from the chosen one on. It plays although it may be hidden. */
-function wishOf(items: readonly ItemJson[], chosen?: ItemJson): Omit<Wish, 'source'> {
+function wishOf(items: readonly ItemJson[], chosen?: ItemJson): Omit<PlayRequest, 'source'> {
   const wanted = new Set(withoutHidden(songsOf(items)));
   const playable = items.flatMap((item) => (item.song && (item === chosen || wanted.has(item.song)) ? item : []));
   const songs = songsOf(playable);
@@ -53,7 +53,7 @@ export async function playPlaylist(
       ids.push(...withoutHidden(songsOf(await itemsFrom(id, offset, view))).map((song) => song.id));
     return ids;
   };
-  await playWhenHere(
+  await playWhenLoaded(
     itemsFrom(id, first, view).then((items) => ({
       ...(at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, items[at - first])),
       source,

@@ -9,26 +9,26 @@ import { radio } from '../../locales/texts.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { openSheet } from '../../components/sheet.tsx';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { showToast, showError } from '../../components/toast.tsx';
 import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
-import { lastUsed, use } from '../../state/playlists/last-used.ts';
+import { lastUsed, setLastUsed } from '../../state/playlists/last-used.ts';
 import { canEdit, removePlaylist, restorePlaylist } from '../../state/playlists/making.ts';
 import { editName } from './name.tsx';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { profile } from '../../api/session.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> =>
     api('POST /api/playlists/:id/rename', { params: { id }, body: { name: text } });
   try {
     await save(wanted);
-    if (lastUsed.peek()?.id === id) use({ id, name: wanted });
-    tell(words.renamed(wanted), () => save(name));
+    if (lastUsed.peek()?.id === id) setLastUsed({ id, name: wanted });
+    showToast(words.renamed(wanted), () => save(name));
   } catch (error) {
-    tellTrouble(error);
+    showError(error);
   }
 }
 
@@ -36,13 +36,13 @@ async function remove({ id, name }: PlaylistJson): Promise<void> {
   // The page must not look for a playlist that is gone.
   navigate('/playlists');
   await removePlaylist(id);
-  tell(words.deleted(name), () => restorePlaylist(id));
+  showToast(words.deleted(name), () => restorePlaylist(id));
 }
 
 function askToRemove(playlist: PlaylistJson): Promise<void> | void {
   const { name, owner } = playlist;
   if (comparable(owner) === comparable(profile.value)) return remove(playlist);
-  askFirst({
+  askToConfirm({
     title: words.deleteTitle(name),
     text: words.deleteMore(owner),
     action: words.delete,

@@ -1,16 +1,16 @@
 // The playlist page.
 import { lazy, useLocation, useRoute } from 'preact-iso';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
-import { isGone } from '../../api/client.ts';
+import { isNotFound } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
-import { NoneWith } from '../../components/no-matches.tsx';
+import { NoMatches } from '../../components/no-matches.tsx';
 import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { later } from '../../components/later.ts';
+import { lazyModule } from '../../components/later.ts';
 import { openMenu } from '../../components/menu.tsx';
-import { Nothing } from '../../components/nothing.tsx';
+import { EmptyState } from '../../components/nothing.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -31,7 +31,7 @@ import type { ViewedPlaylist } from './view.ts';
 import { ViewBar } from './view-bar.tsx';
 import { usePinItems } from '../../state/library/pins.ts';
 
-const editor = later(() => import('./smart-editor.tsx'));
+const editor = lazyModule(() => import('./smart-editor.tsx'));
 const SmartEditor = lazy(() => editor().then((module) => module.SmartEditor));
 
 /** Also the way to the editor of smart playlists: at /playlists/smart for a new one. */
@@ -46,7 +46,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
   const playlist = usePlaylist(id);
   const about = playlist.about.value;
   const error = playlist.error.value;
-  if (error !== undefined && (about === undefined || isGone(error))) return <NoPlaylist error={error} />;
+  if (error !== undefined && (about === undefined || isNotFound(error))) return <NoPlaylist error={error} />;
   if (about === undefined) return <Waiting />;
   const canEditSongs = canEdit(about) && about.rules === undefined;
   return (
@@ -56,7 +56,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
       {about.songs === 0 ? (
         <Empty about={about} />
       ) : about.matching === 0 ? (
-        <NoneWith text={about.view?.q ?? ''} />
+        <NoMatches text={about.view?.q ?? ''} />
       ) : (
         <ItemList playlist={playlist} about={about} canEdit={canEditSongs} />
       )}
@@ -140,7 +140,7 @@ function Head({ about }: { readonly about: ViewedPlaylist }) {
 
 const Empty = ({ about }: { readonly about: PlaylistJson }) =>
   about.rules === undefined ? (
-    <Nothing
+    <EmptyState
       title={words.empty}
       text={(about.visibility ?? 'collaborative') === 'collaborative' ? words.emptyMore : words.emptyRestricted}
     >
@@ -149,7 +149,7 @@ const Empty = ({ about }: { readonly about: PlaylistJson }) =>
           {words.findSongs}
         </Button>
       )}
-    </Nothing>
+    </EmptyState>
   ) : (
-    <Nothing title={words.emptySmart} text={words.emptySmartMore} />
+    <EmptyState title={words.emptySmart} text={words.emptySmartMore} />
   );

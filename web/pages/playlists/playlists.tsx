@@ -1,12 +1,12 @@
 // The list of playlists.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
-import { Shelves } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/side.tsx';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { isGuest } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/nothing.tsx';
 import { Person } from '../../components/person.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { imports, playlists as words } from '../../locales/later-texts.ts';
@@ -73,24 +73,20 @@ const Waiting = () => (
 );
 
 const None = () => (
-  <Nothing title={words.none} text={words.noneMore}>
+  <EmptyState title={words.none} text={words.noneMore}>
     {!isGuest.value && (
       <Button icon="plus" class="main" onClick={() => openSheet(newSheet())}>
         {words.makeOne}
       </Button>
     )}
-  </Nothing>
+  </EmptyState>
 );
 
 export function Playlists() {
-  const { value: all, error } = useAnswer('GET /api/playlists', {}, [
-    ...PLAYLIST_TOPICS,
-    'smartSongs',
-    'catalog',
-  ]).value;
+  const { value: all, error } = useQuery('GET /api/playlists', {}, [...PLAYLIST_TOPICS, 'smartSongs', 'catalog']).value;
   return (
     <>
-      <Shelves />
+      <LibraryTabs />
       <div class="line playlists-head">
         <h1>{common.playlistsPage}</h1>
         {!isGuest.value && (
@@ -109,7 +105,7 @@ export function Playlists() {
         )}
       </div>
       {all === undefined && error === undefined && <Waiting />}
-      {all === undefined && error !== undefined && <Trouble error={error} />}
+      {all === undefined && error !== undefined && <LoadError error={error} />}
       {all?.length === 0 && <None />}
       {all !== undefined && (
         <>

@@ -1,6 +1,6 @@
 // The editors for a smart playlist's conditions and groups.
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { number } from '../../locales/format.ts';
 import {
@@ -70,7 +70,7 @@ function Input({ condition: { field, op }, value, label, onChange }: InputProps)
 }
 
 function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'>) {
-  const { value: all = [] } = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value;
+  const { value: all = [] } = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value;
   const names = new Set(all.filter(({ rules }) => rules === undefined).map(({ name }) => name));
   return (
     <select
@@ -88,7 +88,7 @@ function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'
 
 /** The library's genres, as suggestions for an input. */
 export function GenreNames() {
-  const { value } = useAnswer('GET /api/genres', {}).value;
+  const { value } = useQuery('GET /api/genres', {}).value;
   return (
     <datalist id="genres">
       {value?.genres.map(({ name }) => (

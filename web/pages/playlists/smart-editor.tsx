@@ -4,18 +4,18 @@ import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { PlaylistPageJson, PreviewJson } from '../../../lib/api/playlists.ts';
 import type { Input } from '../../../lib/api/request.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { api, Refusal } from '../../api/client.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { api, ApiError } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
-import { Button, Lamp } from '../../components/controls.tsx';
+import { Button, RoundButton } from '../../components/controls.tsx';
 import { navigate } from '../../components/navigate.ts';
-import { tell, tellTrouble } from '../../components/toast.tsx';
-import { playWhenHere } from '../../state/player/player.ts';
+import { showToast, showError } from '../../components/toast.tsx';
+import { playWhenLoaded } from '../../state/player/player.ts';
 import { smart as words, smartRules } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import { makePlaylist } from '../../state/playlists/making.ts';
+import { createPlaylist } from '../../state/playlists/making.ts';
 import { editName, Name } from './name.tsx';
 import { rename } from './playlist-menu.ts';
 import { type Counts, GenreNames, JointChoice, RuleList } from './rule-row.tsx';
@@ -46,11 +46,11 @@ const FIRST: Rules = {
 export function SmartEditor({ id }: { readonly id?: string }) {
   const input: Input<'GET /api/playlists/:id'> | null =
     id === undefined ? null : { params: { id }, query: { limit: 1 } };
-  const { value: known, error } = useAnswer('GET /api/playlists/:id', input, ['playlists']).value;
+  const { value: known, error } = useQuery('GET /api/playlists/:id', input, ['playlists']).value;
   if (id === undefined) return <Editor />;
   if (known?.rules !== undefined) return <Editor known={known} />;
   if (known === undefined && error === undefined) return <Waiting />;
-  return <NoPlaylist error={error ?? new Refusal(400, 'NO_RULES', 'not a smart playlist')} />;
+  return <NoPlaylist error={error ?? new ApiError(400, 'NO_RULES', 'not a smart playlist')} />;
 }
 
 function Editor({ known }: { readonly known?: PlaylistPageJson }) {
@@ -75,12 +75,13 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
 
   const save = async (): Promise<void> => {
     // The way back leads past the editor.
-    if (known === undefined) return route(`/playlists/${await makePlaylist({ name: name.value, rules: draft })}`, true);
+    if (known === undefined)
+      return route(`/playlists/${await createPlaylist({ name: name.value, rules: draft })}`, true);
     const write = (wanted: object): Promise<unknown> =>
       api('POST /api/playlists/:id/rules', { params: { id: known.id }, body: { rules: wanted } });
     await write(draft);
     navigate(home);
-    tell(words.saved(name.value), () => write(known.rules ?? FIRST));
+    showToast(words.saved(name.value), () => write(known.rules ?? FIRST));
   };
   const sentence = whole(draft);
   return (
@@ -88,7 +89,7 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
       class="smart-editor"
       onSubmit={(event) => {
         event.preventDefault();
-        save().catch(tellTrouble);
+        save().catch(showError);
       }}
     >
       <div>
@@ -210,7 +211,7 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
       body: { profile: owner, rules: rules as Rules, limit: TRIED },
     });
     const source = { name, href };
-    return playWhenHere(coming.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
+    return playWhenLoaded(coming.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
   };
   return (
     <div class="preview">
@@ -218,9 +219,9 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
         <b class="number">{number(preview.total)}</b> {words.songsNow(preview.total)}
       </p>
       <div class="line">
-        <Lamp disabled={songs.length === 0} onClick={() => void play(0).catch(tellTrouble)}>
+        <RoundButton disabled={songs.length === 0} onClick={() => void play(0).catch(showError)}>
           {words.tryIt}
-        </Lamp>
+        </RoundButton>
         {songs.length > 0 && <span class="soft">{common.length(preview.durationMs)}</span>}
       </div>
       {songs.length === 0 && <p class="soft">{words.nothingFits}</p>}
@@ -230,7 +231,7 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
           label: words.firstSongs,
           keyOf: ({ id }) => id,
           songOf: (song) => song,
-          onPlay: (_song, index) => void play(index).catch(tellTrouble),
+          onPlay: (_song, index) => void play(index).catch(showError),
         }}
       />
     </div>
@@ -263,7 +264,7 @@ function usePreview(rules: Rules, owner: string) {
       const left = new Map(conditionsOf(asked).map((condition, i) => [condition, preview.left[i] ?? 0]));
       found.value = { preview, counts: { left, library: preview.library } };
     } catch (error) {
-      tellTrouble(error);
+      showError(error);
     } finally {
       asking.current = false;
     }

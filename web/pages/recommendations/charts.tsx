@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import type { ChartsJson } from '../../../lib/api/recommendations.ts';
 import { CHART_TOPICS } from '../../api/live.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { Trouble } from '../../components/nothing.tsx';
+import { useQuery } from '../../api/use-query.ts';
+import { LoadError } from '../../components/nothing.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { charts as words, common } from '../../locales/texts.ts';
 import { ChartSongs, Listeners } from '../../widgets/recommendations/chart-songs.tsx';
@@ -33,7 +33,7 @@ const Artists = ({ artists }: Pick<ChartsJson, 'artists'>) => (
 export function Charts() {
   const chosen = useSignal(monthsAgo(0));
   const { name, from, to } = chosen.value;
-  const { value: charts, error } = useAnswer(
+  const { value: charts, error } = useQuery(
     'GET /api/charts',
     { query: { from, to, limit: MOST } },
     CHART_TOPICS,
@@ -54,7 +54,7 @@ export function Charts() {
           </span>
         </div>
       </section>
-      {charts === undefined && error !== undefined && <Trouble error={error} />}
+      {charts === undefined && error !== undefined && <LoadError error={error} />}
       {charts !== undefined && charts.songs.length > 0 && (
         <section>
           <div class="heading">

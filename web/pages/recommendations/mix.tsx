@@ -1,23 +1,23 @@
 // A daily mix, with the reason for each song.
 import { useRoute } from 'preact-iso';
 import type { MixJson } from '../../../lib/api/recommendations.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { isGone } from '../../api/client.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { isNotFound } from '../../api/client.ts';
 import { hasName, isGuest, profile } from '../../api/session.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
-import { PlayLamp } from '../../widgets/library/play-lamp.tsx';
+import { PlayButton } from '../../widgets/library/play-lamp.tsx';
 import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
 import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { openMenu } from '../../components/menu.tsx';
-import { Missing } from '../../components/nothing.tsx';
+import { NotFound } from '../../components/nothing.tsx';
 import { playSongs } from '../../state/player/player.ts';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import '../../widgets/playlists/playlist.css';
 import { Waiting } from '../../widgets/playlists/states.tsx';
 import { Because } from './because.tsx';
 import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
-import { keep } from '../../state/playlists/keep.ts';
+import { saveSongsAsPlaylist } from '../../state/playlists/keep.ts';
 import './mix.css';
 import { iconOf, nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
@@ -36,13 +36,13 @@ const Basis = ({ mix, described }: MixJson) => (
 export function Mix() {
   const { id = '' } = useRoute().params;
   // Songs keep their places while somebody listens, so other changes are left for the next visit.
-  const { value: page, error } = useAnswer(
+  const { value: page, error } = useQuery(
     'GET /api/mixes/:id',
     { params: { id }, query: { profile: profile.value } },
     [],
   ).value;
-  if (error !== undefined && (page === undefined || isGone(error)))
-    return <Missing error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
+  if (error !== undefined && (page === undefined || isNotFound(error)))
+    return <NotFound error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
   if (page === undefined) return <Waiting />;
   const { mix, day, suggestions } = page;
   const name = nameOf(mix);
@@ -63,12 +63,12 @@ export function Mix() {
             {common.songs(mix.songs)}, {common.length(mix.durationMs)}
           </p>
           <div class="line wrap actions">
-            <PlayLamp source={source} play={() => playSongs(withoutHidden(songs), { source, isShuffled: false })} />
+            <PlayButton source={source} play={() => playSongs(withoutHidden(songs), { source, isShuffled: false })} />
             {!isGuest.value && (
               <Button
                 icon="plus"
                 onClick={() =>
-                  void keep(
+                  void saveSongsAsPlaylist(
                     name,
                     songs.map((song) => song.id),
                   )

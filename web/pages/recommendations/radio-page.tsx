@@ -3,11 +3,11 @@ import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
 import type { QueueSourceJson } from '../../../lib/api/playback.ts';
 import { isGuest, profile } from '../../api/session.ts';
-import { isLoved, recordingOf, toggleLove } from '../../state/library/marks.ts';
+import { isLiked, recordingOf, toggleLike } from '../../state/library/marks.ts';
 import { songKeys, songMenuOf } from '../../widgets/song-list/song-menu.ts';
 import { titleOf } from '../../components/names.ts';
 import { SongNames } from '../../components/song-names.tsx';
-import { Button, IconButton, Lamp } from '../../components/controls.tsx';
+import { Button, IconButton, RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { useRowKeys } from '../../components/lists/row-keys.ts';
@@ -16,7 +16,7 @@ import { jump, toggle } from '../../state/player/player.ts';
 import type { Entry } from '../../state/player/queue.ts';
 import { common, radio as words, reasons } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
-import { keep } from '../../state/playlists/keep.ts';
+import { saveSongsAsPlaylist } from '../../state/playlists/keep.ts';
 import { chooseAgain, playLessLike } from '../../state/player/radio.ts';
 import { RadioOff } from './radio-off.tsx';
 import './radio-page.css';
@@ -36,7 +36,7 @@ function Reason({ radio, entry: { song, isAdded, reason } }: { readonly radio: R
 function Opinions({ entry }: { readonly entry: Entry }) {
   const { song } = entry;
   const love = async (): Promise<void> => {
-    await toggleLove('songs', recordingOf(song));
+    await toggleLike('songs', recordingOf(song));
     chooseAgain();
   };
   return (
@@ -46,7 +46,7 @@ function Opinions({ entry }: { readonly entry: Entry }) {
           icon="heart"
           class="love"
           label={words.moreLike(titleOf(song))}
-          aria-pressed={isLoved(recordingOf(song))}
+          aria-pressed={isLiked(recordingOf(song))}
           onClick={() => void love()}
         />
       )}
@@ -91,11 +91,11 @@ function On({ radio, name }: { readonly radio: Radio; readonly name: string }) {
           {name}
         </h1>
         <div class="line wrap actions">
-          <Lamp isPlaying={isPlaying.value} onClick={toggle}>
+          <RoundButton isPlaying={isPlaying.value} onClick={toggle}>
             {isPlaying.value ? common.pause : common.play}
-          </Lamp>
+          </RoundButton>
           {!isGuest.value && (
-            <Button icon="list" onClick={() => void keep(source.name || name, kept)}>
+            <Button icon="list" onClick={() => void saveSongsAsPlaylist(source.name || name, kept)}>
               {words.keep}
             </Button>
           )}

@@ -1,14 +1,14 @@
 // Songs like one song, each with its reason.
 import { useRoute } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { api, isGone } from '../../api/client.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { api, isNotFound } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
-import { PlayLamp } from '../../widgets/library/play-lamp.tsx';
+import { PlayButton } from '../../widgets/library/play-lamp.tsx';
 import { playNext } from '../../widgets/song-list/song-menu.ts';
 import { Button } from '../../components/controls.tsx';
-import { Missing, Nothing } from '../../components/nothing.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { NotFound, EmptyState } from '../../components/nothing.tsx';
+import { showError } from '../../components/toast.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { current } from '../../state/player/now.ts';
 import { playSongs } from '../../state/player/player.ts';
@@ -43,14 +43,14 @@ const Waiting = () => (
 
 export function Similar() {
   const { id = '' } = useRoute().params;
-  const { value: song, error } = useAnswer('GET /api/songs/:id', { params: { id } }, []).value;
-  const found = useAnswer(
+  const { value: song, error } = useQuery('GET /api/songs/:id', { params: { id } }, []).value;
+  const found = useQuery(
     'GET /api/songs/:id/similar',
     { params: { id }, query: { limit: SONGS, profile: profile.value } },
     [],
   ).value.value;
-  if (error !== undefined && (song === undefined || isGone(error)))
-    return <Missing error={error} title={words.gone} text={words.goneMore} href="/songs" others={common.songsPage} />;
+  if (error !== undefined && (song === undefined || isNotFound(error)))
+    return <NotFound error={error} title={words.gone} text={words.goneMore} href="/songs" others={common.songsPage} />;
   if (song === undefined) return <Waiting />;
   const source = { name: words.likeOf(titleOf(song)), href: `/like/${id}` };
   const songs = found?.map((one) => one.song) ?? [];
@@ -62,7 +62,7 @@ export function Similar() {
           {titleOf(song)}
         </h1>
         <div class="line wrap actions">
-          <PlayLamp
+          <PlayButton
             source={source}
             disabled={songs.length === 0}
             play={() => playSongs(songs, { source, isShuffled: false })}
@@ -71,7 +71,7 @@ export function Similar() {
             {radio.fromIt}
           </Button>
           {current.value !== undefined && current.value.id !== id && (
-            <Button icon="next" onClick={() => void leadTo(song).catch(tellTrouble)}>
+            <Button icon="next" onClick={() => void leadTo(song).catch(showError)}>
               {words.lead}
             </Button>
           )}
@@ -81,7 +81,7 @@ export function Similar() {
         </div>
       </section>
       {found?.length === 0 ? (
-        <Nothing title={words.none} text={words.noneMore} />
+        <EmptyState title={words.none} text={words.noneMore} />
       ) : (
         <Because suggestions={found ?? []} source={source} />
       )}

@@ -6,12 +6,12 @@ import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
 import { RESTORE_COUNTS } from '../../../lib/user-data-kinds.ts';
 import { apiHere, uploadHere, urlOf } from '../../api/client.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { date, number, size } from '../../locales/format.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
 
 function Merged({ merged: { added, unknownSongs, exposed } }: { readonly merged: MergedJson }): VNode {
@@ -31,11 +31,11 @@ function Merged({ merged: { added, unknownSongs, exposed } }: { readonly merged:
 }
 
 export function Backups(): VNode {
-  const automatic = useAnswer('GET /api/backups', {}, []).value.value;
+  const automatic = useQuery('GET /api/backups', {}, []).value.value;
   const merged = useSignal<MergedJson | undefined>(undefined);
   const picker = useRef<HTMLInputElement>(null);
   const restore = (merge: () => Promise<MergedJson>): void =>
-    askFirst({
+    askToConfirm({
       title: words.mergeTitle,
       text: words.mergeMore,
       action: words.restore,
@@ -45,11 +45,11 @@ export function Backups(): VNode {
   const picked = (input: HTMLInputElement): void => {
     const file = input.files?.[0];
     input.value = '';
-    if (file && file.size > BACKUP_BYTES_MAX) tell(words.tooLarge);
+    if (file && file.size > BACKUP_BYTES_MAX) showToast(words.tooLarge);
     else if (file) restore(() => uploadHere('POST /api/backup/upload', {}, file));
   };
   return (
-    <Part id="backups" title={words.backups} about={words.backupsMore}>
+    <Section id="backups" title={words.backups} about={words.backupsMore}>
       <div class="line wrap">
         <a class="button" href={urlOf('GET /api/backup')} download>
           {words.download}
@@ -76,6 +76,6 @@ export function Backups(): VNode {
           </li>
         ))}
       </ul>
-    </Part>
+    </Section>
   );
 }

@@ -7,11 +7,11 @@ import { command } from '../../../lib/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { date } from '../../locales/format.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { damage as words } from '../../locales/later-texts.ts';
 
 const POLL_MS = 500;
@@ -63,15 +63,13 @@ function Controls({ damaged }: { readonly damaged: number }): VNode {
         <Meter label={words.running} value={job.done} max={Math.max(1, job.total)} />
         <div class="line wrap">
           <span>{words.progress(job.done, job.total)}</span>
-          <Button onClick={() => void apiHere('POST /api/verify/cancel').then(show, tellTrouble)}>
-            {words.cancel}
-          </Button>
+          <Button onClick={() => void apiHere('POST /api/verify/cancel').then(show, showError)}>{words.cancel}</Button>
         </div>
       </>
     );
   }
   const repair = (): void =>
-    askFirst({
+    askToConfirm({
       title: words.repairTitle(damaged),
       text: words.repairMore,
       action: words.repair,
@@ -86,7 +84,7 @@ function Controls({ damaged }: { readonly damaged: number }): VNode {
             {words.repair}
           </Button>
         )}
-        <Button onClick={() => void apiHere('POST /api/verify', { body: {} }).then(show, tellTrouble)}>
+        <Button onClick={() => void apiHere('POST /api/verify', { body: {} }).then(show, showError)}>
           {words.check}
         </Button>
       </div>
@@ -100,7 +98,7 @@ export function DamagedFiles({ hasLogin }: { readonly hasLogin: boolean }): VNod
   const { verifiedAtMs, damaged, damagedSongs } = verification;
   const about = verifiedAtMs === null ? words.notChecked(peer.name) : words.checked(peer.name, date(verifiedAtMs));
   return (
-    <Part id="damaged" title={words.title} about={about}>
+    <Section id="damaged" title={words.title} about={about}>
       {damaged > 0 && (
         <>
           <p class="setting-fault">{words.damaged(damaged)}</p>
@@ -122,6 +120,6 @@ export function DamagedFiles({ hasLogin }: { readonly hasLogin: boolean }): VNod
           <code>{command()} verify --accept --all</code>
         </p>
       )}
-    </Part>
+    </Section>
   );
 }

@@ -3,14 +3,14 @@ import type { VNode } from 'preact';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { Trouble } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/nothing.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { askWhereToRestore } from './restore.tsx';
 
 type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
@@ -60,17 +60,17 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
 }
 
 export function DeletedSongs(): VNode {
-  const { value: trash, error } = useAnswer('GET /api/trash', {}, ['catalog', 'cache', 'members']).value;
+  const { value: trash, error } = useQuery('GET /api/trash', {}, ['catalog', 'cache', 'members']).value;
   const empty = (songs: number): void =>
-    askFirst({
+    askToConfirm({
       title: words.emptyTitle,
       text: words.emptyMore(songs),
       action: words.empty,
       act: () => api('POST /api/trash/empty'),
     });
   return (
-    <Part id="deleted" title={words.deleted} about={words.deletedMore}>
-      {trash === undefined && error !== undefined && <Trouble error={error} />}
+    <Section id="deleted" title={words.deleted} about={words.deletedMore}>
+      {trash === undefined && error !== undefined && <LoadError error={error} />}
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
       {trash !== undefined && trash.total > 0 && (
         <>
@@ -93,6 +93,6 @@ export function DeletedSongs(): VNode {
       <p class="soft small">
         <a href="/playlists">{words.playlists}</a>
       </p>
-    </Part>
+    </Section>
   );
 }

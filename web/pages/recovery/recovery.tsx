@@ -4,11 +4,11 @@ import type { ComputerJson } from '../../../lib/api/machines.ts';
 import { command } from '../../../lib/command.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import '../../components/forms/forms.css';
 import { Backups } from './backups.tsx';
 import { DamagedFiles } from './damaged-files.tsx';
@@ -42,7 +42,7 @@ function CopyOnlySongs({ hasLogin }: { readonly hasLogin: boolean }): VNode | nu
   if (songs + leftBehind === 0) return null;
   const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true });
   return (
-    <Part id="copy-only" title={words.copyOnly} about={words.copyOnlyMore}>
+    <Section id="copy-only" title={words.copyOnly} about={words.copyOnlyMore}>
       {songs > 0 && <p>{words.fromDeparted(songs)}</p>}
       {leftBehind > 0 && <p>{words.leftBehind(leftBehind)}</p>}
       {hasLogin && (
@@ -50,16 +50,16 @@ function CopyOnlySongs({ hasLogin }: { readonly hasLogin: boolean }): VNode | nu
           <Button onClick={restore}>{words.restoreAsFiles}</Button>
         </div>
       )}
-    </Part>
+    </Section>
   );
 }
 
 function LostComputers(): VNode {
-  const all = useAnswer('GET /api/computers', {}, ['members']).value.value?.filter(({ files }) => files > 0);
+  const all = useQuery('GET /api/computers', {}, ['members']).value.value?.filter(({ files }) => files > 0);
   const online = all?.filter((computer) => computer.online) ?? [];
   const offline = all?.filter((computer) => !computer.online);
   return (
-    <Part id="computers" title={words.computers} about={words.computersMore}>
+    <Section id="computers" title={words.computers} about={words.computersMore}>
       {offline?.length === 0 ? <p>{words.noComputers}</p> : <Computers computers={offline ?? []} />}
       {online.length > 0 && (
         <details>
@@ -67,7 +67,7 @@ function LostComputers(): VNode {
           <Computers computers={online} />
         </details>
       )}
-    </Part>
+    </Section>
   );
 }
 

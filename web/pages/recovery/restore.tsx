@@ -5,10 +5,10 @@ import { useEffect } from 'preact/hooks';
 import type { RestoreJson, RestoreProblemJson } from '../../../lib/api/recovery.ts';
 import { apiHere, type BodyOf } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
@@ -22,7 +22,7 @@ type Selection = Omit<BodyOf<'POST /api/restore'>, 'to'>;
 const latest = signal<RestoreJson | null>(null);
 
 function RestoreSheet({ name, selection }: { readonly name: string; readonly selection: Selection }): VNode {
-  const folders = useAnswer('GET /api/folders', {}, []).value.value ?? [];
+  const folders = useQuery('GET /api/folders', {}, []).value.value ?? [];
   const typed = useSignal<string | undefined>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
   const to = typed.value ?? folders[0]?.path ?? '';
@@ -107,7 +107,7 @@ export function RestoreProgress(): VNode | null {
   if (restore === null) return null;
   const { state, error, to, shared, songs, bytes, doneBytes, missing, problems } = restore;
   const done = restore.restored + restore.existing;
-  const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), tellTrouble);
+  const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), showError);
   return (
     <section class="setting-note restore-progress" role="status">
       {isRunning ? (

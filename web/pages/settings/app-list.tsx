@@ -3,9 +3,9 @@ import type { UserJson } from '../../../lib/api/users.ts';
 import { api } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { day } from '../../locales/format.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 import { apps as words } from '../../locales/later-texts.ts';
 
 /** @param isChangeable whether this browser may take passwords back */
@@ -26,13 +26,13 @@ export const AppList = ({ user, isChangeable }: { readonly user: UserJson; reado
             class="bad"
             aria-label={`${words.takeBack}: ${label}`}
             onClick={() =>
-              askFirst({
+              askToConfirm({
                 title: words.takeBackAsk(label),
                 text: words.takeBackMore,
                 action: words.takeBack,
                 act: async () => {
                   await api('POST /api/users/app-remove', { body: { user: user.id, app: id } });
-                  tell(words.takenBack(label));
+                  showToast(words.takenBack(label));
                 },
               })
             }

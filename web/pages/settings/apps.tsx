@@ -5,7 +5,7 @@ import { AppCard } from '../../widgets/accounts/app-card.tsx';
 import { LINKED_PAGE } from '../../state/app-login.ts';
 import { AppList } from './app-list.tsx';
 import { NewApp } from '../../widgets/accounts/new-app.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { useUsers } from '../../state/users.ts';
 import { apps as words } from '../../locales/later-texts.ts';
 
@@ -27,7 +27,7 @@ export function Apps() {
   const password = status.value?.network.appPassword;
   const isOpen = session.value?.open === true;
   return (
-    <Part
+    <Section
       id="apps"
       title={words.title}
       about={
@@ -40,6 +40,6 @@ export function Apps() {
       {isOpen && password != null && (
         <AppCard title={words.open} text={words.anyName} name={profile.value} password={password} />
       )}
-    </Part>
+    </Section>
   );
 }

@@ -8,7 +8,7 @@ import { common } from '../../locales/texts.ts';
 import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { Pinned } from './pinned.tsx';
 import { pendingCopies, Protection } from '../../widgets/shortfall.tsx';
 import { Storage } from './storage.tsx';
@@ -49,9 +49,9 @@ function Wanted({ wanted }: { readonly wanted: number }) {
 export function Copies() {
   if (status.value === undefined) return null;
   const { cache, copies } = status.value;
-  const on = computers.value.filter(({ isOn }) => isOn).length;
+  const on = computers.value.filter(({ isOnline }) => isOnline).length;
   return (
-    <Part id="copies" title={words.title} about={words.more}>
+    <Section id="copies" title={words.title} about={words.more}>
       <Meter label={words.space} value={cache.bytes} max={cache.bytesMax} />
       <p>
         {words.used(size(cache.bytes), size(cache.bytesMax))} <span class="soft">{words.whenFull}</span>
@@ -69,6 +69,6 @@ export function Copies() {
       )}
       {session.value?.owner && <Storage />}
       <Pinned />
-    </Part>
+    </Section>
   );
 }

@@ -1,17 +1,17 @@
 // Music folders of the computer that serves this page: how far they are read, and which files cannot be shared.
 import type { VNode } from 'preact';
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { Trouble } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/nothing.tsx';
 import { number } from '../../locales/format.ts';
 import { apiHere } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { command } from '../../../lib/command.ts';
 
@@ -19,8 +19,8 @@ const SHOWN_MAX = 100;
 
 /** Files with the reasons why nobody else can play them. */
 function Problems({ count }: { readonly count: number }) {
-  const { value: files = [], error } = useAnswer('GET /api/files', {}, ['scan', 'catalog']).value;
-  if (error !== undefined) return <Trouble error={error} />;
+  const { value: files = [], error } = useQuery('GET /api/files', {}, ['scan', 'catalog']).value;
+  if (error !== undefined) return <LoadError error={error} />;
   return (
     <details>
       <summary>{words.problems(Math.max(count, files.length))}</summary>
@@ -58,7 +58,7 @@ function Rescan(): VNode {
   const { isBusy, attempt, fault } = useAttempt();
   const rescan = async (): Promise<void> => {
     await apiHere('POST /api/folders/rescan');
-    tell(words.rescanned);
+    showToast(words.rescanned);
   };
   return (
     <>
@@ -76,7 +76,7 @@ export function Folders(): VNode | null {
   const { scanning, problems = 0, ownSongs } = catalog;
   const { owner, machine } = session.value ?? {};
   return (
-    <Part id="folders" title={words.title} about={words.more(peer.name)}>
+    <Section id="folders" title={words.title} about={words.more(peer.name)}>
       <p>{words.shared(ownSongs)}</p>
       <ScanProgress />
       {machine && (
@@ -99,6 +99,6 @@ export function Folders(): VNode | null {
         ) : (
           !scanning && ownSongs > 0 && <p class="soft">{words.allFine}</p>
         ))}
-    </Part>
+    </Section>
   );
 }

@@ -14,7 +14,7 @@ const NEAR_PIXELS = 160;
 const partsIn = (box: Element): HTMLElement[] => [...box.querySelectorAll<HTMLElement>('section[data-title]')];
 
 /** @param box returns the element with the parts, which come and go with the rights of the reader */
-export function Jump({ box }: { readonly box: () => Element | null }) {
+export function SectionNav({ box }: { readonly box: () => Element | null }) {
   const places = useSignal<readonly Place[]>([]);
   const current = useSignal('');
   useEffect(() => {

@@ -2,7 +2,7 @@
 import { store } from '../../api/stored.ts';
 import { chosenLanguage, LANGUAGE_KEY } from '../../locales/language.ts';
 import { LANGUAGES } from '../../locales/languages.ts';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 
 const CHOICES = [{ code: undefined, name: words.automatic }, ...LANGUAGES];
@@ -14,7 +14,7 @@ function chooseLanguage(code: string | undefined): void {
 }
 
 export const LanguageSetting = () => (
-  <Part id="language" title={words.language} about={words.languageMore}>
+  <Section id="language" title={words.language} about={words.languageMore}>
     <fieldset class="line wrap">
       <legend class="unseen">{words.language}</legend>
       {CHOICES.map(({ code, name }) => (
@@ -24,5 +24,5 @@ export const LanguageSetting = () => (
         </label>
       ))}
     </fieldset>
-  </Part>
+  </Section>
 );

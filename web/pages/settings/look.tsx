@@ -1,8 +1,8 @@
 // The settings for the theme and the keyboard shortcuts.
 import { showKeys } from '../../widgets/layout/keys.tsx';
-import { type Look as Choice, look } from '../../api/look.ts';
+import { type Theme as Choice, chosenTheme } from '../../api/look.ts';
 import { Button } from '../../components/controls.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 
 const LOOKS: readonly (readonly [Choice, string])[] = [
@@ -11,25 +11,30 @@ const LOOKS: readonly (readonly [Choice, string])[] = [
   ['dark', words.night],
 ];
 
-export const Look = () => (
-  <Part id="look" title={words.look}>
+export const Appearance = () => (
+  <Section id="look" title={words.look}>
     <fieldset class="line wrap">
       <legend class="unseen">{words.lookMore}</legend>
       {LOOKS.map(([value, name]) => (
         <label key={value} class="chip">
-          <input type="radio" name="look" checked={look.value === value} onChange={() => (look.value = value)} />
+          <input
+            type="radio"
+            name="look"
+            checked={chosenTheme.value === value}
+            onChange={() => (chosenTheme.value = value)}
+          />
           {name}
         </label>
       ))}
     </fieldset>
-  </Part>
+  </Section>
 );
 
 /** A phone has no keys. */
 export const Keys = () => (
   <div class="wide">
-    <Part id="keys" title={words.keys} about={words.keysMore}>
+    <Section id="keys" title={words.keys} about={words.keysMore}>
       <Button onClick={showKeys}>{words.showKeys}</Button>
-    </Part>
+    </Section>
   </div>
 );

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { profile, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { type AppLogin, linkedLogin, linkOf, numbers, server } from '../../state/app-login.ts';
+import { type AppLogin, linkedLogin, linkOf, lanAddress, server } from '../../state/app-login.ts';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import './music-app.css';
@@ -19,7 +19,7 @@ export function MusicApp() {
   const [linked] = useState(linkedLogin);
   const login = linked ?? houseLogin();
   const link = linked === undefined && login !== undefined ? linkOf(login) : undefined;
-  const address = linked === undefined ? numbers.value : location.origin;
+  const address = linked === undefined ? lanAddress.value : location.origin;
   return (
     <>
       <p>

@@ -1,22 +1,22 @@
 // The settings for network speakers: the discovery switch, and the hidden speakers.
 import { api } from '../../api/client.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { showError } from '../../components/toast.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import '../../widgets/devices/devices.css';
 import { devices as words } from '../../locales/texts.ts';
 
 const setDiscovery = (isOn: boolean): void =>
-  void api('POST /api/network-speakers', { body: { isOn } }).catch(tellTrouble);
+  void api('POST /api/network-speakers', { body: { isOn } }).catch(showError);
 
 const unhide = (id: string): void =>
-  void api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } }).catch(tellTrouble);
+  void api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } }).catch(showError);
 
 export function NetworkSpeakers() {
-  const { isOn, hidden = [] } = useAnswer('GET /api/network-speakers', {}, ['playing', 'members']).value.value ?? {};
+  const { isOn, hidden = [] } = useQuery('GET /api/network-speakers', {}, ['playing', 'members']).value.value ?? {};
   return (
-    <Part id="network-speakers" title={words.networkSpeakers} about={words.networkSpeakersMore}>
+    <Section id="network-speakers" title={words.networkSpeakers} about={words.networkSpeakersMore}>
       <label class="line">
         <input
           type="checkbox"
@@ -45,6 +45,6 @@ export function NetworkSpeakers() {
           </ul>
         </>
       )}
-    </Part>
+    </Section>
   );
 }

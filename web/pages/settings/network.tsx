@@ -1,12 +1,12 @@
 // The network of this computer: open or closed, its code, and the way into another one.
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
-import { Trouble } from '../../components/nothing.tsx';
-import { tell } from '../../components/toast.tsx';
+import { LoadError } from '../../components/nothing.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { network as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
@@ -15,13 +15,13 @@ import {
   type Change,
   change,
   changed,
-  openClose,
+  openMakePrivate,
   openJoin,
-  openOpen,
+  openMakeOpen,
   others,
 } from '../../widgets/accounts/network-sheets.tsx';
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 
 /** Lists what the latest network change left behind. */
 function Changed({ how, network }: Change) {
@@ -29,7 +29,7 @@ function Changed({ how, network }: Change) {
   const bring = async (): Promise<void> => {
     await api('POST /api/network/join', { body: { bring: true } });
     changed.value = null;
-    tell(words.brought);
+    showToast(words.brought);
   };
   const isEmpty = how === 'join' && others() === 0;
   const hasLeft = network.stayed !== undefined;
@@ -60,7 +60,7 @@ function Apart({ id, name }: { readonly id: string; readonly name: string }) {
   const unite = async (): Promise<void> => {
     await api('POST /api/network/join', { body: { code: id } });
     changes.network.value += 1;
-    tell(words.united);
+    showToast(words.united);
   };
   return (
     <div class="setting-note">
@@ -75,8 +75,8 @@ function Apart({ id, name }: { readonly id: string; readonly name: string }) {
 
 /** For those who may manage this computer. */
 function Manage() {
-  const { value: network, error } = useAnswer('GET /api/network', {}, ['network', 'members']).value;
-  if (network === undefined) return error === undefined ? null : <Trouble error={error} />;
+  const { value: network, error } = useQuery('GET /api/network', {}, ['network', 'members']).value;
+  if (network === undefined) return error === undefined ? null : <LoadError error={error} />;
   return (
     <>
       {network.code !== null && (
@@ -99,11 +99,11 @@ function Manage() {
       ))}
       <div class="line wrap">
         {network.open ? (
-          <Button icon="key" onClick={openClose}>
+          <Button icon="key" onClick={openMakePrivate}>
             {words.close}
           </Button>
         ) : (
-          <Button icon="door" onClick={openOpen}>
+          <Button icon="door" onClick={openMakeOpen}>
             {words.openIt}
           </Button>
         )}
@@ -119,7 +119,7 @@ function summary(): string {
 }
 
 export const Network = () => (
-  <Part id="network" title={words.title} about={summary()}>
+  <Section id="network" title={words.title} about={summary()}>
     {session.value?.owner && <Manage />}
-  </Part>
+  </Section>
 );

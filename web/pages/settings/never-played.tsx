@@ -1,27 +1,25 @@
 // The list of hidden songs and artists, with buttons to unhide them.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { api, type BodyOf } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 
 /** Renders nothing while nothing is hidden. */
 export function NeverPlayed() {
   const things =
-    useAnswer('GET /api/hidden', { query: { profile: profile.value } }, ['ownHidden']).value.value?.hidden ?? [];
+    useQuery('GET /api/hidden', { query: { profile: profile.value } }, ['ownHidden']).value.value?.hidden ?? [];
   if (things.length === 0) return null;
   const show = (what: HiddenJson['hidden'][number]['what'], id: string): Promise<unknown> => {
     const kind: keyof BodyOf<'POST /api/hidden'> = `${what}s`;
-    return api('POST /api/hidden', { body: { profile: profile.value, [kind]: [id], hidden: false } }).catch(
-      tellTrouble,
-    );
+    return api('POST /api/hidden', { body: { profile: profile.value, [kind]: [id], hidden: false } }).catch(showError);
   };
   return (
-    <Part id="never" title={words.never}>
+    <Section id="never" title={words.never}>
       <ul>
         {things.map(({ what, id, name }) => (
           <li key={id} class="setting">
@@ -32,6 +30,6 @@ export function NeverPlayed() {
           </li>
         ))}
       </ul>
-    </Part>
+    </Section>
   );
 }

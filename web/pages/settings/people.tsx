@@ -1,24 +1,24 @@
 // People of a closed network. Owners see and manage everybody, and all others themselves.
 import { useSignal } from '@preact/signals';
 import type { UserJson } from '../../../lib/api/users.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { api } from '../../api/client.ts';
 import { isGuest, logOut, NOBODY, session } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
-import { Trouble } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/nothing.tsx';
 import { Person } from '../../components/person.tsx';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { showToast, showError } from '../../components/toast.tsx';
 import { people as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { AppList } from './app-list.tsx';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { useUsers } from '../../state/users.ts';
 
 const LogOut = ({ text }: { readonly text: string }) => (
-  <Button icon="door" onClick={() => void logOut().catch(tellTrouble)}>
+  <Button icon="door" onClick={() => void logOut().catch(showError)}>
     {text}
   </Button>
 );
@@ -44,13 +44,13 @@ const Me = ({ user }: { readonly user: UserJson }) => (
 );
 
 const askToRemove = ({ id, name }: UserJson): void =>
-  askFirst({
+  askToConfirm({
     title: words.removeAsk(name),
     text: words.removeMore(name),
     action: words.remove(name),
     act: async () => {
       await api('POST /api/users/remove', { body: { user: id } });
-      tell(words.removed(name));
+      showToast(words.removed(name));
     },
   });
 
@@ -102,7 +102,7 @@ const comparable = (name: string): string => name.normalize('NFKC').toLowerCase(
 
 /** Names without an account: from before the network became private, or of people who were removed. */
 function Former({ all }: { readonly all: readonly UserJson[] }) {
-  const profiles = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']);
+  const profiles = useQuery('GET /api/profiles', {}, ['profiles', 'accounts']);
   const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));
   const others = (profiles.value.value ?? []).filter(({ name }) => !known.has(comparable(name)));
   if (others.length === 0) return null;
@@ -160,9 +160,9 @@ const Enter = ({ isEmpty, isManager }: { readonly isEmpty: boolean; readonly isM
 export function People() {
   const { all, me, isManager, error } = useUsers();
   const isOwner = session.value?.owner === true;
-  if (all === undefined) return error === undefined ? null : <Trouble error={error} />;
+  if (all === undefined) return error === undefined ? null : <LoadError error={error} />;
   return (
-    <Part id="people" title={isOwner ? words.title : words.you} about={isOwner ? words.more : words.youMore}>
+    <Section id="people" title={isOwner ? words.title : words.you} about={isOwner ? words.more : words.youMore}>
       <ul>
         {me !== undefined && <Me user={me} />}
         {isOwner &&
@@ -183,6 +183,6 @@ export function People() {
           </dl>
         </details>
       )}
-    </Part>
+    </Section>
   );
 }

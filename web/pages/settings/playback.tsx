@@ -1,11 +1,11 @@
 // The playback settings of this browser.
 import { isLevelled, setLevelling } from '../../state/player/now.ts';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { StreamingQuality } from './streaming-quality.tsx';
 
 export const Playback = () => (
-  <Part id="playback" title={words.playback}>
+  <Section id="playback" title={words.playback}>
     <label class="line">
       <input
         type="checkbox"
@@ -21,5 +21,5 @@ export const Playback = () => (
       {words.levellingMore}
     </p>
     <StreamingQuality />
-  </Part>
+  </Section>
 );

@@ -10,12 +10,12 @@ import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
 import { Apps } from './apps.tsx';
 import { Copies } from './copies.tsx';
 import { Folders } from './folders.tsx';
-import { Jump } from './jump.tsx';
+import { SectionNav } from './jump.tsx';
 import { LanguageSetting } from './language.tsx';
-import { Keys, Look } from './look.tsx';
+import { Keys, Appearance } from './look.tsx';
 import { Network } from './network.tsx';
 import { NeverPlayed } from './never-played.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { People } from './people.tsx';
 import { Playback } from './playback.tsx';
 import { PrivateListening } from '../../widgets/accounts/privacy.tsx';
@@ -27,9 +27,9 @@ import { ThisComputer } from './this-computer.tsx';
 
 /** Tells how to get the rights of an owner. */
 const HowToManage = () => (
-  <Part id="manage" title={words.manage} about={words.manageMore}>
+  <Section id="manage" title={words.manage} about={words.manageMore}>
     <code>{command()} login</code>
-  </Part>
+  </Section>
 );
 
 export function Settings() {
@@ -38,48 +38,48 @@ export function Settings() {
     <>
       <h1>{common.settingsPage}</h1>
       <div class="settings">
-        <Jump box={() => parts.current} />
+        <SectionNav box={() => parts.current} />
         <div ref={parts}>
           {session.value?.open ? <You /> : <People />}
-          <Part id="history" title={history.title} about={history.about}>
+          <Section id="history" title={history.title} about={history.about}>
             <HistoryChoice />
             <PrivateListening />
-          </Part>
+          </Section>
           <NeverPlayed />
           {!isGuest.value && (
             <>
               <Apps />
-              <Part id="add" title={devices.title}>
+              <Section id="add" title={devices.title}>
                 <AddPhone />
                 <h3>{devices.computer}</h3>
                 <AddComputer />
-              </Part>
+              </Section>
               {session.value?.owner ? <ThisComputer /> : <HowToManage />}
               <NetworkSpeakers />
               <Folders />
               <Copies />
-              <Part id="import" title={imports.title} about={imports.about}>
+              <Section id="import" title={imports.title} about={imports.about}>
                 <p>
                   <a class="button" href="/import">
                     {imports.open}
                   </a>
                 </p>
-              </Part>
-              <Part id="recovery" title={recovery.title} about={recovery.about}>
+              </Section>
+              <Section id="recovery" title={recovery.title} about={recovery.about}>
                 <p>
                   <a class="button" href="/recovery">
                     {recovery.open}
                   </a>
                 </p>
-              </Part>
+              </Section>
               <Network />
             </>
           )}
-          <Part id="notices" title={notices.title} about={notices.about}>
+          <Section id="notices" title={notices.title} about={notices.about}>
             <NoticeChoices />
-          </Part>
+          </Section>
           <Playback />
-          <Look />
+          <Appearance />
           <LanguageSetting />
           <Keys />
         </div>

@@ -4,11 +4,11 @@ import type { VNode } from 'preact';
 import type { StorageJson } from '../../../lib/api/copies.ts';
 import { apiHere, type BodyOf } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { size } from '../../locales/format.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from './limit-form.tsx';
 import { Offsite } from './offsite.tsx';
@@ -48,7 +48,7 @@ async function save(storage: StorageJson, body: BodyOf<'POST /api/storage'>): Pr
   const act = (): Promise<unknown> => apiHere('POST /api/storage', { body });
   const isLowered = !(body.fullCopy ?? storage.fullCopy) && (body.cacheBytes ?? storage.cacheBytes) < storage.usedBytes;
   if (isLowered && storage.trashBytes > 0)
-    askFirst({ title: words.lowerTitle, text: words.lowerMore, action: words.lower, act });
+    askToConfirm({ title: words.lowerTitle, text: words.lowerMore, action: words.lower, act });
   else await act();
 }
 
@@ -69,7 +69,7 @@ function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, fre
 }
 
 export function Storage(): VNode | null {
-  const storage = useAnswer('GET /api/storage', {}, ['cache', 'catalog', 'members', 'network']).value.value;
+  const storage = useQuery('GET /api/storage', {}, ['cache', 'catalog', 'members', 'network']).value.value;
   const { attempt, fault } = useAttempt();
   if (storage === undefined) return null;
   const setFullCopy = (fullCopy: boolean): void => void attempt(() => save(storage, { fullCopy }));

@@ -1,7 +1,7 @@
 // The streaming quality setting of this browser.
 import type { VNode } from 'preact';
 import { machines } from '../../api/machines.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { BITRATES, QUALITIES, type Quality } from '../../state/engine/quality.ts';
 import { quality, setQuality } from '../../state/player/now.ts';
 import { settings as words } from '../../locales/later-texts.ts';
@@ -10,7 +10,7 @@ const labelOf = (value: Quality): string =>
   value === 'automatic' || value === 'original' ? words[value] : `${words[value]} (${BITRATES[value]} kbps)`;
 
 export function StreamingQuality(): VNode {
-  const formats = useAnswer('GET /api/transcoding', {}).value.value?.formats;
+  const formats = useQuery('GET /api/transcoding', {}).value.value?.formats;
   return (
     <>
       <h3 id="quality-title">{words.quality}</h3>

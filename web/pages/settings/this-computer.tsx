@@ -4,12 +4,12 @@ import type { VNode } from 'preact';
 import type { ComputerSettingsJson, ProgramJson } from '../../../lib/api/computer.ts';
 import { NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { apiHere, type BodyOf } from '../../api/client.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { Trouble } from '../../components/nothing.tsx';
-import { tell } from '../../components/toast.tsx';
+import { LoadError } from '../../components/nothing.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { computer as words } from '../../locales/later-texts.ts';
 
 const change = (body: BodyOf<'POST /api/computer'>): Promise<ComputerSettingsJson> =>
@@ -22,7 +22,7 @@ function Name({ name }: { readonly name: string }): VNode {
     event.preventDefault();
     if (typed.value === undefined) return;
     void attempt(async () => {
-      tell(words.renamed((await change({ name: typed.value })).name));
+      showToast(words.renamed((await change({ name: typed.value })).name));
       typed.value = undefined;
     });
   };
@@ -118,11 +118,11 @@ const Program = ({ name, installed, install, website }: ProgramJson & { readonly
 );
 
 export function ThisComputer(): VNode {
-  const { value: computer, error } = useAnswer('GET /api/computer', {}, ['members']).value;
+  const { value: computer, error } = useQuery('GET /api/computer', {}, ['members']).value;
   return (
-    <Part id="computer" title={words.title}>
+    <Section id="computer" title={words.title}>
       {computer === undefined ? (
-        error && <Trouble error={error} />
+        error && <LoadError error={error} />
       ) : (
         <>
           <Name name={computer.name} />
@@ -133,6 +133,6 @@ export function ThisComputer(): VNode {
           </ul>
         </>
       )}
-    </Part>
+    </Section>
   );
 }

@@ -1,20 +1,20 @@
 // The name of this browser on an open network, where nobody logs in.
-import { beCalled, profile } from '../../api/session.ts';
+import { setProfile, profile } from '../../api/session.ts';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { Person } from '../../components/person.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
-import { Part } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/part.tsx';
 import { people as words } from '../../locales/later-texts.ts';
 
 /** Picks an existing profile, or enters a new name. */
 export function You() {
   const take = (name: string): void => {
-    beCalled(name);
-    tell(words.nameIs(name));
+    setProfile(name);
+    showToast(words.nameIs(name));
   };
   return (
-    <Part id="people" title={words.you} about={words.youMore}>
+    <Section id="people" title={words.you} about={words.youMore}>
       <div class="line">
         <Person name={profile.value} isBig />
         <div class="line wrap">
@@ -22,6 +22,6 @@ export function You() {
           <NameField key={profile.value} onName={take} />
         </div>
       </div>
-    </Part>
+    </Section>
   );
 }

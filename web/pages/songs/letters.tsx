@@ -1,7 +1,7 @@
 // The first letters of the list, at the edge of the screen. A press jumps there.
 import { useEffect, useRef } from 'preact/hooks';
 import type { Input } from '../../../lib/api/request.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import './letters.css';
 import { order, query } from './list.ts';
 import { songs as words } from '../../locales/texts.ts';
@@ -13,7 +13,7 @@ export function LetterRail({ top, onJump }: { readonly top: number; readonly onJ
   const by = ORDERS_WITH_LETTERS.find((one) => one === order.value.by);
   const hasLetters = by !== undefined;
   const input: Input<'GET /api/songs/letters'> | null = hasLetters ? { query: { ...query.value, order: by } } : null;
-  const letters = useAnswer('GET /api/songs/letters', input).value.value?.letters ?? [];
+  const letters = useQuery('GET /api/songs/letters', input).value.value?.letters ?? [];
   const current = letters.findLast(({ offset }) => offset <= top);
   const rail = useRef<HTMLElement>(null);
   useEffect(() => {

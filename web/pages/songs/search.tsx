@@ -3,14 +3,14 @@ import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
 import type { Output } from '../../../lib/api/request.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
-import { Lamp } from '../../components/controls.tsx';
+import { RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
-import { Marked } from '../../components/marked.tsx';
-import { Trouble } from '../../components/nothing.tsx';
+import { Highlighted } from '../../components/marked.tsx';
+import { LoadError } from '../../components/nothing.tsx';
 import { Person } from '../../components/person.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { playAlbum } from '../../widgets/library/album-play.ts';
 import { playArtist } from '../../state/library/artist-play.ts';
 import { common, search as words } from '../../locales/texts.ts';
@@ -47,14 +47,14 @@ const Best = ({ best, query }: { readonly best: NonNullable<ReturnType<typeof be
         <span>
           <span class="soft small">{isArtist ? words.artist : words.album}</span>
           <b dir="auto">
-            <Marked text={name} words={query} />
+            <Highlighted text={name} words={query} />
           </b>
           <span class="soft" dir="auto">
             {isArtist ? common.songs(best.artist.songs) : best.album.artist}
           </span>
         </span>
       </a>
-      <Lamp aria-label={`${common.play}: ${name}`} onClick={() => void play({ id, name }).catch(tellTrouble)} />
+      <RoundButton aria-label={`${common.play}: ${name}`} onClick={() => void play({ id, name }).catch(showError)} />
     </div>
   );
 };
@@ -107,7 +107,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
                 {genres.map((genre) => (
                   <a key={genre.id} class="button" href={`/genres/${genre.id}`}>
                     <span dir="auto">
-                      <Marked text={genre.name} words={query} />
+                      <Highlighted text={genre.name} words={query} />
                     </span>
                     <span class="soft small">{common.songs(genre.songs)}</span>
                   </a>
@@ -124,7 +124,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
                     <a class="line" href={`/artists/${id}`}>
                       <Cover id={cover} name={name} pixels={96} />
                       <b class="cut" dir="auto">
-                        <Marked text={name} words={query} />
+                        <Highlighted text={name} words={query} />
                       </b>
                     </a>
                   </li>
@@ -154,7 +154,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
                 <a href={`/albums/${id}`}>
                   <Cover id={cover} name={name} />
                   <b dir="auto">
-                    <Marked text={name} words={query} />
+                    <Highlighted text={name} words={query} />
                   </b>
                   <span class="soft small cut" dir="auto">
                     {artist}
@@ -173,7 +173,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
               <a key={id} class="button" href={`/playlists/${id}`}>
                 <Person name={owner} />
                 <span dir="auto">
-                  <Marked text={name} words={query} />
+                  <Highlighted text={name} words={query} />
                 </span>
               </a>
             ))}
@@ -186,7 +186,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
 
 export function Search() {
   const query = searched.value.trim();
-  const { value, error } = useAnswer(
+  const { value, error } = useQuery(
     'GET /api/search',
     query === '' ? null : { query: { q: query, limit: SONGS, groups: true } },
   ).value;
@@ -214,7 +214,7 @@ export function Search() {
           <p>{words.typeMore}</p>
         </section>
       )}
-      {found === undefined && error !== undefined && <Trouble error={error} />}
+      {found === undefined && error !== undefined && <LoadError error={error} />}
       {query !== '' && isEmpty && (
         <section role="status">
           <h2 dir="auto">{words.none(of)}</h2>

@@ -2,16 +2,16 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
-import { Shelves } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/side.tsx';
 import { changes } from '../../api/live.ts';
 import { hiddenCount } from '../../state/library/marks.ts';
-import { Lamp } from '../../components/controls.tsx';
+import { RoundButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
-import { Trouble } from '../../components/nothing.tsx';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { LoadError } from '../../components/nothing.tsx';
+import { showToast, showError } from '../../components/toast.tsx';
 import { hasMusic, shuffleLibrary } from '../../state/player/any-music.ts';
-import { playSongs, playWhenHere, type Wish } from '../../state/player/player.ts';
+import { playSongs, playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import { common, songs as words } from '../../locales/texts.ts';
 import { day, number } from '../../locales/format.ts';
 import { LetterRail } from './letters.tsx';
@@ -59,7 +59,7 @@ const SOURCE = { name: words.fromList, href: '/songs' };
 
 async function queuedFrom(offset: number): Promise<readonly string[]> {
   const { songs, total } = await idsFrom(offset);
-  if (offset + songs.length < total) tell(words.queuedSome(number(songs.length)));
+  if (offset + songs.length < total) showToast(words.queuedSome(number(songs.length)));
   return songs;
 }
 
@@ -71,11 +71,11 @@ function playFrom(index: number): void {
 
 async function shuffleAll(): Promise<void> {
   if (only.value === null && filter.value.trim() === '') return shuffleLibrary();
-  const start = async (songs: readonly SongJson[]): Promise<Wish> => {
+  const start = async (songs: readonly SongJson[]): Promise<PlayRequest> => {
     const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
     return { songs, source: SOURCE, isShuffled: true, rest };
   };
-  await playWhenHere(pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1).then(start));
+  await playWhenLoaded(pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1).then(start));
 }
 
 const ROWS: Omit<List<ListedSong>, 'items'> = {
@@ -190,16 +190,21 @@ export function Songs() {
   };
   return (
     <>
-      <Shelves />
+      <LibraryTabs />
       <div class="line songs-heading">
         <h1>{common.songsPage}</h1>
         <span class="soft number">
           {number(total)}
           {total > 0 && <span class="wide"> {words.playFor(common.length(lengthMs.value))}</span>}
         </span>
-        <Lamp icon="shuffle" class="push" disabled={total === 0} onClick={() => void shuffleAll().catch(tellTrouble)}>
+        <RoundButton
+          icon="shuffle"
+          class="push"
+          disabled={total === 0}
+          onClick={() => void shuffleAll().catch(showError)}
+        >
           {words.shuffleAll}
-        </Lamp>
+        </RoundButton>
       </div>
       <Filters />
       <div class="song-table" ref={table}>
@@ -210,7 +215,7 @@ export function Songs() {
           top={top}
         />
       </div>
-      {list.isWaiting && list.error.value !== undefined && <Trouble error={list.error.value} />}
+      {list.isWaiting && list.error.value !== undefined && <LoadError error={list.error.value} />}
       {total === 0 && !list.isWaiting && (
         <section class="soft">
           <h2>{words.none}</h2>

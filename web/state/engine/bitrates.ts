@@ -1,5 +1,5 @@
 // Applies the streaming quality setting. For Automatic, it watches the buffer and measures the connection when needed.
-import { Refusal } from '../../api/client.ts';
+import { ApiError } from '../../api/client.ts';
 import { needsConversion } from './conversion.ts';
 import { measureLink } from './link-speed.ts';
 import { bitrateFor, isStarving, type Progress, type Quality, WINDOW_SECONDS } from './quality.ts';
@@ -35,7 +35,7 @@ export class Bitrates {
 
   /** Notes that a song couldn't be transcoded, so that its original is played. */
   failed(song: Playable, error?: unknown): void {
-    if (error instanceof Refusal && error.code === 'NEEDS_FFMPEG') this.#noFfmpegUntil = Date.now() + REMEMBERED_MS;
+    if (error instanceof ApiError && error.code === 'NEEDS_FFMPEG') this.#noFfmpegUntil = Date.now() + REMEMBERED_MS;
     else this.#failed = { song: song.id, until: Date.now() + RETRY_MS };
   }
 

@@ -1,8 +1,8 @@
 // Reads the bytes of a song from whatever machine answers, as fast as the engine needs them. If a machine dies or
 // falls silent, the next one goes on at the byte reached.
-import { Refusal, refusalOf, urlOf } from '../../api/client.ts';
-import { machines, passOver } from '../../api/machines.ts';
-import { askForAudio } from './conversion.ts';
+import { ApiError, readApiError, urlOf } from '../../api/client.ts';
+import { machines, markUnresponsive } from '../../api/machines.ts';
+import { fetchAudio } from './conversion.ts';
 import { type Bytes, joined } from './cutters/cutter.ts';
 
 /** Only another file or encoding of this song is left, in which the same second lies at another byte. */
@@ -110,13 +110,13 @@ export class SongBytes implements Bytes {
         return;
       }
     } catch (error) {
-      if (this.#life.signal.aborted || error instanceof OtherFile || error instanceof Refusal) throw error;
+      if (this.#life.signal.aborted || error instanceof OtherFile || error instanceof ApiError) throw error;
     }
     this.#life.signal.throwIfAborted();
     this.#body = undefined;
     this.#attempts += 1;
-    if (this.#attempts > ATTEMPTS_MAX) throw new Refusal(0, 'UNREACHABLE', 'No machine of the house answers.');
-    if (isSilent) passOver(this.#sender);
+    if (this.#attempts > ATTEMPTS_MAX) throw new ApiError(0, 'UNREACHABLE', 'No machine of the house answers.');
+    if (isSilent) markUnresponsive(this.#sender);
     if (isNew && this.#attempts >= machines.peek().length) await wait(PAUSE_MS);
   }
 
@@ -128,14 +128,14 @@ export class SongBytes implements Bytes {
       query: { file: this.#file || undefined, format: this.#isConverted ? 'wav' : undefined },
     });
     const question = { headers: { range: `bytes=${this.#end}-` }, signal: this.#life.signal };
-    const answer = await askForAudio(path, question, this.#isConverted).catch((error: unknown) => {
+    const answer = await fetchAudio(path, question, this.#isConverted).catch((error: unknown) => {
       // In mid-song, the computer with ffmpeg may only be restarting.
-      const mayReturn = error instanceof Refusal && this.#etag !== null && ++this.#refusals < REFUSALS_MAX;
+      const mayReturn = error instanceof ApiError && this.#etag !== null && ++this.#refusals < REFUSALS_MAX;
       throw mayReturn ? new Error(error.message) : error;
     });
     this.#sender = new URL(answer.url).origin;
     if (!answer.ok) {
-      const refusal = await refusalOf(answer);
+      const refusal = await readApiError(answer);
       if (this.#file || (this.#etag !== null && refusal.code === 'FILE_CHANGED')) throw new OtherFile(refusal.message);
       this.#refusals += 1;
       // Another machine may have the song.
@@ -149,7 +149,7 @@ export class SongBytes implements Bytes {
       this.#file = this.#etag.replaceAll('"', '');
       return undefined;
     }
-    if (answer.status !== 206) throw new Refusal(answer.status, 'INTERNAL', 'The machine sends no parts of songs.');
+    if (answer.status !== 206) throw new ApiError(answer.status, 'INTERNAL', 'The machine sends no parts of songs.');
     this.#etag = etag;
     this.size = Number(answer.headers.get('content-range')?.split('/')[1]);
     return answer.body?.getReader();
@@ -161,8 +161,8 @@ export class SongBytes implements Bytes {
       params: { id: this.#song },
       query: { transcode: 'opus', ...this.#stream },
     });
-    const answer = await askForAudio(path, { signal: this.#life.signal }, true);
-    if (!answer.ok) throw await refusalOf(answer);
+    const answer = await fetchAudio(path, { signal: this.#life.signal }, true);
+    if (!answer.ok) throw await readApiError(answer);
     this.#sender = new URL(answer.url).origin;
     return answer.body?.getReader();
   }

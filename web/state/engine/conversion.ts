@@ -1,7 +1,7 @@
 // Songs that the browser cannot decode are converted to WAV by any computer that has ffmpeg. WAV is lossless, and has
 // the same bytes on every computer, so seeking and failover work as for any other file.
-import { Refusal, refusalOf } from '../../api/client.ts';
-import { ask, type Question } from '../../api/machines.ts';
+import { ApiError, readApiError } from '../../api/client.ts';
+import { fetchWithFailover, type FailoverRequest } from '../../api/machines.ts';
 import type { Playable } from './types.ts';
 import { isUnsupported } from './versions.ts';
 
@@ -10,15 +10,15 @@ export const needsConversion = (song: Playable): boolean =>
   song.isConverted === true || (isUnsupported(song) && !song.versions?.length);
 
 /** Sends a request for audio. If that takes ffmpeg, the computers are asked in turn until one has it.
- *  @throws Refusal NEEDS_FFMPEG if none has */
-export async function askForAudio(path: string, question: Question, isConverted: boolean): Promise<Response> {
+ *  @throws ApiError NEEDS_FFMPEG if none has */
+export async function fetchAudio(path: string, question: FailoverRequest, isConverted: boolean): Promise<Response> {
   const isUnable = async (response: Response): Promise<boolean> => {
-    const { code } = await refusalOf(response);
+    const { code } = await readApiError(response);
     // Releases before 0.3 reject the `format` and `transcode` parameters.
     return code === 'NEEDS_FFMPEG' || (isConverted && code === 'BAD_USAGE' && response.status === 400);
   };
-  const response = await ask(path, { ...question, isStream: true, isUnable });
+  const response = await fetchWithFailover(path, { ...question, isStream: true, isUnable });
   if (!response.ok && (await isUnable(response.clone())))
-    throw new Refusal(response.status, 'NEEDS_FFMPEG', 'No computer that is online has ffmpeg.');
+    throw new ApiError(response.status, 'NEEDS_FFMPEG', 'No computer that is online has ffmpeg.');
   return response;
 }

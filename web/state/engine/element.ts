@@ -1,12 +1,12 @@
 // Plays a song through an <audio> element: for formats that slices cannot play, and for phones that stop Web Audio
 // when they are locked. Songs follow each other with a short gap.
 import { prepare } from '../../../lib/api/request.ts';
-import { Refusal, refusalOf, urlOf } from '../../api/client.ts';
-import { machines, passOver } from '../../api/machines.ts';
+import { ApiError, readApiError, urlOf } from '../../api/client.ts';
+import { machines, markUnresponsive } from '../../api/machines.ts';
 import type { Bitrates } from './bitrates.ts';
-import { askForAudio, needsConversion } from './conversion.ts';
+import { fetchAudio, needsConversion } from './conversion.ts';
 import type { Wanted } from './in-step.ts';
-import type { Conversion, Emit, Playable, PlayOptions, State, Way } from './types.ts';
+import type { Conversion, Emit, Playable, PlayOptions, State, Backend } from './types.ts';
 import { idsToTry } from './versions.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */
@@ -40,17 +40,17 @@ async function addressElsewhere(song: string, isConverted: boolean, stream?: Str
   const { method, path, body } = prepare('POST /api/play', {
     body: stream ? { song, transcode: 'mp3', ...stream } : { song, format: isConverted ? 'wav' : undefined },
   });
-  const response = await askForAudio(
+  const response = await fetchAudio(
     path,
     { method, headers: { 'content-type': 'application/json' }, body },
     isConverted || stream !== undefined,
   );
-  if (!response.ok) throw await refusalOf(response);
+  if (!response.ok) throw await readApiError(response);
   const { url } = (await response.json()) as { readonly url: string };
   return new URL(url, response.url).href;
 }
 
-export class ElementWay implements Way {
+export class ElementBackend implements Backend {
   readonly #emit: Emit;
   /** Plays a converted version of the song, from this second on. */
   readonly #convert: (song: Playable, atSeconds: number) => void;
@@ -250,7 +250,7 @@ export class ElementWay implements Way {
       this.#moved = { at: currentTime, time: performance.now() };
     } else if (performance.now() - this.#moved.time > SILENCE_MS * (1 + this.#stalls)) {
       const [machine] = machines.peek();
-      if (machine) passOver(machine.url);
+      if (machine) markUnresponsive(machine.url);
       void this.#goOn({ isStalled: true });
     }
   }
@@ -284,15 +284,15 @@ export class ElementWay implements Way {
       else this.#convert(song, this.#startAt);
     } catch (error) {
       if (song !== this.#song || request !== this.#requests) return;
-      if (stream && error instanceof Refusal) return this.#playOriginal(song, error);
+      if (stream && error instanceof ApiError) return this.#playOriginal(song, error);
       this.#silences += 1;
       this.#moved.time = performance.now();
-      if (error instanceof Refusal) this.#give(song, error.code, error.message);
+      if (error instanceof ApiError) this.#give(song, error.code, error.message);
       else if (this.#silences > SILENCES_MAX) this.#give(song, 'UNREACHABLE', 'No machine of the house answers.');
     }
   }
 
-  #playOriginal(song: Playable, error?: Refusal): void {
+  #playOriginal(song: Playable, error?: ApiError): void {
     this.#bitrates.failed(song, error);
     this.#restart(this.#startAt);
   }

@@ -1,13 +1,13 @@
 // The audio engine: plays songs one after the other. The player tells it what to play and listens to its events.
 import { Bitrates } from './bitrates.ts';
 import { needsConversion } from './conversion.ts';
-import { ElementWay } from './element.ts';
+import { ElementBackend } from './element.ts';
 import type { Wanted } from './in-step.ts';
 import type { Quality } from './quality.ts';
-import { SliceWay } from './schedule.ts';
-import { SilentWay } from './silent.ts';
+import { WebAudioBackend } from './schedule.ts';
+import { SilentBackend } from './silent.ts';
 import { canPlayOpus } from './transcoded.ts';
-import type { Conversion, Emit, Engine, EngineEvent, Playable, PlayOptions, State, Way } from './types.ts';
+import type { Conversion, Emit, Engine, EngineEvent, Playable, PlayOptions, State, Backend } from './types.ts';
 import { idsToTry } from './versions.ts';
 
 const SLICED = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
@@ -20,7 +20,7 @@ const isLockedSilent = (): boolean =>
   /iPhone|iPad|iPod/.test(navigator.userAgent) ||
   (/Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1);
 
-class Ways implements Engine {
+class AudioEngine implements Engine {
   readonly #listeners = new Set<Emit>();
   wanted: Wanted = () => undefined;
   /** Time of the music that comes here from another device, until it sounds. */
@@ -28,19 +28,19 @@ class Ways implements Engine {
   readonly #reference: Wanted = () => this.wanted() ?? this.#comes();
   readonly #bitrates = new Bitrates();
   #watch: ReturnType<typeof setInterval> | undefined;
-  readonly #element: Way = new ElementWay(
+  readonly #element: Backend = new ElementBackend(
     (event) => this.#hear(event),
     (song, atSeconds) => this.#convert(song, atSeconds),
     this.#reference,
     this.#bitrates,
   );
-  readonly #slices: Way = new SliceWay(
+  readonly #slices: Backend = new WebAudioBackend(
     (event) => this.#hear(event),
     (song, atSeconds) => this.#takeOver(song, atSeconds),
     this.#reference,
     this.#bitrates,
   );
-  readonly #silent: Way = new SilentWay((event) => this.#hear(event));
+  readonly #silent: Backend = new SilentBackend((event) => this.#hear(event));
   readonly #always = isLockedSilent() ? this.#element : undefined;
   #way = this.#element;
   #isSilent = false;
@@ -136,7 +136,7 @@ class Ways implements Engine {
     return () => this.#listeners.delete(listener);
   }
 
-  #wayOf(song: Playable): Way {
+  #wayOf(song: Playable): Backend {
     if (this.#isSilent) return this.#silent;
     if (this.#bitrates.of(song)) return this.#always ?? (canPlayOpus() ? this.#slices : this.#element);
     // The format of another version is unknown until its bytes arrive. If they cannot be cut, the element takes over.
@@ -152,7 +152,7 @@ class Ways implements Engine {
     return song && this.#wayOf(song) === this.#way ? song : undefined;
   }
 
-  #start(way: Way, song: Playable, { next, isRunning, ...options }: PlayOptions): void {
+  #start(way: Backend, song: Playable, { next, isRunning, ...options }: PlayOptions): void {
     this.#orders += 1;
     const [atSeconds, since] = [options.atSeconds ?? 0, performance.now()];
     const isComing = isRunning === true && options.paused !== true;
@@ -218,4 +218,4 @@ class Ways implements Engine {
   }
 }
 
-export const openEngine = (): Engine => new Ways();
+export const openEngine = (): Engine => new AudioEngine();

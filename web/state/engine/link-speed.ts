@@ -1,7 +1,7 @@
 // Measures the connection between this page and its computer. A song that arrives slowly doesn't prove that it is slow:
 // the computer may have died, or be fetching the song from another home. Test data needs neither disk nor peers.
 import { urlOf } from '../../api/client.ts';
-import { ask } from '../../api/machines.ts';
+import { fetchWithFailover } from '../../api/machines.ts';
 
 /** Each size is tried only if the one before arrived too quickly to be timed, so a slow connection gets little. */
 const SIZES = [24_000, 96_000, 384_000];
@@ -16,7 +16,7 @@ async function transferMs(bytes: number): Promise<number> {
   const observer = new PerformanceObserver((list) => entries.push(...list.getEntries()));
   observer.observe({ type: 'resource' });
   try {
-    const { ok } = await ask(path, { signal });
+    const { ok } = await fetchWithFailover(path, { signal });
     // Some browsers add the entry a moment after the response has ended.
     await new Promise((resolve) => setTimeout(resolve, 50));
     const all = [...entries, ...observer.takeRecords()] as PerformanceResourceTiming[];

@@ -1,10 +1,10 @@
 // Plays songs as slices through Web Audio. Enough of them is scheduled ahead that a machine may die without being
 // missed.
-import { Refusal } from '../../api/client.ts';
+import { ApiError } from '../../api/client.ts';
 import type { Bitrates } from './bitrates.ts';
 import { OtherFile, SongBytes } from './bytes.ts';
 import { needsConversion } from './conversion.ts';
-import type { Conversion, Emit, Playable, PlayOptions, State, Way } from './types.ts';
+import type { Conversion, Emit, Playable, PlayOptions, State, Backend } from './types.ts';
 import type { Wanted } from './in-step.ts';
 import { cutSong, decode } from './sound.ts';
 import { Speaker } from './speaker.ts';
@@ -29,7 +29,7 @@ const USUAL_RATE = 44_100;
 /** Changes of file in a row without any new audio, after which the song is given up. */
 const RESTARTS_MAX = 5;
 
-export class SliceWay implements Way {
+export class WebAudioBackend implements Backend {
   readonly #emit: Emit;
   /** Hands a song over to the other backend at this position. */
   readonly #handOver: (song: Playable, atSeconds: number) => void;
@@ -213,7 +213,7 @@ export class SliceWay implements Way {
         }
       }
       if (track.ready < seconds - Math.max(MISSING_SECONDS, seconds * MISSING_SHARE))
-        throw new Refusal(0, 'CUT_OFF', 'The file ends before the song does.');
+        throw new ApiError(0, 'CUT_OFF', 'The file ends before the song does.');
       track.isOver = true;
       this.#prepare();
       this.#update();
@@ -229,7 +229,7 @@ export class SliceWay implements Way {
         return await this.#fill(track, undefined, isResumable && track.ready === ready ? restarts + 1 : 0);
       }
       if (!(error instanceof OtherFile)) throw error;
-      if (restarts >= RESTARTS_MAX) throw new Refusal(0, 'SONG_UNAVAILABLE', error.message);
+      if (restarts >= RESTARTS_MAX) throw new ApiError(0, 'SONG_UNAVAILABLE', error.message);
       // The same second of the other file goes on where this one ended.
       await this.#fill(track, undefined, track.ready > ready ? 0 : restarts + 1);
     } finally {
@@ -285,7 +285,7 @@ export class SliceWay implements Way {
   #fail({ song, error, ready }: Track): void {
     this.#clear();
     this.#state = 'idle';
-    if (error instanceof Refusal) this.#emit({ kind: 'trouble', song, code: error.code, message: error.message });
+    if (error instanceof ApiError) this.#emit({ kind: 'trouble', song, code: error.code, message: error.message });
     else this.#handOver(song, ready);
   }
 

@@ -1,7 +1,7 @@
 // A backend that plays nothing and only tracks the position, so that the same player can control other devices.
-import type { Emit, Playable, PlayOptions, Way } from './types.ts';
+import type { Emit, Playable, PlayOptions, Backend } from './types.ts';
 
-export class SilentWay implements Way {
+export class SilentBackend implements Backend {
   readonly #emit: Emit;
   #song: Playable | undefined;
   #next: Playable | undefined;

@@ -14,7 +14,7 @@ export interface Playable {
   /** Set by the engine once the browser has failed to decode the song. */
   readonly isConverted?: boolean;
   readonly durationMs: number;
-  /** Loudness levelling; 0 if unknown. The engine applies it as it is, so it must leave the peaks below full scale. */
+  /** Loudness levelling; 0 if unknown. The engine applies it is, so it must leave the peaks below full scale. */
   readonly gainDb: number;
 }
 
@@ -76,7 +76,7 @@ export interface Engine {
 }
 
 /** A playback backend. The engine chooses one for each song. */
-export interface Way extends Omit<Engine, 'isSilent' | 'on' | 'wanted' | 'quality' | 'conversion'> {
+export interface Backend extends Omit<Engine, 'isSilent' | 'on' | 'wanted' | 'quality' | 'conversion'> {
   readonly conversion?: Conversion | undefined;
   /** Continues the song at a lower bitrate, if one is called for now. */
   lower?(): void;

@@ -2,7 +2,7 @@
 import type { CorrectionsJson } from '../../../lib/api/corrections.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api, base64Of, type BodyOf, inGroups, urlOf } from '../../api/client.ts';
-import { ask } from '../../api/machines.ts';
+import { fetchWithFailover } from '../../api/machines.ts';
 import { profile } from '../../api/session.ts';
 
 /** Corrected tags. Numbers are 0 for none, and the cover is in base64. */
@@ -20,7 +20,7 @@ export async function correctTags(ids: readonly string[], tags: Tags): Promise<v
 }
 
 /** Reverts all of this person's corrections of these songs. */
-export async function takeBack(ids: readonly string[]): Promise<void> {
+export async function revertCorrections(ids: readonly string[]): Promise<void> {
   for (const songs of inGroups(ids))
     await api('POST /api/corrections/undo', { body: { profile: profile.value, songs } });
 }
@@ -35,13 +35,13 @@ export async function correctAgain(before: readonly Correction[]): Promise<void>
   for (const [text, songs] of songsOf) {
     const tags = JSON.parse(text) as Tags;
     const url = tags.cover === undefined ? undefined : urlOf('GET /api/covers/:id', { params: { id: tags.cover } });
-    const picture = url === undefined ? undefined : await (await ask(url)).blob();
+    const picture = url === undefined ? undefined : await (await fetchWithFailover(url)).blob();
     await correctTags(songs, { ...tags, ...(picture && { cover: await base64Of(picture) }) });
   }
 }
 
 /** Takes back the latest corrections of some songs, and makes those again that they had before. */
 export async function restore(ids: readonly string[], before: readonly Correction[]): Promise<void> {
-  await takeBack(ids);
+  await revertCorrections(ids);
   await correctAgain(before);
 }

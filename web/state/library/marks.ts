@@ -1,11 +1,11 @@
 // The songs, albums and artists that this person has liked or hidden.
 import { computed, effect, signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { api, type BodyOf, inGroups, isGone } from '../../api/client.ts';
+import { api, type BodyOf, inGroups, isNotFound } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isIn, profile } from '../../api/session.ts';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { hasAccess, profile } from '../../api/session.ts';
+import { showToast, showError } from '../../components/toast.tsx';
 import { marks as words } from '../../locales/texts.ts';
 import { likedIdsFromPages } from './compat/liked-ids.ts';
 
@@ -19,7 +19,7 @@ export const hiddenCount = computed(() => hidden.value.size);
 export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
 
 /** Whether this person likes a recording, an album or an artist. */
-export const isLoved = (id: string): boolean => loved.value.has(id);
+export const isLiked = (id: string): boolean => loved.value.has(id);
 
 /** Whether this person has hidden a song. */
 export const isHidden = (song: SongJson): boolean => isAmong(song, hidden.value);
@@ -36,7 +36,7 @@ async function lovedBy(name: string): Promise<ReadonlySet<string>> {
     const { songs, albums, artists } = await api('GET /api/stars/ids', { query: { profile: name } });
     return new Set([...songs, ...albums, ...artists]);
   } catch (error) {
-    if (isGone(error as Error)) return likedIdsFromPages(name);
+    if (isNotFound(error as Error)) return likedIdsFromPages(name);
     throw error;
   }
 }
@@ -55,25 +55,25 @@ const readLoved = oneAtATime(async () => {
 
 effect(() => {
   void [changes.ownHidden.value, profile.value];
-  if (isIn.value) readHidden();
+  if (hasAccess.value) readHidden();
 });
 
 // New music may include songs by a hidden artist.
 effect(() => {
   void changes.catalog.value;
-  if (hidesArtists && isIn.peek()) readHidden();
+  if (hidesArtists && hasAccess.peek()) readHidden();
 });
 
 effect(() => {
   void [changes.ownStars.value, profile.value];
-  if (isIn.value) readLoved();
+  if (hasAccess.value) readLoved();
 });
 
 /** The kinds of items that can be liked, as the API names them. */
-export type Lovable = keyof Pick<BodyOf<'POST /api/stars'>, 'albums' | 'artists' | 'songs'>;
+export type Likable = keyof Pick<BodyOf<'POST /api/stars'>, 'albums' | 'artists' | 'songs'>;
 
 /** Likes or unlikes items, optimistically. */
-export async function love(kind: Lovable, ids: readonly string[], isWanted: boolean): Promise<void> {
+export async function setLiked(kind: Likable, ids: readonly string[], isWanted: boolean): Promise<void> {
   const before = loved.value;
   const now = new Set(before);
   for (const id of ids)
@@ -85,11 +85,11 @@ export async function love(kind: Lovable, ids: readonly string[], isWanted: bool
       await api('POST /api/stars', { body: { profile: profile.value, [kind]: some, starred: isWanted } });
   } catch (error) {
     loved.value = before;
-    tellTrouble(error);
+    showError(error);
   }
 }
 
-export const toggleLove = (kind: Lovable, id: string): Promise<void> => love(kind, [id], !isLoved(id));
+export const toggleLike = (kind: Likable, id: string): Promise<void> => setLiked(kind, [id], !isLiked(id));
 
 async function saveHidden(songs: readonly SongJson[], areHidden: boolean): Promise<void> {
   for (const some of inGroups(songs.map(({ id }) => id)))
@@ -99,10 +99,10 @@ async function saveHidden(songs: readonly SongJson[], areHidden: boolean): Promi
 /** Never plays some songs to this person again. */
 export async function hide(songs: readonly SongJson[]): Promise<void> {
   await saveHidden(songs, true);
-  tell(words.hidden(songs.length), () => saveHidden(songs, false));
+  showToast(words.hidden(songs.length), () => saveHidden(songs, false));
 }
 
 export async function unhide(songs: readonly SongJson[]): Promise<void> {
   await saveHidden(songs, false);
-  tell(words.heardAgain(songs.length), () => saveHidden(songs, true));
+  showToast(words.heardAgain(songs.length), () => saveHidden(songs, true));
 }

@@ -3,14 +3,14 @@ import type { Collection, PinnedCollectionJson } from '../../../lib/api/copies.t
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import type { MenuItem } from '../../components/menu.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { pins as words } from '../../locales/later-texts.ts';
 
 /** Undefined for anyone but an owner, and on releases before 0.3. */
 export const usePins = (): readonly PinnedCollectionJson[] | undefined =>
-  useAnswer('GET /api/pins/collections', session.value?.owner ? {} : null, ['cache', 'catalog', 'members']).value.value;
+  useQuery('GET /api/pins/collections', session.value?.owner ? {} : null, ['cache', 'catalog', 'members']).value.value;
 
 export const setPinned = (collection: Collection, pinned: boolean): Promise<unknown> =>
   apiHere('POST /api/pins/collections', { body: { ...collection, pinned } });
@@ -23,7 +23,7 @@ export function usePinItems(collection: Collection): MenuItem[] {
   const isPinned = pins.some(({ kind, id }) => kind === collection.kind && id === collection.id);
   const act = async (): Promise<void> => {
     await setPinned(collection, !isPinned);
-    tell(isPinned ? words.unpinned(computer) : words.pinned(computer));
+    showToast(isPinned ? words.unpinned(computer) : words.pinned(computer));
   };
   return [{ icon: 'computer', text: isPinned ? words.unpin(computer) : words.pin(computer), act }];
 }

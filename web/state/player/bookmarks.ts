@@ -2,10 +2,10 @@
 import { effect, signal } from '@preact/signals';
 import type { BookmarkJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { api, isGone } from '../../api/client.ts';
+import { api, isNotFound } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isIn, profile } from '../../api/session.ts';
+import { hasAccess, profile } from '../../api/session.ts';
 
 /** The latest first, under every id of each recording. */
 const bookmarks = signal<ReadonlyMap<string, BookmarkJson>>(new Map());
@@ -28,17 +28,17 @@ const read = oneAtATime(async () => {
     bookmarks.value = new Map(all.flatMap((bookmark) => bookmark.songIds.map((id) => [id, bookmark] as const)));
   } catch (error) {
     // Releases before 0.3 have no bookmarks.
-    if (!isGone(error as Error)) throw error;
+    if (!isNotFound(error as Error)) throw error;
   }
 });
 
 effect(() => {
   void [changes.ownBookmarks.value, profile.value];
-  if (isIn.value) read();
+  if (hasAccess.value) read();
 });
 
 // A bookmarked recording may have got a better file, or another genre.
 effect(() => {
   void changes.catalog.value;
-  if (bookmarks.peek().size > 0 && isIn.peek()) read();
+  if (bookmarks.peek().size > 0 && hasAccess.peek()) read();
 });

@@ -2,15 +2,15 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { DeviceJson } from '../../../lib/api/playback.ts';
 import { api, type BodyOf } from '../../api/client.ts';
-import { changes, returns } from '../../api/live.ts';
+import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isGuest, isIn } from '../../api/session.ts';
-import { device as here, lateMs } from '../../api/this-device.ts';
+import { isGuest, hasAccess } from '../../api/session.ts';
+import { device as here, latencyMs } from '../../api/this-device.ts';
 import { nameOf } from '../../api/status.ts';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { volume } from './now.ts';
 import { isAtParty } from './party.ts';
-import { devicesOn, isHere, isMine, shown, sounding } from './shared-queue.ts';
+import { onlineDevices, playsHere, isMine, shown, activeDevices } from './shared-queue.ts';
 import { number } from '../../locales/format.ts';
 import { devices as words } from '../../locales/texts.ts';
 
@@ -37,26 +37,26 @@ export function namesOf(ids: readonly string[]): string {
 
 /** Names of the devices that sound; undefined while that is this one alone. */
 export const elsewhere = computed<string | undefined>(() => {
-  const others = sounding.value.filter((id) => id !== here);
+  const others = activeDevices.value.filter((id) => id !== here);
   if (others.length === 0) return undefined;
-  const where = isHere.value ? words.hereAndOn(namesOf(others)) : words.on(namesOf(others));
+  const where = playsHere.value ? words.hereAndOn(namesOf(others)) : words.on(namesOf(others));
   return isMine(shown.value) || isAtParty.value ? where : words.whose(shown.value.person, where);
 });
 
-export const askDevices = oneAtATime(async () => {
+export const refreshDevices = oneAtATime(async () => {
   // A slider that is being dragged must not jump back to the level that the device had a moment ago.
   devices.value = (await api('GET /api/devices')).map((one) => ({ ...one, ...untold.get(one.id) }));
-  devicesOn.value = devices.value.map(({ id }) => id);
+  onlineDevices.value = devices.value.map(({ id }) => id);
 });
 
 /** Time after which all machines know a device that has just come. */
 const KNOWN_MS = 1_000;
 
 effect(() => {
-  if (!isIn.value) return undefined;
-  const ids = sounding.value;
+  if (!hasAccess.value) return undefined;
+  const ids = activeDevices.value;
   const askAgain = (): void => {
-    if (!ids.every((id) => devicesOn.peek()?.includes(id))) askDevices();
+    if (!ids.every((id) => onlineDevices.peek()?.includes(id))) refreshDevices();
   };
   const timer = setTimeout(askAgain, KNOWN_MS);
   return () => clearTimeout(timer);
@@ -80,11 +80,11 @@ async function tell(device: string): Promise<void> {
   for (let told: Wish | undefined; told !== untold.get(device);) {
     told = untold.get(device);
     await api('POST /api/devices/:id', { params: { id: device }, body: told }).catch(
-      isNetworkSpeaker ? tellTrouble : console.warn,
+      isNetworkSpeaker ? showError : console.warn,
     );
   }
   untold.delete(device);
-  if (isNetworkSpeaker) askDevices();
+  if (isNetworkSpeaker) refreshDevices();
 }
 
 /** @param level 0 to 1 */
@@ -94,8 +94,8 @@ export function setVolume(device: string, level: number): void {
 }
 
 /** Has a device play earlier, because its sound comes late. */
-export function setLate(device: string, late: number): void {
-  if (device === here) lateMs.value = late;
+export function setLatency(device: string, late: number): void {
+  if (device === here) latencyMs.value = late;
   change(device, { lateMs: late });
 }
 
@@ -108,19 +108,19 @@ export function volumeOf(id: string): number | undefined {
 }
 
 /** The device whose volume the player shows. */
-export const loudest = computed(() => (isHere.value ? here : (sounding.value[0] ?? here)));
+export const volumeDevice = computed(() => (playsHere.value ? here : (activeDevices.value[0] ?? here)));
 
 /** Takes over the volume that somebody chose for this device elsewhere. */
 const follow = oneAtATime(async () => {
   const { volume: wanted, lateMs: late } = await api('GET /api/devices/:id', { params: { id: here } });
   if (untold.has(here)) return;
-  lateMs.value = late;
+  latencyMs.value = late;
   if (wanted !== null && Math.round(volume.peek() * 100) !== wanted) volume.value = wanted / 100;
 });
 
 effect(() => {
-  void [changes.playing.value, changes.members.value, returns.value];
-  if (!isIn.value) return;
-  askDevices();
+  void [changes.playing.value, changes.members.value, reconnections.value];
+  if (!hasAccess.value) return;
+  refreshDevices();
   follow();
 });

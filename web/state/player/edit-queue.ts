@@ -2,7 +2,7 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import * as edits from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { showToast, showError } from '../../components/toast.tsx';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { begin, current, heard, isPlaying, queue } from './now.ts';
 import { next, playSongs } from './player.ts';
@@ -37,13 +37,13 @@ export function removeEntries(ids: readonly edits.EntryId[]): boolean {
 
 /** Songs that are added to an empty queue start playing. */
 export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, message: string): void {
-  if (isInParty() && !isPlaying.peek()) return void addToParty(songs).catch(tellTrouble);
+  if (isInParty() && !isPlaying.peek()) return void addToParty(songs).catch(showError);
   if (current.peek() === undefined) return playSongs(songs, { isShuffled: false });
   const firstEntry = edits.newEntryId();
   const entries = entriesOf(songs, firstEntry, true);
   const insert = { songs: songs.map(({ id }) => id), firstEntry, place };
   if (edit(edits.inserted(queue.peek(), entries, { place }), { insert }))
-    tell(message, () => void removeEntries(entries.map(({ id }) => id)));
+    showToast(message, () => void removeEntries(entries.map(({ id }) => id)));
 }
 
 /** @param some in the order of the queue */
@@ -57,7 +57,7 @@ export function removeWithUndo(some: readonly Entry[], message: string): void {
     const insert = { ...where, songs: [entry.song.id], firstEntry: entry.id, isAdded: entry.isAdded };
     edit(edits.inserted(queue.peek(), [entry], where), { insert });
   };
-  if (removeEntries(some.map(({ id }) => id))) tell(message, () => some.forEach(putBack));
+  if (removeEntries(some.map(({ id }) => id))) showToast(message, () => some.forEach(putBack));
 }
 
 /** @param to the index that the entry should have afterwards. It stays after the current song. */
@@ -85,5 +85,5 @@ export async function clearQueue(message: string): Promise<void> {
       source: { name, href, isLibrary, ...(radio && { radio: radio.from }) },
     });
   };
-  if (edit({ ...EMPTY, ...edits.cleared(queue.peek()) }, { clear: true })) tell(message, undo);
+  if (edit({ ...EMPTY, ...edits.cleared(queue.peek()) }, { clear: true })) showToast(message, undo);
 }

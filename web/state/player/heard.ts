@@ -6,7 +6,7 @@ import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 
 /** Tracks how much of each song was played. */
-export class Heard {
+export class PlayTracker {
   #song: SongJson | undefined;
   #heard = new HeardSong();
   readonly #listened = new ListeningTime();

@@ -5,7 +5,7 @@ import { artistOf, titleOf } from '../../components/names.ts';
 import { AudioFocus } from '../engine/audio-focus.ts';
 import { current, isPlaying, jumps, position } from './now.ts';
 import { next, previous, seek, seekBy, toggle } from './player.ts';
-import { isHere } from './shared-queue.ts';
+import { playsHere } from './shared-queue.ts';
 
 const STEP_SECONDS = 10;
 /** The size of artwork in Android's media notification. */
@@ -23,7 +23,7 @@ export function nameSongInTitle(): void {
 function holdAudioFocus(): void {
   const focus = new AudioFocus((isWanted) => isWanted !== isPlaying.peek() && toggle());
   effect(() =>
-    focus.set(current.value === undefined || !isHere.value ? 'none' : isPlaying.value ? 'playing' : 'paused'),
+    focus.set(current.value === undefined || !playsHere.value ? 'none' : isPlaying.value ? 'playing' : 'paused'),
   );
 }
 

@@ -2,11 +2,11 @@
 // so they are passed along.
 import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';
-import { beCalled, entered, hasName, profile, session } from '../../api/session.ts';
-import { device, tabsAsked } from '../../api/this-device.ts';
+import { setProfile, waitForAccess, hasName, profile, session } from '../../api/session.ts';
+import { device, playerTabChosen } from '../../api/this-device.ts';
 import { current, keep } from './now.ts';
-import { soundOn } from './player.ts';
-import { control, isHere, shown } from './shared-queue.ts';
+import { transferPlayback } from './player.ts';
+import { control, playsHere, shown } from './shared-queue.ts';
 
 /** @param url of the computer that is answering this page's requests */
 export async function moveTo(url: string): Promise<void> {
@@ -14,7 +14,7 @@ export async function moveTo(url: string): Promise<void> {
   const path = isLoggedIn ? (await api('POST /api/login-link/own')).url : location.pathname + location.search;
   const passed = new URLSearchParams();
   if (!isLoggedIn && hasName.peek()) passed.set('listener', profile.peek());
-  if (current.peek() && isHere.peek()) {
+  if (current.peek() && playsHere.peek()) {
     keep();
     passed.set('queue', shown.peek().id);
     passed.set('of', shown.peek().person);
@@ -28,9 +28,9 @@ export async function arriveFromMove(): Promise<void> {
   const [name, id, person] = ['listener', 'queue', 'of'].map((key) => passed.get(key));
   if (!name && !id) return;
   history.replaceState(null, '', location.pathname + location.search);
-  if (name) beCalled(name.slice(0, PROFILE_CHARACTERS_MAX));
+  if (name) setProfile(name.slice(0, PROFILE_CHARACTERS_MAX));
   if (!id || !person) return;
-  await Promise.all([entered(), tabsAsked]);
+  await Promise.all([waitForAccess(), playerTabChosen]);
   await control(await api('GET /api/queues/:person/:id', { params: { person, id } }));
-  soundOn([device]);
+  transferPlayback([device]);
 }

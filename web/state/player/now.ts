@@ -8,12 +8,12 @@ import { needsLogin } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { store, stored } from '../../api/stored.ts';
 import { keepTime } from '../../api/time.ts';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
-import { Heard } from './heard.ts';
+import { PlayTracker } from './heard.ts';
 import { keepPlace, keptPlace } from './place.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
@@ -21,19 +21,19 @@ import {
   correctPlace,
   type Followed,
   followQueue,
-  isHere,
-  isTogether,
+  playsHere,
+  playsInGroup,
   type Place,
   SAME_SECONDS,
   show,
   shown,
-  sounding,
+  activeDevices,
   tellPlace,
   type Told,
   updateQueue,
   wantedSecond,
 } from './shared-queue.ts';
-import { tellStep } from './tell-step.ts';
+import { reportSyncError } from './tell-step.ts';
 
 export const queue = signal<queues.Queue>(queues.EMPTY);
 export const repeat = signal<queues.Repeat>('off');
@@ -59,7 +59,7 @@ export const isPlaying = computed(
 
 export const engine = openEngine();
 engine.quality = quality.peek();
-export const heard = new Heard();
+export const heard = new PlayTracker();
 const LOOK_MS = 250;
 /** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
 const TROUBLES_MAX = 5;
@@ -157,12 +157,12 @@ const TURN_MS = 2_000;
 
 /** Keeps the place after what happened by itself. One of several devices tells the house, mostly the first. */
 function keepByItself(how: Told = {}): void {
-  const turn = sounding.peek().indexOf(device);
-  if (!isHere.peek() || turn < 0) return;
+  const turn = activeDevices.peek().indexOf(device);
+  if (!playsHere.peek() || turn < 0) return;
   if (turn === 0) return keep(how);
   const song = current.peek();
   setTimeout(() => {
-    if (current.peek() === song && isHere.peek() && engine.wanted() === undefined) keep(how);
+    if (current.peek() === song && playsHere.peek() && engine.wanted() === undefined) keep(how);
   }, turn * TURN_MS);
 }
 
@@ -175,31 +175,31 @@ engine.on((event) => {
       heard.goOn(engine.position);
     }
     // A browser that lets nothing sound before a press does not stop the other rooms.
-    if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !isTogether.peek()) keepByItself();
+    if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) keepByItself();
   } else if (event.kind === 'song') {
-    if (isHere.peek()) heard.end();
+    if (playsHere.peek()) heard.end();
     const index = queues.indexAfter(queue.value, repeat.value);
     if (index !== undefined) queue.value = { ...queue.value, index };
     heard.begin(current.value, false);
     standAt(0);
     keepByItself({ isNext: true });
   } else if (event.kind === 'ended') {
-    if (isHere.peek()) heard.end();
+    if (playsHere.peek()) heard.end();
     standAt(0);
     // The peer decides what follows: a song that was added at the last moment, or a pause.
     const ended = queues.currentOf(queue.peek())?.id;
-    if (isHere.peek() && sounding.peek()[0] === device && ended !== undefined) void updateQueue({ ended });
+    if (playsHere.peek() && activeDevices.peek()[0] === device && ended !== undefined) void updateQueue({ ended });
   } else {
     troubles += 1;
     // Nobody hears what is left of this song.
     heard.goOn(Infinity);
     // Other devices may be able to play it. This one waits for the song that they play next.
-    const waits = isHere.peek() && sounding.peek().indexOf(device) > 0;
+    const waits = playsHere.peek() && activeDevices.peek().indexOf(device) > 0;
     if (waits || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) {
       engine.stop();
-      if (!isTogether.peek()) keepByItself();
+      if (!playsInGroup.peek()) keepByItself();
     }
-    tell(errorText(event));
+    showToast(errorText(event));
   }
 });
 
@@ -221,11 +221,11 @@ setInterval(() => {
     conversion.value = undefined;
     return;
   }
-  if (state.peek() === 'playing' && isHere.peek()) {
+  if (state.peek() === 'playing' && playsHere.peek()) {
     heard.look(engine.position);
-    if (sounding.peek()[0] === device) correctPlace(engine.position);
+    if (activeDevices.peek()[0] === device) correctPlace(engine.position);
   }
-  tellStep(engine.keepStep());
+  reportSyncError(engine.keepStep());
   if (document.hidden) return;
   position.value = Math.max(0, engine.position);
   buffered.value = engine.buffered;
@@ -241,11 +241,11 @@ addEventListener('pagehide', remember);
 // --- what other devices ask for
 
 effect(() => {
-  engine.isSilent = !isHere.value;
+  engine.isSilent = !playsHere.value;
 });
 
 // A device that plays alone needs no exact time. Other answers of the house tell it well enough.
-effect(() => keepTime(isTogether.value && isPlaying.value));
+effect(() => keepTime(playsInGroup.value && isPlaying.value));
 
 engine.wanted = () => wantedSecond(queues.currentOf(queue.peek())?.id);
 

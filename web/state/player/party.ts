@@ -3,10 +3,10 @@ import { computed, effect, signal } from '@preact/signals';
 import type { PartyJson } from '../../../lib/api/party.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
-import { changes, returns } from '../../api/live.ts';
+import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isGuest, isIn, profile } from '../../api/session.ts';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { isGuest, hasAccess, profile } from '../../api/session.ts';
+import { showToast, showError } from '../../components/toast.tsx';
 import { isSame, isSameName, queues, showOwn, shown } from './shared-queue.ts';
 import { party as words } from '../../locales/texts.ts';
 
@@ -24,9 +24,9 @@ const NONE: PartyJson = {
 export const party = signal<PartyJson>(NONE);
 
 /** True if this person may begin a party, end it, and take songs out. */
-export const mayChange = computed(() => isIn.value && !isGuest.value);
+export const mayChange = computed(() => hasAccess.value && !isGuest.value);
 
-export const askParty = oneAtATime(async () => {
+export const refreshParty = oneAtATime(async () => {
   const before = party.peek().queue;
   party.value = await api('GET /api/party');
   if (party.value.queue === null) hasJoined.value = false;
@@ -35,8 +35,8 @@ export const askParty = oneAtATime(async () => {
 });
 
 effect(() => {
-  void [changes.playing.value, returns.value, profile.value];
-  if (isIn.value) askParty();
+  void [changes.playing.value, reconnections.value, profile.value];
+  if (hasAccess.value) refreshParty();
 });
 
 /** True if the player shows the party's queue. */
@@ -60,16 +60,16 @@ const idsOf = (songs: readonly SongJson[]): string[] => songs.map(({ id }) => id
 
 export async function addToParty(songs: readonly SongJson[]): Promise<void> {
   await api('POST /api/party/songs', { body: { profile: profile.peek(), songs: idsOf(songs) } });
-  askParty();
-  tell(words.isAdded(songs.length));
+  refreshParty();
+  showToast(words.isAdded(songs.length));
 }
 
 export async function vote(song: string, isFor: boolean): Promise<void> {
   await api('POST /api/party/votes', { body: { profile: profile.peek(), song, isFor } });
-  askParty();
+  refreshParty();
 }
 
-export const takeOut = (songs: readonly string[]): Promise<unknown> =>
+export const removeFromParty = (songs: readonly string[]): Promise<unknown> =>
   api('POST /api/party/remove', { body: { songs } });
 
 /** Turns an edit of the party's queue into requests and removals. */
@@ -78,7 +78,10 @@ export function changeParty(before: readonly SongJson[], wanted: readonly SongJs
   const added = wanted.filter(({ id }) => !old.has(id));
   // Whoever clears a queue, or begins a radio, does not mean the songs of everybody.
   const removed = wanted.length === 0 && before.length > 1 ? [] : idsOf(before).filter((id) => !now.has(id));
-  const work = [...(added.length > 0 ? [addToParty(added)] : []), ...(removed.length > 0 ? [takeOut(removed)] : [])];
-  if (work.length === 0) tell(words.votesDecide);
-  Promise.all(work).catch(tellTrouble);
+  const work = [
+    ...(added.length > 0 ? [addToParty(added)] : []),
+    ...(removed.length > 0 ? [removeFromParty(removed)] : []),
+  ];
+  if (work.length === 0) showToast(words.votesDecide);
+  Promise.all(work).catch(showError);
 }

@@ -2,14 +2,14 @@
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { device } from '../../api/this-device.ts';
 import { isPlaying } from './now.ts';
-import { seek, soundOn, toggle } from './player.ts';
+import { seek, transferPlayback, toggle } from './player.ts';
 import { control } from './shared-queue.ts';
 
 /** Takes the music of another device to this one. It goes on at the same second.
  *  @param start.seconds of the song. Default: where the music is */
 export async function playHere(queue: QueueJson, { seconds }: { readonly seconds?: number } = {}): Promise<void> {
   await control(queue);
-  soundOn([device]);
+  transferPlayback([device]);
   if (seconds !== undefined) seek(seconds);
   if (!isPlaying.peek()) toggle();
 }
@@ -17,5 +17,5 @@ export async function playHere(queue: QueueJson, { seconds }: { readonly seconds
 /** Plays here what another device plays, and both go on together. */
 export async function listenAlong(queue: QueueJson): Promise<void> {
   await control(queue);
-  soundOn([...queue.devices.filter((one) => one !== device), device]);
+  transferPlayback([...queue.devices.filter((one) => one !== device), device]);
 }

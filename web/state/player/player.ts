@@ -2,8 +2,8 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type EntryId, indexOfEntry, newEntryId, started } from '../../../lib/music/queue-edits.ts';
-import { device, soundInThisTab } from '../../api/this-device.ts';
-import { tellTrouble } from '../../components/toast.tsx';
+import { device, becomePlayerTab } from '../../api/this-device.ts';
+import { showError } from '../../components/toast.tsx';
 import { resumeSeconds } from './bookmarks.ts';
 import {
   begin,
@@ -22,7 +22,16 @@ import {
 } from './now.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import { devicesOn, followShown, isMine, ownDevices, showOwn, shown, sounding, updateQueue } from './shared-queue.ts';
+import {
+  onlineDevices,
+  followShown,
+  isMine,
+  ownDevices,
+  showOwn,
+  shown,
+  activeDevices,
+  updateQueue,
+} from './shared-queue.ts';
 import { unlessInUse } from './takeover.ts';
 
 function jumpTo(index: number | undefined): void {
@@ -35,9 +44,9 @@ function jumpTo(index: number | undefined): void {
 
 /** Music that somebody begins sounds where the player says so. If nothing is on there, that is here. */
 function soundWhereShown(): void {
-  const isOn = (id: string): boolean => id === device || devicesOn.peek()?.includes(id) !== false;
-  if (!sounding.peek().some(isOn)) sounding.value = [device];
-  if (sounding.peek().includes(device)) soundInThisTab();
+  const isOn = (id: string): boolean => id === device || onlineDevices.peek()?.includes(id) !== false;
+  if (!activeDevices.peek().some(isOn)) activeDevices.value = [device];
+  if (activeDevices.peek().includes(device)) becomePlayerTab();
 }
 
 /** Counts what people chose to play. */
@@ -74,7 +83,7 @@ export function playSongs(songs: readonly SongJson[], start: Start & { readonly 
       void updateQueue({
         insert: { songs: rest, firstEntry: firstEntry + songs.length, place: 'end', isAdded: false },
       });
-    }, tellTrouble);
+    }, showError);
   });
 }
 
@@ -101,7 +110,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   });
   const ids = songs.map(({ id }) => id);
   const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
-  keep({ devices: sounding.value, isJump: true }, { ...update, ...(source && { source: fitted(source) }) });
+  keep({ devices: activeDevices.value, isJump: true }, { ...update, ...(source && { source: fitted(source) }) });
   return firstEntry;
 }
 
@@ -112,19 +121,25 @@ export function playEndless(source: SourceUpdate, onStarted?: () => void): void 
   const start = async (): Promise<void> => {
     showOwn();
     soundWhereShown();
-    await updateQueue({ songs: [], keepAdded: true, source: fitted(source), playing: true, devices: sounding.peek() });
+    await updateQueue({
+      songs: [],
+      keepAdded: true,
+      source: fitted(source),
+      playing: true,
+      devices: activeDevices.peek(),
+    });
     await followShown();
     if (choice === choices && queue.peek().source.name !== '') onStarted?.();
   };
-  unlessInUse({ devices: ownDevices() }, () => void start().catch(tellTrouble));
+  unlessInUse({ devices: ownDevices() }, () => void start().catch(showError));
 }
 
-export interface Wish extends Start {
+export interface PlayRequest extends Start {
   readonly songs: readonly SongJson[];
 }
 
 /** Plays a list once it has loaded, unless the listener has chosen something else by then. */
-export async function playWhenHere(coming: Promise<Wish>): Promise<void> {
+export async function playWhenLoaded(coming: Promise<PlayRequest>): Promise<void> {
   const choice = (choices += 1);
   const { songs, ...start } = await coming;
   if (choice === choices) playSongs(songs, start);
@@ -139,7 +154,7 @@ export function toggle(): void {
   soundWhereShown();
   if (state.value === 'idle') begin(position.value);
   else engine.resume();
-  keep({ devices: sounding.value, isJump: true, isToggle: true });
+  keep({ devices: activeDevices.value, isJump: true, isToggle: true });
   // All devices begin together.
   if (engine.wanted() !== undefined) engine.seek(engine.position);
 }
@@ -187,9 +202,9 @@ export function setSleep(timer: NonNullable<Update['sleep']>): void {
 }
 
 /** Moves the music to other devices. It continues there at the same second. */
-export function soundOn(devices: readonly string[]): void {
-  if (devices.includes(device)) soundInThisTab();
+export function transferPlayback(devices: readonly string[]): void {
+  if (devices.includes(device)) becomePlayerTab();
   // With nothing playing yet, this chooses where the next music will play.
-  if (current.peek() === undefined) sounding.value = devices;
+  if (current.peek() === undefined) activeDevices.value = devices;
   keep({ devices });
 }

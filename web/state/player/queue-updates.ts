@@ -1,9 +1,9 @@
 // Sends this page's changes of a queue to the peers, in the order in which they were made.
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import { api, type BodyOf, Refusal } from '../../api/client.ts';
-import { reasonOf } from '../../components/error-message.ts';
-import { machines, passOver } from '../../api/machines.ts';
-import { tell } from '../../components/toast.tsx';
+import { api, type BodyOf, ApiError } from '../../api/client.ts';
+import { errorMessage } from '../../components/error-message.ts';
+import { machines, markUnresponsive } from '../../api/machines.ts';
+import { showToast } from '../../components/toast.tsx';
 
 /** A person and the device that started the queue. Together they name it. */
 export type Owner = Pick<QueueJson, 'id' | 'person'>;
@@ -18,7 +18,7 @@ const isPlace = (update: Update): boolean => Object.keys(update).every((field) =
 
 /** After a failover the page may be talking to an older version, which doesn't know the edits. */
 const isOlderPeer = (error: unknown): boolean =>
-  error instanceof Refusal && error.message.startsWith('unknown parameter');
+  error instanceof ApiError && error.message.startsWith('unknown parameter');
 
 export interface QueueUpdatesOptions {
   /** Whether this page plays the music. If so, it carries on while no peer answers, and sends its changes later. A press
@@ -66,11 +66,11 @@ export class QueueUpdates {
       try {
         await api('POST /api/queues/:person/:id', { params: first.owner, body: first.update });
       } catch (error) {
-        if (isOlderPeer(error)) passOver(machines.peek()[0]?.url ?? '');
-        const mayPass = !(error instanceof Refusal) || error.status >= 429 || isOlderPeer(error);
+        if (isOlderPeer(error)) markUnresponsive(machines.peek()[0]?.url ?? '');
+        const mayPass = !(error instanceof ApiError) || error.status >= 429 || isOlderPeer(error);
         // A radio that could not be started must not surprise the listener later.
         if (mayPass && this.#options.isPlayer() && first.update.songs?.length !== 0) break;
-        tell(reasonOf(error));
+        showToast(errorMessage(error));
         hasDropped = true;
       }
       if (this.#waiting[0] === first) this.#waiting.shift();

@@ -2,7 +2,7 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_RADIO_SEEDS_MAX } from '../../../lib/limits.ts';
 import { navigate } from '../../components/navigate.ts';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { common, radio as words } from '../../locales/texts.ts';
 import { removeEntries } from './edit-queue.ts';
 import { current, isPlaying, queue } from './now.ts';
@@ -10,23 +10,23 @@ import { fitted, next, playEndless, type SourceUpdate, toggle } from './player.t
 import { currentOf, type Entry } from './queue.ts';
 import { followShown, isMine, shown, updateQueue } from './shared-queue.ts';
 
-export interface Beginning {
+export interface RadioSeed {
   /** Ids of songs, albums, artists and genres, or "pl-" with the id of a playlist. */
   readonly from: readonly string[];
   readonly name: string;
 }
 
 /** The address has the name too, for those who come back when other music is playing. */
-const hrefOf = ({ from: [id], name }: Beginning): string => `/radio/${id}?${new URLSearchParams({ name })}`;
+const hrefOf = ({ from: [id], name }: RadioSeed): string => `/radio/${id}?${new URLSearchParams({ name })}`;
 
-const sourceOf = (beginning: Beginning): SourceUpdate => ({
+const sourceOf = (beginning: RadioSeed): SourceUpdate => ({
   name: words.radioOf(beginning.name),
   href: hrefOf(beginning),
   radio: beginning.from.slice(0, QUEUE_RADIO_SEEDS_MAX),
 });
 
 /** Plays an endless mix of songs that go with something, and shows the page about it. */
-export const startRadio = (beginning: Beginning): void =>
+export const startRadio = (beginning: RadioSeed): void =>
   playEndless(sourceOf(beginning), () => navigate(hrefOf(beginning)));
 
 /** If the song is already playing, it plays on. */
@@ -45,6 +45,6 @@ export const chooseAgain = (far?: number): void => void updateQueue({ radio: { f
 /** Plays fewer songs like this one, and not this one. */
 export function playLessLike({ id, song }: Entry): void {
   if (currentOf(queue.peek())?.id === id) next();
-  else if (removeEntries([id])) tell(words.lessLike(song.title || common.unknownTitle));
+  else if (removeEntries([id])) showToast(words.lessLike(song.title || common.unknownTitle));
   void updateQueue({ radio: { skip: song.id } });
 }

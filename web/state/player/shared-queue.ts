@@ -2,12 +2,12 @@
 // player what others did.
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { QueueJson, QueuePageJson } from '../../../lib/api/playback.ts';
-import { api, isGone } from '../../api/client.ts';
-import { changes, returns } from '../../api/live.ts';
+import { api, isNotFound } from '../../api/client.ts';
+import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { hasName, isIn, profile } from '../../api/session.ts';
-import { device, isPlayerTab, lateMs, tabsAsked } from '../../api/this-device.ts';
-import { hearTime, houseNow, isTimed, learnTime } from '../../api/time.ts';
+import { hasName, hasAccess, profile } from '../../api/session.ts';
+import { device, isPlayerTab, latencyMs, playerTabChosen } from '../../api/this-device.ts';
+import { applyTimeSample, networkNow, isTimed, learnTime } from '../../api/time.ts';
 import type { Entry } from './queue.ts';
 import { isSame, isSameName, type Owner, QueueUpdates, type Update } from './queue-updates.ts';
 
@@ -20,7 +20,7 @@ type Timeline = Pick<QueueJson, 'placeAtMs' | 'playing' | 'positionMs'>;
 
 /** Second of the song at which a queue is now. */
 export const secondsOf = ({ positionMs, placeAtMs, playing }: Timeline): number =>
-  (positionMs + (playing ? houseNow() - placeAtMs : 0)) / 1000;
+  (positionMs + (playing ? networkNow() - placeAtMs : 0)) / 1000;
 
 const own = computed<Owner>(() => ({ person: profile.value, id: device }));
 const chosen = signal<Owner | null>(null);
@@ -29,16 +29,16 @@ export const shown = computed(() => chosen.value ?? own.value);
 export const isMine = ({ person }: Owner): boolean => isSameName(person, profile.peek());
 
 /** Devices that make the sound of that queue. */
-export const sounding = signal<readonly string[]>([device]);
+export const activeDevices = signal<readonly string[]>([device]);
 /** Devices that are on; undefined until the house has told them. */
-export const devicesOn = signal<readonly string[] | undefined>(undefined);
-const deviceList = computed(() => devicesOn.value?.join());
+export const onlineDevices = signal<readonly string[] | undefined>(undefined);
+const deviceList = computed(() => onlineDevices.value?.join());
 
 /** True if the sound comes from this page. */
-export const isHere = computed(() => isPlayerTab.value && sounding.value.includes(device));
+export const playsHere = computed(() => isPlayerTab.value && activeDevices.value.includes(device));
 
 /** True if other devices play the same together with this page. */
-export const isTogether = computed(() => isHere.value && sounding.value.length > 1);
+export const playsInGroup = computed(() => playsHere.value && activeDevices.value.length > 1);
 
 /** Where this page's player is. */
 export interface Place {
@@ -63,14 +63,14 @@ let timeline: (Timeline & Pick<QueueJson, 'entry'>) | undefined;
 
 /** Second at which this entry should sound now; undefined while this page plays for itself. */
 export function wantedSecond(entry: number | undefined): number | undefined {
-  if (!timeline?.playing || timeline.entry !== entry || !isTogether.peek() || !isTimed()) return undefined;
-  return secondsOf(timeline) + lateMs.peek() / 1000;
+  if (!timeline?.playing || timeline.entry !== entry || !playsInGroup.peek() || !isTimed()) return undefined;
+  return secondsOf(timeline) + latencyMs.peek() / 1000;
 }
 
 /** Place in a song at a time of the house. The position is a whole number, and the rest of it is in the time. */
 function placeAt(seconds: number, inMs = 0): Pick<Timeline, 'placeAtMs' | 'positionMs'> {
   const positionMs = Math.max(0, Math.floor(seconds * 1000));
-  return { positionMs, placeAtMs: houseNow() + inMs + positionMs - seconds * 1000 };
+  return { positionMs, placeAtMs: networkNow() + inMs + positionMs - seconds * 1000 };
 }
 
 /** Difference between two words about the same place. */
@@ -78,7 +78,7 @@ export const SAME_SECONDS = 0.3;
 
 /** True if the house says of the queue what this page knew before, and the sound stays here. */
 const isKnownPlace = (queue: QueueJson): boolean =>
-  isHere.peek() &&
+  playsHere.peek() &&
   queue.devices.includes(device) &&
   timeline?.playing === queue.playing &&
   (timeline.entry === queue.entry || player?.place()?.entry.song.id === queue.song?.id) &&
@@ -92,7 +92,7 @@ const stateOf = ({ person, id, savedAtMs, entry, playing, devices }: QueueJson):
 let fetched: Required<QueuePageJson> | undefined;
 
 const updates = new QueueUpdates({
-  isPlayer: () => isHere.peek(),
+  isPlayer: () => playsHere.peek(),
   onSent(hasDropped) {
     // A press that failed is taken back, even if no peer answers any more.
     if (hasDropped && fetched && isSame(fetched, shown.peek())) follow(fetched);
@@ -124,11 +124,11 @@ export interface Told {
 export function tellPlace(place: Place, how: Told = {}, start?: Update): void {
   const { entry, seconds, isPlaying: playing } = place;
   const { devices, isJump = false, isToggle = false, isNext = false } = how;
-  const { positionMs, placeAtMs } = placeAt(seconds, isJump && sounding.peek().length > 1 ? READY_MS : 0);
+  const { positionMs, placeAtMs } = placeAt(seconds, isJump && activeDevices.peek().length > 1 ? READY_MS : 0);
   timeline = { entry: entry.id, positionMs, placeAtMs, playing };
   // A peer that is given no time uses its own.
   const where = { ...(start ?? { entry: entry.id, song: entry.song.id }), positionMs, ...(isTimed() && { placeAtMs }) };
-  const update = isToggle && !isHere.peek() ? { playing } : { ...where, ...(!isNext && { playing }) };
+  const update = isToggle && !playsHere.peek() ? { playing } : { ...where, ...(!isNext && { playing }) };
   void updateQueue({ ...update, ...(devices && { devices }) });
 }
 
@@ -137,7 +137,7 @@ const ASTRAY_SECONDS = 0.05;
 
 /** Tells where the song is that sounds here alone, if it had to wait. Whatever somebody presses meanwhile stays. */
 export function correctPlace(seconds: number): void {
-  if (!timeline?.playing || isTogether.peek() || !isTimed() || !updates.isEmpty || farewell !== undefined) return;
+  if (!timeline?.playing || playsInGroup.peek() || !isTimed() || !updates.isEmpty || farewell !== undefined) return;
   if (Math.abs(secondsOf(timeline) - seconds) < ASTRAY_SECONDS) return;
   const ifBeganAtMs = timeline.placeAtMs - timeline.positionMs;
   const place = placeAt(seconds);
@@ -159,11 +159,11 @@ let soundingNext: readonly string[] = [];
 function soundNow(devices: readonly string[]): void {
   clearTimeout(farewell);
   farewell = undefined;
-  sounding.value = devices;
+  activeDevices.value = devices;
 }
 
 function setSounding(devices: readonly string[]): void {
-  const isLeaving = isHere.peek() && devices.length > 0 && !devices.includes(device) && player?.place()?.isPlaying;
+  const isLeaving = playsHere.peek() && devices.length > 0 && !devices.includes(device) && player?.place()?.isPlaying;
   if (!isLeaving) return soundNow(devices);
   soundingNext = devices;
   farewell ??= setTimeout(() => soundNow(soundingNext), FAREWELL_MS);
@@ -183,7 +183,7 @@ export function show({ person, id }: Owner): void {
 /** The devices that would play if the listener started music of their own now. That is where this page controls someone
  *  else's queue, or here alone if it was only listening along. */
 export const ownDevices = (): readonly string[] =>
-  !isMine(shown.peek()) && (isHere.peek() || isLent) ? [device] : sounding.peek();
+  !isMine(shown.peek()) && (playsHere.peek() || isLent) ? [device] : activeDevices.peek();
 
 /** Leaves someone else's queue for the listener's own. */
 export function showOwn(): void {
@@ -205,8 +205,8 @@ let player: Player | undefined;
 export function followQueue(one: Player): void {
   player = one;
   effect(() => {
-    void [changes.playing.value, returns.value, profile.value, deviceList.value];
-    if (!isIn.value) return;
+    void [changes.playing.value, reconnections.value, profile.value, deviceList.value];
+    if (!hasAccess.value) return;
     if (updates.isEmpty) look();
     else void updates.send();
   });
@@ -228,7 +228,7 @@ export async function followShown(isListed = true): Promise<void> {
   const [owner, asked, before] = [shown.peek(), updates.count, fetched];
   const query = { version: before?.version };
   const answer = await api('GET /api/queues/:person/:id/entries', { params: owner, query }).catch((error: Error) => {
-    if (!isGone(error)) throw error;
+    if (!isNotFound(error)) throw error;
   });
   if (!updates.isEmpty || updates.count !== asked || !isSame(owner, shown.peek())) return;
   if (answer === undefined) return isListed ? undefined : leave(owner);
@@ -262,7 +262,7 @@ function queueToShow(all: readonly QueueJson[], present: QueueJson | undefined):
   if (sent && sent.chosen > (present?.chosen ?? 0)) return sent;
   // People who have not entered a name share one profile.
   const isIdle = hasName.peek() && isMine(shown.peek()) && !present?.playing;
-  const isOn = (id: string): boolean => devicesOn.peek()?.includes(id) === true;
+  const isOn = (id: string): boolean => onlineDevices.peek()?.includes(id) === true;
   return isIdle ? others.find((queue) => isMine(queue) && queue.devices.some(isOn)) : undefined;
 }
 
@@ -270,14 +270,14 @@ let hasLooked = false;
 
 /** Asks what others did. Whatever is sent from here at the same time takes precedence. */
 const look = oneAtATime(async () => {
-  await tabsAsked;
+  await playerTabChosen;
   const isShown = (queue: Owner): boolean => isSame(queue, shown.peek());
   // The queue that is shown is usually the one that has changed, and its devices should not have to wait.
   const hasFollowed = hasLooked && queues.peek().some(isShown);
   if (hasFollowed) await followShown();
   const [asked, askedAt] = [updates.count, performance.now()];
   const all = await api('GET /api/queues');
-  if (all[0]) hearTime(all[0].placeAtMs, askedAt);
+  if (all[0]) applyTimeSample(all[0].placeAtMs, askedAt);
   else if (!isTimed()) await learnTime();
   if (!updates.isEmpty || updates.count !== asked) return;
   queues.value = all;

@@ -1,17 +1,17 @@
 // Watches the network speaker that this page's music is on, and reports its problems.
 import { computed, effect, signal } from '@preact/signals';
-import { tell } from '../../components/toast.tsx';
-import { sounding } from './shared-queue.ts';
-import { askDevices, devices, nameOfDevice } from './devices.ts';
+import { showToast } from '../../components/toast.tsx';
+import { activeDevices } from './shared-queue.ts';
+import { refreshDevices, devices, nameOfDevice } from './devices.ts';
 import { devices as words } from '../../locales/texts.ts';
 
 /** Only the computers that see a speaker send an event when its volume or its problem changes. */
 const POLL_MS = 3_000;
 
 /** A speaker that fails may be taken out of the queue before its problem is known here. */
-const lastSounding = signal(sounding.peek());
+const lastSounding = signal(activeDevices.peek());
 effect(() => {
-  if (sounding.value.length > 0) lastSounding.value = sounding.value;
+  if (activeDevices.value.length > 0) lastSounding.value = activeDevices.value;
 });
 
 const speaker = computed(() =>
@@ -26,10 +26,10 @@ export const speakerProblem = computed(() => {
 
 effect(() => {
   if (!isWatching.value) return;
-  const timer = setInterval(() => document.hidden || askDevices(), POLL_MS);
+  const timer = setInterval(() => document.hidden || refreshDevices(), POLL_MS);
   return () => clearInterval(timer);
 });
 
 effect(() => {
-  if (speakerProblem.value !== undefined) tell(speakerProblem.value);
+  if (speakerProblem.value !== undefined) showToast(speakerProblem.value);
 });

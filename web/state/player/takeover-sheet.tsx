@@ -4,7 +4,7 @@ import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { namesOf } from './devices.ts';
 import { takeover as words } from '../../locales/texts.ts';
 import { addToParty, party } from './party.ts';
@@ -38,7 +38,7 @@ export function takeoverSheet(question: Question): VNode {
       <p>{consequence(question)}</p>
       <div class="line wrap">
         {requested && (
-          <Button class="main" onClick={closing(() => void addToParty(requested).catch(tellTrouble))}>
+          <Button class="main" onClick={closing(() => void addToParty(requested).catch(showError))}>
             {words.add}
           </Button>
         )}

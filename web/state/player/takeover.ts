@@ -2,14 +2,14 @@
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { device } from '../../api/this-device.ts';
-import { later } from '../../components/later.ts';
+import { lazyModule } from '../../components/later.ts';
 import { openSheet } from '../../components/sheet.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { isAtParty, isInParty } from './party.ts';
 import { isPlaying } from './now.ts';
 import { isMine, isSame, queues, shown } from './shared-queue.ts';
 
-const sheet = later(() => import('./takeover-sheet.tsx'));
+const sheet = lazyModule(() => import('./takeover-sheet.tsx'));
 
 export interface Takeover {
   readonly devices: readonly string[];
@@ -38,5 +38,5 @@ export function unlessInUse(takeover: Takeover, play: () => void): void {
   const requested = isInParty() ? takeover.requested : undefined;
   if (queue === undefined && requested === undefined) return play();
   const devices = queue?.devices.filter((id) => takeover.devices.includes(id)) ?? [];
-  sheet().then(({ takeoverSheet }) => openSheet(takeoverSheet({ queue, devices, requested, play })), tellTrouble);
+  sheet().then(({ takeoverSheet }) => openSheet(takeoverSheet({ queue, devices, requested, play })), showError);
 }

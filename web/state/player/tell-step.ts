@@ -7,7 +7,7 @@ const NEVER = -Infinity;
 let toldAt = NEVER;
 
 /** @param late seconds; undefined while this page plays for itself */
-export function tellStep(late: number | undefined): void {
+export function reportSyncError(late: number | undefined): void {
   const now = performance.now();
   const isOver = late === undefined;
   if (isOver ? toldAt === NEVER : now - toldAt < EVERY_MS) return;

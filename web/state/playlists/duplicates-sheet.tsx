@@ -1,7 +1,7 @@
 // The dialog that warns before songs are added to a playlist that already has them.
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 
 interface Duplicates {
@@ -16,7 +16,7 @@ interface Duplicates {
 function DuplicatesSheet({ name, songs, others, add }: Duplicates) {
   const choose = (chosen: readonly string[]): void => {
     closeSheet();
-    if (chosen.length > 0) add(chosen).catch(tellTrouble);
+    if (chosen.length > 0) add(chosen).catch(showError);
   };
   return (
     <Sheet title={words.hasIt} onClose={closeSheet}>

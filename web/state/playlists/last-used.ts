@@ -16,7 +16,7 @@ const latest = signal(storedJson<Known>(STORED) ?? null);
 
 export const lastUsed = computed(() => (latest.value?.account === session.value?.user?.name ? latest.value : null));
 
-export function use(playlist: Known | null): void {
+export function setLastUsed(playlist: Known | null): void {
   latest.value = playlist && { id: playlist.id, name: playlist.name, account: session.value?.user?.name };
   store(STORED, JSON.stringify(latest.value));
 }

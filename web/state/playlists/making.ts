@@ -1,11 +1,11 @@
 // Creating, filling, deleting and restoring playlists.
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
-import { api, type BodyOf, inGroups, isGone, SONGS_MAX } from '../../api/client.ts';
+import { api, type BodyOf, inGroups, isNotFound, SONGS_MAX } from '../../api/client.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { navigate } from '../../components/navigate.ts';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { askAboutDuplicates } from './duplicates-sheet.tsx';
-import { lastUsed, use } from './last-used.ts';
+import { lastUsed, setLastUsed } from './last-used.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 
 /** Releases before 0.3 don't send `editable`. */
@@ -72,7 +72,7 @@ export async function addSongs(
   return added;
 }
 
-export async function takeOut(playlist: string, items: readonly string[]): Promise<void> {
+export async function removeItems(playlist: string, items: readonly string[]): Promise<void> {
   for (const some of inGroups(items))
     await api('POST /api/playlists/:id/remove', { params: { id: playlist }, body: { items: some } });
 }
@@ -84,7 +84,7 @@ interface NewPlaylist extends Pick<PlaylistJson, 'visibility'> {
 }
 
 /** @returns the id of the new playlist */
-export async function makePlaylist({ name, songs = [], rules, visibility }: NewPlaylist): Promise<string> {
+export async function createPlaylist({ name, songs = [], rules, visibility }: NewPlaylist): Promise<string> {
   // Computers with an older version refuse fields that they don't know, so defaults are left out.
   const details = { visibility: visibility === 'collaborative' ? undefined : visibility };
   const { id } = await api('POST /api/playlists', { body: { profile: profile.value, name, rules, ...details } });
@@ -107,7 +107,7 @@ async function duplicatesIn(id: string, songs: readonly string[]): Promise<Reado
       found.push(...(await api('POST /api/playlists/:id/duplicates', { params: { id }, body: { songs: some } })).songs);
   } catch (error) {
     // Releases before 0.3 lack this route. If the playlist itself is gone, adding reports that.
-    if (!isGone(error as Error)) throw error;
+    if (!isNotFound(error as Error)) throw error;
   }
   return new Set(found);
 }
@@ -124,9 +124,9 @@ async function addWithUndo(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: r
   const { id, name } = playlist;
   const items = await addSongs(id, songs).catch((error: Error) => {
     // Nobody can use a playlist that is gone.
-    if (isGone(error) && lastUsed.peek()?.id === id) use(null);
+    if (isNotFound(error) && lastUsed.peek()?.id === id) setLastUsed(null);
     throw error;
   });
-  use(playlist);
-  tell(words.added(songs.length, name), () => takeOut(id, items));
+  setLastUsed(playlist);
+  showToast(words.added(songs.length, name), () => removeItems(id, items));
 }

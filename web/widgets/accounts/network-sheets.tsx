@@ -5,12 +5,12 @@ import type { NetworkJson } from '../../../lib/api/network.ts';
 import type { InputArguments } from '../../../lib/api/request.ts';
 import { handOver } from '../../../lib/hand-over.ts';
 import { api, type RequestOptions } from '../../api/client.ts';
-import { changes, returns } from '../../api/live.ts';
-import { beCalled, openSession, session } from '../../api/session.ts';
+import { changes, reconnections } from '../../api/live.ts';
+import { setProfile, openSession, session } from '../../api/session.ts';
 import { computers, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { openFirstOwner } from './person-sheets.tsx';
 import { network as words, settings as page } from '../../locales/later-texts.ts';
@@ -37,20 +37,20 @@ export async function change<H extends How>(
     await handOver({
       status: () => api('GET /api/status'),
       setLeaving: (leaving) => api('POST /api/leave', { body: { leaving } }),
-      onStart: (songs) => tell(words.handingOver(songs)),
+      onStart: (songs) => showToast(words.handingOver(songs)),
     });
   }
   const network = await api(`POST /api/network/${how}` as const, ...input);
   changed.value = { how, network };
   // A login ends with its network. The name goes on.
-  if (user != null && network.open) beCalled(user.name);
+  if (user != null && network.open) setProfile(user.name);
   await openSession();
-  returns.value += 1;
+  reconnections.value += 1;
   changes.network.value += 1;
 }
 
 /** Other computers that are on. */
-export const others = (): number => computers.value.filter(({ isOn, isHere }) => isOn && !isHere).length;
+export const others = (): number => computers.value.filter(({ isOnline, isLocal }) => isOnline && !isLocal).length;
 
 export function ChangeSheet({
   title,
@@ -150,6 +150,6 @@ const JoinSheet = () => (
   </ChangeSheet>
 );
 
-export const openClose = (): void => openSheet(<CloseSheet />);
-export const openOpen = (): void => openSheet(<OpenSheet />);
+export const openMakePrivate = (): void => openSheet(<CloseSheet />);
+export const openMakeOpen = (): void => openSheet(<OpenSheet />);
 export const openJoin = (): void => openSheet(<JoinSheet />);

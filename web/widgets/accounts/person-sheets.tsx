@@ -4,13 +4,13 @@ import type { ComponentChildren } from 'preact';
 import type { UserJson } from '../../../lib/api/users.ts';
 import { comparable, folded } from '../../../lib/typed-names.ts';
 import { api } from '../../api/client.ts';
-import { changes, returns } from '../../api/live.ts';
+import { changes, reconnections } from '../../api/live.ts';
 import { rememberName } from '../../api/names-here.ts';
 import { hasName, logIn, openSession, profile, session } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { NewApp } from './new-app.tsx';
 import { Warning } from './privacy.tsx';
@@ -31,7 +31,7 @@ const RANKS = [
 async function enter(name: string, password: string): Promise<void> {
   await logIn(name, password);
   rememberName(name);
-  returns.value += 1;
+  reconnections.value += 1;
   // The other computers get the new login, too.
   changes.members.value += 1;
 }
@@ -54,7 +54,7 @@ async function renew({ id, name }: UserJson, password: string): Promise<void> {
 
 function NameInput({ value }: { readonly value: string }) {
   const typed = useSignal(value);
-  const profiles = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
+  const profiles = useQuery('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
   const former = profiles.find(({ id, formerAccount }) => formerAccount && id === comparable(folded(typed.value)));
   return (
     <>
@@ -147,7 +147,7 @@ function AddSheet({ name, rank: suggested }: { readonly name: string; readonly r
   const add = async (typed: { readonly name: string; readonly password: string }): Promise<void> => {
     const end = rank.value === 'guest' && days.value > 0 ? { days: days.value } : {};
     await api('POST /api/users/add', { body: { ...typed, rank: rank.value, ...end } });
-    tell(words.added(typed.name));
+    showToast(words.added(typed.name));
   };
   return (
     <FormSheet title={suggested === 'guest' ? words.letGuestIn : words.add} action={words.add} onSend={add}>
@@ -217,7 +217,7 @@ const PasswordSheet = ({ user, isMe }: { readonly user: UserJson; readonly isMe:
     action={words.newPassword}
     onSend={async ({ password }) => {
       await (isMe ? renew(user, password) : api('POST /api/users/password', { body: { user: user.id, password } }));
-      tell(words.changed(user.name));
+      showToast(words.changed(user.name));
     }}
   >
     <p class="soft">{isMe ? words.endsYours : words.endsLogins}</p>

@@ -2,13 +2,13 @@
 import type { PrivacyJson } from '../../../lib/api/plays.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { tellTrouble } from '../../components/toast.tsx';
+import { useQuery } from '../../api/use-query.ts';
+import { showError } from '../../components/toast.tsx';
 import './privacy.css';
 import { privacy as words } from '../../locales/later-texts.ts';
 
 export const usePrivacy = (): PrivacyJson | undefined =>
-  useAnswer('GET /api/privacy', { query: { profile: profile.value } }, ['privacy', 'accounts', 'members', 'network'])
+  useQuery('GET /api/privacy', { query: { profile: profile.value } }, ['privacy', 'accounts', 'members', 'network'])
     .value.value;
 
 export const Warning = ({ text }: { readonly text: string }) => (
@@ -36,7 +36,7 @@ export function PrivateListening() {
   if (privacy === undefined) return null;
   if (!privacy.available) return <p class="private-listening soft small">{words.needsAccounts}</p>;
   const save = (privateListening: boolean): void =>
-    void api('POST /api/privacy', { body: { profile: profile.value, privateListening } }).catch(tellTrouble);
+    void api('POST /api/privacy', { body: { profile: profile.value, privateListening } }).catch(showError);
   return (
     <div class="private-listening">
       <label class="line">

@@ -8,16 +8,16 @@ import { device as here } from '../../api/this-device.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { tell, tellTrouble } from '../../components/toast.tsx';
+import { showToast, showError } from '../../components/toast.tsx';
 import { titleOf } from '../../components/names.ts';
 import { isAtParty, party } from '../../state/player/party.ts';
 import { devices as words, party as partyWords } from '../../locales/texts.ts';
 import { current, isPlaying } from '../../state/player/now.ts';
-import { soundOn } from '../../state/player/player.ts';
-import { control, isMine, isSame, isSameName, queues, shown, sounding } from '../../state/player/shared-queue.ts';
+import { transferPlayback } from '../../state/player/player.ts';
+import { control, isMine, isSame, isSameName, queues, shown, activeDevices } from '../../state/player/shared-queue.ts';
 import { unlessInUse } from '../../state/player/takeover.ts';
 import { number } from '../../locales/format.ts';
-import { askDevices, canSync, devices, nameOfDevice, setLate, volumeOf } from '../../state/player/devices.ts';
+import { refreshDevices, canSync, devices, nameOfDevice, setLatency, volumeOf } from '../../state/player/devices.ts';
 import './devices.css';
 import { VolumeSlider } from './volume-slider.tsx';
 
@@ -39,7 +39,7 @@ function NameField({ device, onClose }: { readonly device: DeviceJson; readonly 
     onClose();
   };
   return (
-    <form class="line" onSubmit={(event) => void save(event).catch(tellTrouble)}>
+    <form class="line" onSubmit={(event) => void save(event).catch(showError)}>
       <label class="field">
         <input
           type="text"
@@ -71,7 +71,7 @@ const Delay = ({ device, name }: { readonly device: DeviceJson; readonly name: s
         aria-label={words.late(name)}
         aria-valuetext={words.lateBy(number(device.lateMs))}
         style={{ '--at': `${50 + (50 * device.lateMs) / LATE_MS_MAX}%` }}
-        onInput={(event) => setLate(device.id, event.currentTarget.valueAsNumber)}
+        onInput={(event) => setLatency(device.id, event.currentTarget.valueAsNumber)}
       />
       <span class="number small">{words.lateBy(number(device.lateMs))}</span>
     </label>
@@ -83,35 +83,35 @@ async function hide(device: DeviceJson): Promise<void> {
     api('POST /api/devices/:id', { params: { id: device.id }, body: { isHidden } });
   await setHidden(true);
   closeSheet();
-  tell(words.isHidden(nameOfDevice(device)), () => setHidden(false));
+  showToast(words.isHidden(nameOfDevice(device)), () => setHidden(false));
 }
 
 function Row({ device }: { readonly device: DeviceJson }) {
   const isNaming = useSignal(false);
   const name = nameOfDevice(device);
-  const isOn = sounding.value.includes(device.id);
+  const isOn = activeDevices.value.includes(device.id);
   const other = otherQueueOn(device.id);
   const isEmpty = current.value === undefined;
   const move = (): void => {
     closeSheet();
     // Moving someone else's music takes it away from where they are listening.
     const isBorrowed = !isMine(shown.peek()) && !isAtParty.peek() && !isOn;
-    const affected = isBorrowed ? [device.id, ...sounding.peek()] : [device.id];
-    unlessInUse({ devices: affected, isMove: !isBorrowed }, () => soundOn([device.id]));
+    const affected = isBorrowed ? [device.id, ...activeDevices.peek()] : [device.id];
+    unlessInUse({ devices: affected, isMove: !isBorrowed }, () => transferPlayback([device.id]));
   };
   const addOrRemove = (): void => {
-    const others = sounding.value.filter((id) => id !== device.id);
-    if (isOn) soundOn(others);
-    else unlessInUse({ devices: [device.id], isMove: true }, () => soundOn([...others, device.id]));
+    const others = activeDevices.value.filter((id) => id !== device.id);
+    if (isOn) transferPlayback(others);
+    else unlessInUse({ devices: [device.id], isMove: true }, () => transferPlayback([...others, device.id]));
   };
   const takeControl = (queue: QueueJson): void => {
-    control(queue).then(closeSheet, tellTrouble);
+    control(queue).then(closeSheet, showError);
   };
-  const isTogether = isOn && !isEmpty && sounding.value.length > 1;
+  const isTogether = isOn && !isEmpty && activeDevices.value.length > 1;
   const off = isTogether && device.offMs !== null ? number(Math.round(Math.abs(device.offMs) * 10) / 10) : undefined;
   const state = off !== undefined ? words.inStep(off) : isPlaying.value ? words.soundsNow : words.selected;
   const what = other?.song ? words.playsThere(other.person, titleOf(other.song)) : isOn ? state : words.nothing;
-  const canAddOrRemove = isOn ? sounding.value.length > 1 : canSync([device.id, ...sounding.value]);
+  const canAddOrRemove = isOn ? activeDevices.value.length > 1 : canSync([device.id, ...activeDevices.value]);
   return (
     <li class={`device ${isOn && !isEmpty ? 'is-on' : ''}`}>
       <div class="line">
@@ -158,7 +158,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
           {isTogether && canSync([device.id]) && <Delay device={device} name={name} />}
           {device.isNetworkSpeaker && (
             <p class="device-more">
-              <Button onClick={() => void hide(device).catch(tellTrouble)}>{words.hide}</Button>
+              <Button onClick={() => void hide(device).catch(showError)}>{words.hide}</Button>
             </p>
           )}
         </>
@@ -178,8 +178,8 @@ function Row({ device }: { readonly device: DeviceJson }) {
 function DevicesSheet() {
   // Devices drift from their step all the time.
   useEffect(() => {
-    askDevices();
-    const timer = setInterval(askDevices, LOOK_MS);
+    refreshDevices();
+    const timer = setInterval(refreshDevices, LOOK_MS);
     return () => clearInterval(timer);
   }, []);
   // Guests play on devices that they brought along.

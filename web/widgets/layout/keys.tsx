@@ -1,11 +1,11 @@
 // Global keyboard shortcuts. "?" lists them.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
-import { recordingOf, toggleLove } from '../../state/library/marks.ts';
+import { recordingOf, toggleLike } from '../../state/library/marks.ts';
 import { addToPlaylist } from '../song-list/song-menu.ts';
 import { navigate } from '../../components/navigate.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { undoTold } from '../../components/toast.tsx';
+import { undoToast } from '../../components/toast.tsx';
 import { toggleLarge, toggleQueue } from '../player/queue-panel.tsx';
 import { pressPlay } from '../../state/player/any-music.ts';
 import { current } from '../../state/player/now.ts';
@@ -70,14 +70,14 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   'Shift ArrowLeft': previous,
   'Shift ArrowRight': next,
   '/': goToSearch,
-  l: onCurrent((song) => toggleLove('songs', recordingOf(song))),
+  l: onCurrent((song) => toggleLike('songs', recordingOf(song))),
   a: onCurrent((song) => addToPlaylist([song])),
   q: toggleQueue,
   w: toggleLarge,
   h: () => navigate('/house'),
   '?': showKeys,
   Escape: () => location.pathname === '/playing' && toggleLarge(),
-  'Ctrl z': undoTold,
+  'Ctrl z': undoToast,
 };
 
 /** Whether keys belong to a field. Space and arrows choose in boxes and round buttons too. */

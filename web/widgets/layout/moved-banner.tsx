@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { isConnected } from '../../api/live.ts';
 import { handover, machines } from '../../api/machines.ts';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { movedBanner as words } from '../../locales/texts.ts';
 import { moveTo } from '../../state/player/move.ts';
 
@@ -30,7 +30,7 @@ export function MovedBanner(): VNode | null {
   return (
     <div class="network-banner progress-banner" role="status">
       <strong>{words.title}</strong> {words.more}
-      <button type="button" onClick={() => void moveTo(current.url).catch(tellTrouble)}>
+      <button type="button" onClick={() => void moveTo(current.url).catch(showError)}>
         {words.move(current.name)}
       </button>
     </div>

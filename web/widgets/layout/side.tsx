@@ -1,19 +1,19 @@
 // The main navigation: a sidebar on large screens, and tabs on phones.
 import { useLocation } from 'preact-iso';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { profile, isGuest } from '../../api/session.ts';
 import { computers } from '../../api/status.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
-import { later } from '../../components/later.ts';
+import { lazyModule } from '../../components/later.ts';
 import { openSheet } from '../../components/sheet.tsx';
 import { party } from '../../state/player/party.ts';
 import { common, frame as words, party as partyWords } from '../../locales/texts.ts';
 import { Person } from '../../components/person.tsx';
 import { AccountButton } from '../profiles/account-button.tsx';
 import { SearchField } from './search-field.tsx';
-import { Mark } from './mark.tsx';
+import { Logo } from './mark.tsx';
 import './side.css';
 import { SmallHouse } from './small-house.tsx';
 
@@ -48,14 +48,14 @@ const places = (): readonly Place[] => [
 ];
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
 
-const sheets = later(() => import('../playlists/new-sheet.tsx'));
+const sheets = lazyModule(() => import('../playlists/new-sheet.tsx'));
 const newPlaylist = async (): Promise<void> => {
   const { newSheet } = await sheets();
   openSheet(newSheet());
 };
 
 function Playlists({ path }: { readonly path: string }) {
-  const lists = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
+  const lists = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
   return (
     <nav class="side-lists" aria-label={common.playlistsPage}>
       <h2>
@@ -75,15 +75,16 @@ function Playlists({ path }: { readonly path: string }) {
   );
 }
 
-const countOn = (): string => words.on(computers.value.filter(({ isOn }) => isOn).length, computers.value.length);
+const countOn = (): string =>
+  words.on(computers.value.filter(({ isOnline }) => isOnline).length, computers.value.length);
 
-export function Side() {
+export function Sidebar() {
   const { path } = useLocation();
   return (
     <>
       <aside class="side wide">
         <div class="brand">
-          <Mark />
+          <Logo />
           <span>spotify-peer</span>
           <AccountButton />
         </div>
@@ -115,7 +116,7 @@ export function Side() {
         </a>
       </aside>
       <header class="top slim">
-        <Mark />
+        <Logo />
         <AccountButton />
       </header>
     </>
@@ -148,7 +149,7 @@ export function Tabs() {
 }
 
 /** Links to the other library pages, on phones. */
-export function Shelves() {
+export function LibraryTabs() {
   const { path } = useLocation();
   return (
     <nav class="shelves slim" aria-label={words.library}>

@@ -1,5 +1,5 @@
 // The house in small: a window for each computer. A lit window is on, a yellow one makes sound.
-import { rooms, sounds } from '../../api/rooms.ts';
+import { rooms, isPlayingAudio } from '../../api/rooms.ts';
 
 const WIDTH = 124;
 const HEIGHT = 54;
@@ -14,7 +14,7 @@ export function SmallHouse() {
       <path fill="var(--ground)" d="M30 118V52H18L106 8l26 13V8h14v20l48 24h-12v66z" />
       {Array.from({ length: columns * rows }, (_, i) => {
         const room = all[i];
-        const light = !room?.isOn ? '#0b1a20' : sounds(room) ? 'var(--lamp)' : '#7d9ca4';
+        const light = !room?.isOnline ? '#0b1a20' : isPlayingAudio(room) ? 'var(--lamp)' : '#7d9ca4';
         const [x, y] = [44 + (i % columns) * width, 56 + Math.floor(i / columns) * height];
         return <path key={i} fill={light} d={`M${x + 2} ${y + 2}h${width - 4}v${height - 4}h${4 - width}z`} />;
       })}

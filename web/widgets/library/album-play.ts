@@ -7,16 +7,16 @@ import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { resumeChapter } from '../../state/player/bookmarks.ts';
-import { playWhenHere } from '../../state/player/player.ts';
+import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { isLoved, toggleLove, withoutHidden } from '../../state/library/marks.ts';
+import { isLiked, toggleLike, withoutHidden } from '../../state/library/marks.ts';
 import { addToPlaylist, addToQueue, correct, playNext } from '../song-list/song-menu.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
 
 /** Plays an album of which only the cover is on the page. */
 export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
-  playWhenHere(
+  playWhenLoaded(
     api('GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
       const songs = withoutHidden(tracks);
       return { songs, source: sourceOf(album), isShuffled: false, ...resumeChapter(songs) };
@@ -37,8 +37,8 @@ export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): Men
     ...everywhere,
     {
       icon: 'heart',
-      text: isLoved(album.id) ? words.loveNoMore : common.love,
-      act: () => toggleLove('albums', album.id),
+      text: isLiked(album.id) ? words.loveNoMore : common.love,
+      act: () => toggleLike('albums', album.id),
     },
     { icon: 'list', text: words.addToPlaylist, act: () => addToPlaylist(tracks) },
     { icon: 'pen', text: words.correct, act: () => correct(tracks) },

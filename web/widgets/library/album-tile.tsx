@@ -3,7 +3,7 @@ import type { AlbumJson } from '../../../lib/api/library.ts';
 import { Tile } from '../../components/lists/tile.tsx';
 import { common } from '../../locales/texts.ts';
 import { playAlbum, sourceOf } from './album-play.ts';
-import { PlayLamp } from './play-lamp.tsx';
+import { PlayButton } from './play-lamp.tsx';
 
 /** @param detail what stands below the name. Default: the artist. */
 export function AlbumTile({
@@ -16,7 +16,7 @@ export function AlbumTile({
   const source = sourceOf(album);
   return (
     <Tile href={source.href} name={album.name} detail={detail} cover={album.cover}>
-      <PlayLamp isOnCover source={source} play={() => playAlbum(album)} />
+      <PlayButton isOnCover source={source} play={() => playAlbum(album)} />
     </Tile>
   );
 }

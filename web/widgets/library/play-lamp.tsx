@@ -1,6 +1,6 @@
 // The play button of an album, an artist, a genre or a playlist. It pauses while their songs are playing.
-import { Button, Lamp } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { Button, RoundButton } from '../../components/controls.tsx';
+import { showError } from '../../components/toast.tsx';
 import { isPlaying, queue } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
@@ -11,7 +11,7 @@ const attempt = async (work: () => unknown): Promise<void> => {
   try {
     await work();
   } catch (error) {
-    tellTrouble(error);
+    showError(error);
   }
 };
 
@@ -23,18 +23,18 @@ interface PlayLampProps {
   readonly play: () => unknown;
 }
 
-export function PlayLamp({ source, disabled = false, isOnCover = false, play }: PlayLampProps) {
+export function PlayButton({ source, disabled = false, isOnCover = false, play }: PlayLampProps) {
   const isHere = queue.value.source.href === source.href;
   const sounds = isHere && isPlaying.value;
   const press = (): unknown => (isHere ? toggle() : attempt(play));
   if (!isOnCover)
     return (
-      <Lamp isPlaying={sounds} disabled={disabled} onClick={press}>
+      <RoundButton isPlaying={sounds} disabled={disabled} onClick={press}>
         {sounds ? common.pause : common.play}
-      </Lamp>
+      </RoundButton>
     );
   const label = sounds ? common.pause : words.playNow(source.name);
-  return <Lamp class={sounds ? 'sounds' : ''} isPlaying={sounds} aria-label={label} onClick={press} />;
+  return <RoundButton class={sounds ? 'sounds' : ''} isPlaying={sounds} aria-label={label} onClick={press} />;
 }
 
 interface PlayButtonsProps {
@@ -46,7 +46,7 @@ interface PlayButtonsProps {
 /** The play and shuffle buttons. */
 export const PlayButtons = ({ source, disabled = false, play }: PlayButtonsProps) => (
   <>
-    <PlayLamp source={source} disabled={disabled} play={() => play(false)} />
+    <PlayButton source={source} disabled={disabled} play={() => play(false)} />
     <Button icon="shuffle" disabled={disabled} onClick={() => void attempt(() => play(true))}>
       {common.shuffle}
     </Button>

@@ -1,6 +1,6 @@
 // The latest of what happened, for the page of the house.
 import { useMemo } from 'preact/hooks';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import type { QueryOf } from '../../api/client.ts';
 import { EntryLine } from './entry.tsx';
 import { kindsOf } from './kinds.ts';
@@ -13,7 +13,7 @@ const ASKED = 60;
 const QUERY: QueryOf<'GET /api/log'> = { names: true, kinds: kindsOf(), last: ASKED };
 
 export function LatestEvents() {
-  const { value } = useAnswer('GET /api/log', { query: QUERY }, ['userData', 'members']).value;
+  const { value } = useQuery('GET /api/log', { query: QUERY }, ['userData', 'members']).value;
   const entries = useMemo(() => entriesOf([...(value?.events ?? [])].reverse()).slice(0, SHOWN), [value]);
   if (entries.length === 0) return null;
   return (

@@ -3,14 +3,14 @@
 import type { EventJson } from '../../../lib/api/log.ts';
 import { placeOf } from './place.ts';
 import type { Group, Read, Sentence } from './sentence.ts';
-import { type Telling, TELLINGS } from './tellings.ts';
+import { type EventFormat, EVENT_FORMATS } from './tellings.ts';
 
 export interface Entry {
   /** Place of its first event, which stays the same when more happens. */
   readonly place: string;
   /** The latest first. */
   readonly events: readonly EventJson[];
-  readonly icon: Telling['icon'];
+  readonly icon: EventFormat['icon'];
   /** Person who did it; undefined for what computers do, and where only the computer is known. */
   readonly person: string | undefined;
   readonly sentence: Sentence;
@@ -54,7 +54,7 @@ export function entriesOf(events: readonly EventJson[], former?: ReadonlyMap<str
   const groups: { readonly together: string; readonly group: [Read, ...Read[]] }[] = [];
   for (const read of readAll(events, former)) {
     const { kind } = read.event;
-    const values = Object.hasOwn(TELLINGS, kind) ? TELLINGS[kind]?.together(read) : undefined;
+    const values = Object.hasOwn(EVENT_FORMATS, kind) ? EVENT_FORMATS[kind]?.together(read) : undefined;
     if (values === undefined) continue;
     const together = JSON.stringify(values);
     const last = groups.at(-1);
@@ -66,7 +66,7 @@ export function entriesOf(events: readonly EventJson[], former?: ReadonlyMap<str
 
 function entryOf(group: Group): Entry {
   const [{ event, isEdit }] = group;
-  const { icon, sentence: tell } = TELLINGS[event.kind] as Telling;
+  const { icon, sentence: tell } = EVENT_FORMATS[event.kind] as EventFormat;
   const sentence = tell(group);
   const who = sentence.parts['who'];
   const events = group.map((read) => read.event);

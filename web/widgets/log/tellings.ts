@@ -22,14 +22,14 @@ import {
 } from './sentence.ts';
 import type { Job } from '../../api/rooms.ts';
 
-export interface Telling {
+export interface EventFormat {
   readonly icon: IconName;
   /** Neighbours with equal values are told together. Undefined: this version does not understand the event. */
   together(read: Read): readonly unknown[] | undefined;
   sentence(group: Group): Sentence;
 }
 
-const listening = (icon: IconName, text: string): Telling => ({
+const listening = (icon: IconName, text: string): EventFormat => ({
   icon,
   together: ({ event }) =>
     event.deleted || textIn(event, 'song') === undefined ? undefined : [event.kind, event['profile']],
@@ -37,7 +37,7 @@ const listening = (icon: IconName, text: string): Telling => ({
 });
 
 /** Somebody marks songs, albums or artists, or takes the mark back. */
-const marking = (icon: IconName, text: (event: EventJson) => string, undone: string): Telling => ({
+const marking = (icon: IconName, text: (event: EventJson) => string, undone: string): EventFormat => ({
   icon,
   together: ({ event }) =>
     personOf(event) === undefined || textIn(event, 'id') === undefined
@@ -51,7 +51,7 @@ const marking = (icon: IconName, text: (event: EventJson) => string, undone: str
 
 /** An event that has a sentence of its own.
  *  @param undone text for the deletion; without one, that is not told */
-const alone = (icon: IconName, needs: string, sentence: (read: Read) => Sentence, undone?: string): Telling => ({
+const alone = (icon: IconName, needs: string, sentence: (read: Read) => Sentence, undone?: string): EventFormat => ({
   icon,
   together: ({ event }) => {
     const isTold = event.deleted ? undone !== undefined : event[needs] !== undefined;
@@ -63,7 +63,7 @@ const alone = (icon: IconName, needs: string, sentence: (read: Read) => Sentence
   },
 });
 
-const item: Telling = {
+const item: EventFormat = {
   icon: 'list',
   together: ({ event, isEdit }) => {
     if (!event.deleted && textIn(event, 'song') === undefined) return undefined;
@@ -91,7 +91,7 @@ function playlistSentence(read: Read): Sentence {
   return say(words.renamed, { ...parts, before: formerly === undefined ? say(words.aPlaylist) : { name: formerly } });
 }
 
-const correction: Telling = {
+const correction: EventFormat = {
   icon: 'pen',
   together: ({ event }) => [event.kind, event.deleted ? event.origin : event['profile'], event.deleted],
   sentence: (group) => {
@@ -118,14 +118,14 @@ const LOSSES = new Map<unknown, string>([
 function jobIn(event: EventJson) {
   const [job, why, from, to] =
     event.kind === 'election'
-      ? ['caretaker', event['reason'], 'before', 'coordinator']
+      ? ['coordinator', event['reason'], 'before', 'coordinator']
       : [String(event['role']), event['why'], 'from', 'to'];
   const isLost = event[from] != null && LOSSES.has(why);
   return { event, job: jobs[job as Job]?.[0].toLowerCase(), why, from, to, isLost };
 }
 
 /** Jobs go from a computer to others, or begin. */
-const job: Telling = {
+const job: EventFormat = {
   icon: 'door',
   together: ({ event }) => {
     const { job: name, from, to, isLost } = jobIn(event);
@@ -133,7 +133,7 @@ const job: Telling = {
     return isLost ? ['from', event[from]] : ['to', event[to]];
   },
   sentence: (group) => {
-    // The caretaker comes first, because it hands out the other jobs.
+    // The coordinator comes first, because it hands out the other jobs.
     const moves = group.map(({ event }) => jobIn(event)).reverse();
     const [{ event, from, why, isLost }] = moves as [(typeof moves)[number]];
     const names = [...new Set(moves.map((move) => move.job))];
@@ -144,10 +144,10 @@ const job: Telling = {
   },
 };
 
-const account = (text: (event: EventJson) => string): Telling =>
+const account = (text: (event: EventJson) => string): EventFormat =>
   alone('key', 'accountName', ({ event }) => say(text(event), { who: nameIn(event, 'accountName', '') }));
 
-export const TELLINGS: Readonly<Record<string, Telling>> = {
+export const EVENT_FORMATS: Readonly<Record<string, EventFormat>> = {
   play: listening('song', words.heard),
   skip: listening('next', words.skipped),
   star: marking('heart', () => words.loves, words.lovesNoMore),

@@ -1,12 +1,12 @@
 // Announces the new mixes, once a day for each person in this browser.
 import { effect } from '@preact/signals';
 import { api } from '../../api/client.ts';
-import { returns } from '../../api/live.ts';
+import { reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isIn, profile } from '../../api/session.ts';
+import { hasAccess, profile } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { nameOf } from '../recommendations/mixes-shelf.tsx';
-import { tellLater } from '../../components/toast.tsx';
+import { queueToast } from '../../components/toast.tsx';
 import { isWanted } from './choice.ts';
 import { notices as words } from '../../locales/later-texts.ts';
 
@@ -16,18 +16,18 @@ const LOOK_MS = 30 * 60_000;
 
 const look = oneAtATime(async () => {
   const person = profile.peek();
-  if (document.hidden || !isIn.peek()) return;
+  if (document.hidden || !hasAccess.peek()) return;
   const { day, mixes } = await api('GET /api/mixes', { query: { profile: person } });
   const told = storedJson<Readonly<Record<string, string>>>(STORED) ?? {};
   if (told[person] === day || mixes.length === 0) return;
   store(STORED, JSON.stringify({ ...told, [person]: day }));
   // On the first visit everything is new.
-  if (told[person] !== undefined && isWanted('mixes')) tellLater(words.mixes(mixes.map(nameOf)));
+  if (told[person] !== undefined && isWanted('mixes')) queueToast(words.mixes(mixes.map(nameOf)));
 });
 
 setInterval(look, LOOK_MS);
 
 effect(() => {
-  void [returns.value, profile.value];
-  if (isIn.value) look();
+  void [reconnections.value, profile.value];
+  if (hasAccess.value) look();
 });

@@ -6,10 +6,10 @@ import type { SafeJson } from '../../../lib/api/copies.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isIn, profile } from '../../api/session.ts';
+import { hasAccess, profile } from '../../api/session.ts';
 import { nameOf } from '../../api/status.ts';
 import { store, storedJson } from '../../api/stored.ts';
-import { tellLater } from '../../components/toast.tsx';
+import { queueToast } from '../../components/toast.tsx';
 import { isWanted } from './choice.ts';
 import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
 import { notices as words } from '../../locales/later-texts.ts';
@@ -71,7 +71,7 @@ function lookWithin(ms: number): void {
 }
 
 const look = oneAtATime(async () => {
-  if (document.hidden || !isIn.value) return;
+  if (document.hidden || !hasAccess.value) return;
   const person = profile.value;
   const safe = await api('GET /api/safe');
   let albums = await albumsBy(SOME);
@@ -92,22 +92,22 @@ const look = oneAtATime(async () => {
   const { known: knowsAll, due, nextMs } = learnTroubles(knowsAlbums, troubles, Date.now());
   store(STORED, JSON.stringify({ ...all, [person]: knowsAll }));
   if (nextMs !== undefined) lookWithin(nextMs);
-  if (added.length > 0 && isWanted('music')) tellLater(musicOf(added));
-  if (due.includes(ALONE) && isWanted('alone')) tellLater(words.alone(safe.songs['1'] ?? 0));
+  if (added.length > 0 && isWanted('music')) queueToast(musicOf(added));
+  if (due.includes(ALONE) && isWanted('alone')) queueToast(words.alone(safe.songs['1'] ?? 0));
   const folders = safe.foldersMissing.filter(({ id }) => due.includes(id));
-  if (folders.length > 0 && isWanted('folder')) tellLater(words.folder(folders.map(({ name }) => name)));
+  if (folders.length > 0 && isWanted('folder')) queueToast(words.folder(folders.map(({ name }) => name)));
 });
 
 let isFirst = true;
 effect(() => {
   void profile.value;
   for (const kind of KINDS) void changes[kind].value;
-  if (!isIn.value) return;
+  if (!hasAccess.value) return;
   lookIn(isFirst ? 0 : QUIET_MS);
   isFirst = false;
 });
 
 effect(() => {
   for (const kind of OTHER_KINDS) void changes[kind].value;
-  if (isIn.value) lookWithin(SELDOM_MS);
+  if (hasAccess.value) lookWithin(SELDOM_MS);
 });

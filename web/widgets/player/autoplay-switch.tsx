@@ -2,8 +2,8 @@
 import type { VNode } from 'preact';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { tellTrouble } from '../../components/toast.tsx';
+import { useQuery } from '../../api/use-query.ts';
+import { showError } from '../../components/toast.tsx';
 import { removeEntries } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
 import { autoplayed } from '../../state/player/queue.ts';
@@ -11,11 +11,11 @@ import { player as words } from '../../locales/texts.ts';
 
 export function AutoplaySwitch(): VNode {
   const query = { profile: profile.value };
-  const setting = useAnswer('GET /api/autoplay', { query }, ['playing']).value.value;
+  const setting = useQuery('GET /api/autoplay', { query }, ['playing']).value.value;
   const change = (isOn: boolean): void => {
     api('POST /api/autoplay', { body: { ...query, isOn } })
       .then(() => isOn || removeEntries(autoplayed(queue.peek()).map(({ id }) => id)))
-      .catch(tellTrouble);
+      .catch(showError);
   };
   return (
     <label class="line">

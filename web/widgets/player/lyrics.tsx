@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { LyricsJson } from '../../../lib/api/artwork.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { type Answer, useAnswer } from '../../api/use-query.ts';
+import { type QueryResult, useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { useRowKeys } from '../../components/lists/row-keys.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
@@ -45,11 +45,11 @@ function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
   );
 }
 
-function useLyrics(song: SongJson): Answer<LyricsJson> {
-  return useAnswer('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
+function useLyrics(song: SongJson): QueryResult<LyricsJson> {
+  return useQuery('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
 }
 
-function Lyrics({ value: lyrics, error }: Answer<LyricsJson>): VNode {
+function Lyrics({ value: lyrics, error }: QueryResult<LyricsJson>): VNode {
   if (lyrics === undefined) return error === undefined ? <div /> : <p class="soft">{words.noLyrics}</p>;
   if (lyrics.synced) return <TimedLines lines={lyrics.lines} />;
   return (
@@ -71,7 +71,7 @@ function LyricsSheet(): VNode {
   );
 }
 
-export function Words({ song }: { readonly song: SongJson }): VNode {
+export function SongLyrics({ song }: { readonly song: SongJson }): VNode {
   const answer = useLyrics(song);
   return (
     <>

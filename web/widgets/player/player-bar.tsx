@@ -1,12 +1,12 @@
 // The player at the foot of every page.
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { elsewhere, loudest } from '../../state/player/devices.ts';
+import { elsewhere, volumeDevice } from '../../state/player/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
 import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
 import { devices, player as words } from '../../locales/texts.ts';
 import { isGuest } from '../../api/session.ts';
-import { LoveButton } from '../library/love-button.tsx';
+import { LikeButton } from '../library/love-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
 import { addToPlaylist, songMenuOf } from '../song-list/song-menu.ts';
 import { IconButton } from '../../components/controls.tsx';
@@ -19,9 +19,9 @@ import './player-bar.css';
 import { Controls } from './player-controls.tsx';
 import { current } from '../../state/player/now.ts';
 import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
-import { SeekLine } from './seek-line.tsx';
+import { SeekBar } from './seek-line.tsx';
 import { SleepButton } from './sleep-button.tsx';
-import { NewSource, SaidSource, Source } from './source.tsx';
+import { NewSource, SourceAnnouncement, Source } from './source.tsx';
 
 const Playing = ({ song }: { readonly song: SongJson }) => (
   <div class="playing-song" onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}>
@@ -40,7 +40,7 @@ const Playing = ({ song }: { readonly song: SongJson }) => (
     </div>
     {!isGuest.value && (
       <span class="line wide">
-        <LoveButton kind="songs" id={recordingOf(song)} label={words.loveSong} />
+        <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />
         <IconButton icon="list" label={words.addToPlaylist} onClick={() => void addToPlaylist([song])} />
       </span>
     )}
@@ -64,9 +64,9 @@ export function PlayerBar() {
   const isLarge = path === '/playing';
   return (
     <footer class="player night" aria-label={words.player}>
-      <SeekLine />
+      <SeekBar />
       {isEmpty ? <Nothing /> : <Playing song={song} />}
-      <SaidSource />
+      <SourceAnnouncement />
       <IconButton
         icon="speaker"
         class="slim"
@@ -86,8 +86,8 @@ export function PlayerBar() {
         <IconButton icon="words" label={words.lyrics} aria-pressed={isLarge} disabled={isEmpty} onClick={toggleLarge} />
         <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
         <SleepButton />
-        <MuteButton device={loudest.value} label={words.mute} />
-        <VolumeSlider device={loudest.value} label={words.volume} />
+        <MuteButton device={volumeDevice.value} label={words.mute} />
+        <VolumeSlider device={volumeDevice.value} label={words.volume} />
       </div>
     </footer>
   );

@@ -1,5 +1,5 @@
 // Play, back, next, shuffle and repeat.
-import { IconButton, Lamp } from '../../components/controls.tsx';
+import { IconButton, RoundButton } from '../../components/controls.tsx';
 import { common, player as words } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
 import { isAtParty } from '../../state/player/party.ts';
@@ -33,7 +33,7 @@ export function Controls() {
         onClick={() => setShuffled(!isShuffled)}
       />
       <IconButton icon="prev" class="more-control" label={words.back} disabled={isEmpty} onClick={previous} />
-      <Lamp
+      <RoundButton
         isPlaying={isPlaying.value}
         class={isComing ? 'loading' : ''}
         disabled={isEmpty && !hasMusic()}

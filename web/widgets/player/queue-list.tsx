@@ -4,11 +4,11 @@ import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { date, number, timeOfDay } from '../../locales/format.ts';
 import { titleOf } from '../../components/names.ts';
 import { isAtParty } from '../../state/player/party.ts';
-import { keep } from '../../state/playlists/keep.ts';
+import { saveSongsAsPlaylist } from '../../state/playlists/keep.ts';
 import type { List } from '../song-list/list.ts';
 import { SongGrid } from '../song-list/song-grid.tsx';
 import { AutoplaySwitch } from './autoplay-switch.tsx';
@@ -40,7 +40,10 @@ function remove(entries: readonly Entry[]): void {
 
 async function saveAsPlaylist(): Promise<void> {
   const { songs } = await api('GET /api/queues/:person/:id', { params: shown.peek() });
-  await keep(words.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`), songs.slice(0, PLAYLIST_ITEMS_MAX));
+  await saveSongsAsPlaylist(
+    words.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`),
+    songs.slice(0, PLAYLIST_ITEMS_MAX),
+  );
 }
 
 function UpNext(): VNode {
@@ -67,7 +70,7 @@ function UpNext(): VNode {
           <button
             type="button"
             class="link small push"
-            onClick={() => void clearQueue(words.isCleared).catch(tellTrouble)}
+            onClick={() => void clearQueue(words.isCleared).catch(showError)}
           >
             {words.clear}
           </button>
@@ -89,7 +92,7 @@ export function QueueList({ children }: { readonly children?: ComponentChildren 
         <h2>{words.queue}</h2>
         <span class="line push">
           {entries.length > 0 && !isGuest.value && (
-            <button type="button" class="link small" onClick={() => void saveAsPlaylist().catch(tellTrouble)}>
+            <button type="button" class="link small" onClick={() => void saveAsPlaylist().catch(showError)}>
               {words.saveAsPlaylist}
             </button>
           )}

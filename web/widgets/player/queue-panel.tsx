@@ -4,12 +4,12 @@ import type { VNode } from 'preact';
 import { lazy, useLocation } from 'preact-iso';
 import { store, stored } from '../../api/stored.ts';
 import { IconButton } from '../../components/controls.tsx';
-import { later } from '../../components/later.ts';
+import { lazyModule } from '../../components/later.ts';
 import { goBack, navigate } from '../../components/navigate.ts';
 import { player as words } from '../../locales/texts.ts';
 
 const STORED = 'queue panel';
-const load = later(() => import('./queue-list.tsx'));
+const load = lazyModule(() => import('./queue-list.tsx'));
 const QueueList = lazy(() => load().then((module) => module.QueueList));
 
 const wide = matchMedia('(min-width: 1100px)');

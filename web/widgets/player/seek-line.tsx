@@ -9,7 +9,7 @@ import { player as words } from '../../locales/texts.ts';
 /** Heard part of the song. Only this line is drawn again four times a second, and nothing around it. */
 export const Elapsed = () => <>{clock(position.value)}</>;
 
-export function SeekLine() {
+export function SeekBar() {
   /** The position of the thumb during a drag. The player seeks on release. */
   const held = useSignal<number | null>(null);
   const seconds = (current.value?.durationMs ?? 0) / 1000;

@@ -1,12 +1,12 @@
 // The sleep timer button.
 import { IconButton } from '../../components/controls.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { number, timeOfDay } from '../../locales/format.ts';
 import { current, sleep } from '../../state/player/now.ts';
 import { setSleep } from '../../state/player/player.ts';
 import { player as words } from '../../locales/texts.ts';
-import { houseNow } from '../../api/time.ts';
+import { networkNow } from '../../api/time.ts';
 
 const MINUTES = [15, 30, 60];
 
@@ -16,11 +16,11 @@ function stopIn(minutes: number): void {
   // Undo could not bring back an earlier timer.
   const undo = sleep.peek() === null ? stayAwake : undefined;
   setSleep({ afterMs: minutes * 60_000 });
-  tell(words.stopsAt(timeOfDay(Date.now() + minutes * 60_000)), undo);
+  showToast(words.stopsAt(timeOfDay(Date.now() + minutes * 60_000)), undo);
 }
 
 const offLabel = (atMs: number | null): string =>
-  atMs === null ? words.noSleep : words.noSleepLeft(number(Math.max(1, Math.round((atMs - houseNow()) / 60_000))));
+  atMs === null ? words.noSleep : words.noSleepLeft(number(Math.max(1, Math.round((atMs - networkNow()) / 60_000))));
 
 const itemsOf = (): MenuItem[] => [
   ...(sleep.value === null ? [] : [{ icon: 'close', text: offLabel(sleep.value.atMs), act: stayAwake } as const]),

@@ -66,7 +66,7 @@ export const NewSource = () =>
   );
 
 /** Announces a failover to screen readers. */
-export const SaidSource = () => (
+export const SourceAnnouncement = () => (
   <span class="unseen" role="status">
     {told.value && `${words.wentOff(told.value.from.name)}, ${words.nowFrom} ${told.value.to.name}`}
   </span>

@@ -4,20 +4,20 @@ import type { VNode } from 'preact';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { reasonOf } from '../../components/error-message.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { errorMessage } from '../../components/error-message.ts';
 import { profile } from '../../api/session.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
-import { addChosen, canEdit, makePlaylist, isOwn, peopleOf } from '../../state/playlists/making.ts';
+import { addChosen, canEdit, createPlaylist, isOwn, peopleOf } from '../../state/playlists/making.ts';
 import './sheets.css';
 
 export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;
@@ -69,7 +69,7 @@ function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; reado
 function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const typed = useSignal('');
   const ids = songs.map(({ id }) => id);
-  const { value: all, error } = useAnswer(
+  const { value: all, error } = useQuery(
     'GET /api/playlists',
     { query: { song: ids.length === 1 ? ids[0] : undefined } },
     PLAYLIST_TOPICS,
@@ -84,7 +84,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
     closeSheet();
     await addChosen(playlist, ids);
   };
-  const make = async (): Promise<void> => add({ id: await makePlaylist({ name }), name });
+  const make = async (): Promise<void> => add({ id: await createPlaylist({ name }), name });
   const groups = [
     { title: words.ofTheHouse, some: found.filter((one) => !isOwn(one)) },
     { title: words.yours, some: found.filter(isOwn) },
@@ -92,7 +92,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const enter = (event: Event): void => {
     event.preventDefault();
     const [first] = groups.flatMap(({ some }) => some);
-    if (name !== '') (first === undefined ? make() : add(first)).catch(tellTrouble);
+    if (name !== '') (first === undefined ? make() : add(first)).catch(showError);
   };
   return (
     <Sheet title={words.addTitle} onClose={closeSheet}>
@@ -117,24 +117,20 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
               <h3>{title}</h3>
               <ul>
                 {some.map((playlist) => (
-                  <Choice
-                    key={playlist.id}
-                    playlist={playlist}
-                    onChoose={() => void add(playlist).catch(tellTrouble)}
-                  />
+                  <Choice key={playlist.id} playlist={playlist} onChoose={() => void add(playlist).catch(showError)} />
                 ))}
               </ul>
             </section>
           ),
       )}
       {name !== '' && !isTaken && (
-        <button type="button" class="choice" onClick={() => void make().catch(tellTrouble)}>
+        <button type="button" class="choice" onClick={() => void make().catch(showError)}>
           <Icon name="plus" />
           <b class="cut">{words.makeNamed(name)}</b>
         </button>
       )}
       {all !== undefined && found.length === 0 && name === '' && <p class="soft">{words.typeName}</p>}
-      {all === undefined && error !== undefined && <p role="alert">{reasonOf(error)}</p>}
+      {all === undefined && error !== undefined && <p role="alert">{errorMessage(error)}</p>}
     </Sheet>
   );
 }

@@ -4,14 +4,14 @@ import type { VNode } from 'preact';
 import type { ImportedJson } from '../../../lib/api/imports.ts';
 import type { Visibility } from '../../../lib/api/playlists.ts';
 import { api, base64Of } from '../../api/client.ts';
-import { reasonOf } from '../../components/error-message.ts';
+import { errorMessage } from '../../components/error-message.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { VisibilityField } from './details-sheet.tsx';
-import { makePlaylist } from '../../state/playlists/making.ts';
+import { createPlaylist } from '../../state/playlists/making.ts';
 import './sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -36,11 +36,12 @@ function NewSheet() {
     if (isBusy.value) return;
     isBusy.value = true;
     trouble.value = '';
-    await work().catch((error: unknown) => (trouble.value = reasonOf(error)));
+    await work().catch((error: unknown) => (trouble.value = errorMessage(error)));
     isBusy.value = false;
   };
   const isRestricted = visibility.value !== 'collaborative';
-  const make = async (): Promise<void> => open(await makePlaylist({ name: name.value, visibility: visibility.value }));
+  const make = async (): Promise<void> =>
+    open(await createPlaylist({ name: name.value, visibility: visibility.value }));
   const read = async (file: File): Promise<void> => {
     const wanted = name.value.trim();
     const answer = await api('POST /api/playlists/import', {

@@ -1,5 +1,5 @@
 // The loading and error states of the playlist page.
-import { Missing } from '../../components/nothing.tsx';
+import { NotFound } from '../../components/nothing.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { ArchedWindow } from './arched-window.tsx';
@@ -7,7 +7,7 @@ import './playlist.css';
 import './states.css';
 
 export const NoPlaylist = ({ error }: { readonly error: Error }) => (
-  <Missing error={error} title={words.gone} text={words.goneMore} href="/playlists" others={words.allPlaylists} />
+  <NotFound error={error} title={words.gone} text={words.goneMore} href="/playlists" others={words.allPlaylists} />
 );
 
 export const Waiting = () => (

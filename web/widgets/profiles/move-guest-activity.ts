@@ -2,11 +2,11 @@
 import { effect } from '@preact/signals';
 import type { ItemJson } from '../../../lib/api/playlists.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import { api, base64Of, isGone, Refusal, urlOf } from '../../api/client.ts';
-import { ask } from '../../api/machines.ts';
+import { api, base64Of, isNotFound, ApiError, urlOf } from '../../api/client.ts';
+import { fetchWithFailover } from '../../api/machines.ts';
 import { type GuestAction, guestActivity, movingTo, NOBODY, saveGuestActivity } from '../../api/guest-activity.ts';
 import { session } from '../../api/session.ts';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { addable, addSongs } from '../../state/playlists/making.ts';
 import { profiles as words } from '../../locales/texts.ts';
 
@@ -22,7 +22,7 @@ async function movePlaylist(id: string, profile: string): Promise<void> {
   const copy = await api('POST /api/playlists', { body: { profile, name, rules, comment } });
   await addSongs(copy.id, addable(items), { by: profile });
   if (cover !== undefined) {
-    const picture = await (await ask(urlOf('GET /api/covers/:id', { params: { id: cover } }))).blob();
+    const picture = await (await fetchWithFailover(urlOf('GET /api/covers/:id', { params: { id: cover } }))).blob();
     await api('POST /api/playlists/:id/cover', { params: { id: copy.id }, body: { cover: await base64Of(picture) } });
   }
   await api('POST /api/playlists/:id/delete', { params, body: { profile } });
@@ -67,8 +67,8 @@ function withoutReplaced(actions: readonly GuestAction[]): GuestAction[] {
 }
 
 /** Refusals that trying again won't fix, such as a playlist name that the person already uses. */
-const isFinal = (error: unknown): error is Refusal =>
-  error instanceof Refusal && error.status < 500 && error.code !== 'BUSY';
+const isFinal = (error: unknown): error is ApiError =>
+  error instanceof ApiError && error.status < 500 && error.code !== 'BUSY';
 
 async function moveAll(owner: string): Promise<void> {
   const actions = withoutReplaced(guestActivity().actions);
@@ -77,7 +77,7 @@ async function moveAll(owner: string): Promise<void> {
   for (const [i, action] of actions.entries()) {
     await move(action, owner).catch((error: unknown) => {
       if (!isFinal(error)) throw error;
-      isComplete &&= isGone(error);
+      isComplete &&= isNotFound(error);
     });
     saveGuestActivity({ actions: actions.slice(i + 1), owner });
   }
@@ -86,7 +86,7 @@ async function moveAll(owner: string): Promise<void> {
   const guest = { profile: NOBODY };
   if (plays > 0 && (await api('GET /api/history', { query: guest })).plays === plays)
     await api('POST /api/history/forget', { body: guest });
-  tell(isComplete ? words.moved(owner) : words.partlyMoved(owner));
+  showToast(isComplete ? words.moved(owner) : words.partlyMoved(owner));
 }
 
 effect(() => {
@@ -94,5 +94,5 @@ effect(() => {
   if (owner === undefined || !session.value?.open) return;
   movingTo.value = undefined;
   if (comparable(owner) === comparable(NOBODY)) saveGuestActivity({ actions: [] });
-  else moveAll(owner).catch(() => tell(words.moveFailed));
+  else moveAll(owner).catch(() => showToast(words.moveFailed));
 });

@@ -1,10 +1,10 @@
 // A button for each person on an open network.
 import type { VNode } from 'preact';
 import { hasName, NOBODY, profile } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 
 export function ProfileChips({ onChoose }: { readonly onChoose: (name: string) => void }): VNode {
-  const all = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
+  const all = useQuery('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
   const people = all.filter(({ name }) => name !== NOBODY);
   return (
     <>

@@ -1,9 +1,9 @@
 // The dialog for switching to another person, or entering a new name.
 import type { VNode } from 'preact';
 import { guestActivity } from '../../api/guest-activity.ts';
-import { beCalled, hasName } from '../../api/session.ts';
+import { setProfile, hasName } from '../../api/session.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { NameField } from './name-field.tsx';
 import { people } from '../../locales/later-texts.ts';
 import { profiles as words } from '../../locales/texts.ts';
@@ -11,8 +11,8 @@ import { ProfileChips } from './profile-chips.tsx';
 
 function choose(name: string): void {
   closeSheet();
-  beCalled(name);
-  tell(people.nameIs(name));
+  setProfile(name);
+  showToast(people.nameIs(name));
 }
 
 const ProfileSheet = (): VNode => (

@@ -2,18 +2,18 @@
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLocation } from 'preact-iso';
-import { beCalled, hasName, session } from '../../api/session.ts';
+import { setProfile, hasName, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { store, stored } from '../../api/stored.ts';
 import { Button } from '../../components/controls.tsx';
-import { later } from '../../components/later.ts';
+import { lazyModule } from '../../components/later.ts';
 import { isFirstRun } from '../../state/first-run.ts';
 import { chooseProfile } from './account-button.tsx';
 import { ProfileChips } from './profile-chips.tsx';
 import './whos-listening.css';
 import { profiles as words } from '../../locales/texts.ts';
 
-later(() => import('./move-guest-activity.ts'));
+lazyModule(() => import('./move-guest-activity.ts'));
 
 const STORED = 'asked-name';
 /** Pages that ask for a name themselves, or that fill the screen. */
@@ -40,7 +40,7 @@ export function WhosListening(): VNode | null {
         {words.notNow}
       </button>
       <div class="line wrap">
-        <ProfileChips onChoose={beCalled} />
+        <ProfileChips onChoose={setProfile} />
         <Button icon="plus" onClick={chooseProfile}>
           {words.enterName}
         </Button>

@@ -1,7 +1,7 @@
 // Artists whose songs are like those of one artist.
 import type { ArtistJson } from '../../../lib/api/library.ts';
 import type { SuggestionJson } from '../../../lib/api/recommendations.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { sayWhy } from './why.tsx';
@@ -12,9 +12,9 @@ const ARTISTS = 6;
 
 /** Renders nothing if nobody is close.
  *  @param song one of the artist's songs, which speaks for all */
-export function CloseArtists({ artist, song }: { readonly artist: ArtistJson; readonly song: string }) {
+export function SimilarArtists({ artist, song }: { readonly artist: ArtistJson; readonly song: string }) {
   const found =
-    useAnswer(
+    useQuery(
       'GET /api/songs/:id/similar',
       { params: { id: song }, query: { limit: SONGS, profile: profile.value } },
       [],

@@ -1,22 +1,22 @@
 // Whether suggestions may use what somebody hears, and the way to have it forgotten.
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
-import { tell, tellTrouble } from '../../components/toast.tsx';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { showToast, showError } from '../../components/toast.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 import { historySettings as words } from '../../locales/texts.ts';
 
 export function HistoryChoice() {
   const name = profile.value;
-  const known = useAnswer('GET /api/history', { query: { profile: name } }, ['ownPlays']).value.value;
+  const known = useQuery('GET /api/history', { query: { profile: name } }, ['ownPlays']).value.value;
   const forget = async (): Promise<void> => {
     await api('POST /api/history/forget', { body: { profile: name } });
-    tell(words.forgotten);
+    showToast(words.forgotten);
   };
   const ask = (): void => {
     const text = words.forgetMore(known?.plays ?? 0);
-    askFirst({ title: words.forget, text, action: words.forget, act: forget });
+    askToConfirm({ title: words.forget, text, action: words.forget, act: forget });
   };
   return (
     <div class="line wrap">
@@ -28,7 +28,7 @@ export function HistoryChoice() {
           checked={known?.counts ?? true}
           disabled={known === undefined}
           onChange={({ currentTarget }) =>
-            void api('POST /api/history', { body: { profile: name, counts: currentTarget.checked } }).catch(tellTrouble)
+            void api('POST /api/history', { body: { profile: name, counts: currentTarget.checked } }).catch(showError)
           }
         />
         {words.counts}

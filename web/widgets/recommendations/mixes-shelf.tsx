@@ -1,6 +1,6 @@
 // The mixes of the day, on the first page.
 import type { MixesJson } from '../../../lib/api/recommendations.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { ArchedTile } from '../playlists/arched-tile.tsx';
@@ -39,7 +39,7 @@ const Waiting = () => (
 
 /** Renders nothing if the library is too small for mixes. */
 export function MixesShelf() {
-  const { value, error } = useAnswer('GET /api/mixes', { query: { profile: profile.value } }).value;
+  const { value, error } = useQuery('GET /api/mixes', { query: { profile: profile.value } }).value;
   const mixes = value?.mixes ?? (error === undefined ? Array.from({ length: MIXES }, () => undefined) : []);
   if (mixes.length === 0) return null;
   return (

@@ -1,9 +1,9 @@
 // The button that begins a radio.
 import { Button } from '../../components/controls.tsx';
-import { type Beginning, startRadio } from '../../state/player/radio.ts';
+import { type RadioSeed, startRadio } from '../../state/player/radio.ts';
 import { radio as words } from '../../locales/texts.ts';
 
-export const RadioButton = ({ text = words.radio, ...beginning }: Beginning & { readonly text?: string }) => (
+export const RadioButton = ({ text = words.radio, ...beginning }: RadioSeed & { readonly text?: string }) => (
   <Button icon="radio" disabled={beginning.from.length === 0} onClick={() => startRadio(beginning)}>
     {text}
   </Button>

@@ -2,16 +2,16 @@
 import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { isOverTunnel, isRemote, numbers, server } from '../../state/app-login.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { isOverTunnel, isRemote, lanAddress, server } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import './setup.css';
 import { addDevices as words } from '../../locales/later-texts.ts';
 
 export function AddPhone(): VNode | null {
-  const { value: addresses, error } = useAnswer('GET /api/addresses', {}, ['network']).value;
+  const { value: addresses, error } = useQuery('GET /api/addresses', {}, ['network']).value;
   if (addresses === undefined && error === undefined) return null;
-  const url = isRemote.value ? location.origin : (addresses?.[0]?.url ?? numbers.value);
+  const url = isRemote.value ? location.origin : (addresses?.[0]?.url ?? lanAddress.value);
   if (url === undefined || status.value?.network.away) return <p class="soft">{words.noAddress}</p>;
   return (
     <div class="add-phone">

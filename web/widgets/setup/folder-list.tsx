@@ -4,17 +4,17 @@ import type { FolderJson } from '../../../lib/api/computer.ts';
 import { command } from '../../../lib/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { number } from '../../locales/format.ts';
-import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { openFolderPicker } from './folder-picker.tsx';
 
 const remove = ({ path, label }: FolderJson): void =>
-  askFirst({
+  askToConfirm({
     title: words.removeTitle,
     text: words.removeMore(label),
     action: words.remove,
@@ -23,7 +23,7 @@ const remove = ({ path, label }: FolderJson): void =>
 
 /** Needs the computer's own login. @param children more buttons */
 export function FolderList({ children }: { readonly children?: ComponentChildren }): VNode {
-  const { value: folders = [] } = useAnswer('GET /api/folders', {}, ['scan', 'catalog']).value;
+  const { value: folders = [] } = useQuery('GET /api/folders', {}, ['scan', 'catalog']).value;
   return (
     <>
       {folders.length > 0 && (

@@ -4,12 +4,12 @@ import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { TrackJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { useAnswer } from '../../api/use-query.ts';
-import { base64Of, Refusal } from '../../api/client.ts';
-import { reasonOf } from '../../components/error-message.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { base64Of, ApiError } from '../../api/client.ts';
+import { errorMessage } from '../../components/error-message.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { correctPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import './correct-sheet.css';
@@ -21,7 +21,7 @@ import {
   idsOf,
   restore,
   type Tags,
-  takeBack,
+  revertCorrections,
 } from '../../state/library/corrections.ts';
 import { CoverField } from './cover-field.tsx';
 
@@ -78,7 +78,7 @@ function TagField({ field, label, before, typed, onType }: TagFieldProps) {
 }
 
 function troubleOf(error: unknown): string {
-  return error instanceof Refusal && error.code === 'BAD_FILE' ? words.noPicture : reasonOf(error);
+  return error instanceof ApiError && error.code === 'BAD_FILE' ? words.noPicture : errorMessage(error);
 }
 
 interface FormProps {
@@ -121,13 +121,13 @@ function CorrectForm({ songs, earlier }: FormProps) {
         await correctTags(ids, { ...shared, ...(cover !== undefined && { cover }) });
       for (const { song, tags } of own) await correctTags(idsOf([song]), tags);
       close();
-      tell(words.saved(songs.length), () => restore(ids, earlier));
+      showToast(words.saved(songs.length), () => restore(ids, earlier));
     });
   const undo = (of: readonly string[]): Promise<void> =>
     attempt(async () => {
-      await takeBack(of);
+      await revertCorrections(of);
       close();
-      tell(words.takenBack, () => correctAgain(earlier.filter(({ songId }) => of.includes(songId))));
+      showToast(words.takenBack, () => correctAgain(earlier.filter(({ songId }) => of.includes(songId))));
     });
 
   return (
@@ -211,9 +211,9 @@ function CorrectForm({ songs, earlier }: FormProps) {
 function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJson)[] }) {
   const single = songs.length === 1 ? songs[0] : undefined;
   const isWhole = useSignal(false);
-  const album = useAnswer('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
+  const album = useQuery('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
     .value.value;
-  const corrections = useAnswer('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
+  const corrections = useQuery('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
   // A track knows the other encodings of its song.
   const track = album?.tracks.find(({ id, versions }) => id === single?.id || versions.includes(single?.id ?? ''));
   const wanted = isWhole.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;

@@ -1,5 +1,5 @@
 // Corrections that some songs had before, by person. Each person can take back their own.
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { Person } from '../../components/person.tsx';
@@ -35,7 +35,7 @@ interface CorrectedBeforeProps {
 }
 
 export function CorrectedBefore({ corrections, onUndo }: CorrectedBeforeProps) {
-  const people = useAnswer('GET /api/profiles', {}, []).value.value;
+  const people = useQuery('GET /api/profiles', {}, []).value.value;
   const labels: Readonly<Record<string, string>> = words.fields;
   const isOwn = (name: string): boolean => name.toLowerCase() === profile.value.toLowerCase();
   return (

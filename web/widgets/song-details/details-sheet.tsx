@@ -2,7 +2,7 @@
 import { Fragment, type VNode } from 'preact';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { clock } from '../../locales/format.ts';
@@ -65,7 +65,7 @@ function Facts({ title, facts }: { readonly title: string; readonly facts: reado
 
 function SongDetailsSheet({ listed }: { readonly listed: SongJson }) {
   // A song in the queue may have been loaded long ago, before it was copied to other computers.
-  const { value: song = listed } = useAnswer('GET /api/songs/:id', { params: { id: listed.id } }).value;
+  const { value: song = listed } = useQuery('GET /api/songs/:id', { params: { id: listed.id } }).value;
   return (
     <Sheet title={words.title} onClose={closeSheet}>
       <div class="song-details">

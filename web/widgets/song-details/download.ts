@@ -1,9 +1,9 @@
 // Downloads a song's original file.
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { refusalOf, urlOf } from '../../api/client.ts';
-import { ask, NoAnswer } from '../../api/machines.ts';
+import { readApiError, urlOf } from '../../api/client.ts';
+import { fetchWithFailover, NoResponseError } from '../../api/machines.ts';
 import { safeName, saveBlob, saveUrl } from '../../components/save.ts';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { titleOf } from '../../components/names.ts';
 import { songDetails as words } from '../../locales/later-texts.ts';
 
@@ -11,14 +11,14 @@ export async function download(song: SongJson): Promise<void> {
   const path = urlOf('GET /api/songs/:id/audio', { params: { id: song.id }, query: { original: true } });
   const name = `${safeName([song.artist, titleOf(song)].filter(Boolean).join(' - '))}.${song.suffix ?? 'mp3'}`;
   // A plain link would neither fail over nor explain why a song is unavailable.
-  const response = await ask(path, { isStream: true });
-  if (!response.ok) throw await refusalOf(response);
-  tell(words.downloading(titleOf(song)));
+  const response = await fetchWithFailover(path, { isStream: true });
+  if (!response.ok) throw await readApiError(response);
+  showToast(words.downloading(titleOf(song)));
   if (new URL(response.url).origin === location.origin) {
     // The browser's own download shows progress, and writes a large file straight to disk.
     await response.body?.cancel();
     return saveUrl(path, name);
   }
   // A link cannot log in to another computer.
-  saveBlob(await response.blob().catch((error: unknown) => Promise.reject(new NoAnswer(error))), name);
+  saveBlob(await response.blob().catch((error: unknown) => Promise.reject(new NoResponseError(error))), name);
 }

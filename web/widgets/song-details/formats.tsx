@@ -1,9 +1,9 @@
 // The encodings of a song, and the computers that have each of them.
 import type { ComputerJson } from '../../../lib/api/machines.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { number, size } from '../../locales/format.ts';
 import { songDetails as words } from '../../locales/later-texts.ts';
 import { songMenu } from '../../locales/texts.ts';
@@ -33,7 +33,7 @@ function Format({ song, computers }: { readonly song: SongJson; readonly compute
         <p class="soft small">{qualityOf(song)}</p>
         {names.length > 0 && <p class="small">{words.storedOn(names.join(', '))}</p>}
       </div>
-      <Button icon="download" class="push" onClick={() => void download(song).catch(tellTrouble)}>
+      <Button icon="download" class="push" onClick={() => void download(song).catch(showError)}>
         {songMenu.download}
       </Button>
     </li>
@@ -41,12 +41,12 @@ function Format({ song, computers }: { readonly song: SongJson; readonly compute
 }
 
 function OtherFormat({ id, computers }: { readonly id: string; readonly computers: readonly ComputerJson[] }) {
-  const { value: song } = useAnswer('GET /api/songs/:id', { params: { id } }).value;
+  const { value: song } = useQuery('GET /api/songs/:id', { params: { id } }).value;
   return song === undefined ? null : <Format song={song} computers={computers} />;
 }
 
 export function Formats({ song }: { readonly song: SongJson }) {
-  const { value: computers = [] } = useAnswer('GET /api/computers', {}, ['members']).value;
+  const { value: computers = [] } = useQuery('GET /api/computers', {}, ['members']).value;
   return (
     <ul class="song-formats">
       <Format song={song} computers={computers} />

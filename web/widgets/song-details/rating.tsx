@@ -2,9 +2,9 @@
 import { useSignal } from '@preact/signals';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
-import { useAnswer } from '../../api/use-query.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { IconButton } from '../../components/controls.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import './rating.css';
 import { songDetails as words } from '../../locales/later-texts.ts';
 
@@ -13,9 +13,7 @@ type Stars = (typeof STARS)[number];
 
 /** Pressing the current rating removes it. */
 export function Rating({ song }: { readonly song: string }) {
-  const { value: saved } = useAnswer('GET /api/ratings', { query: { profile: profile.value, song } }, [
-    'ratings',
-  ]).value;
+  const { value: saved } = useQuery('GET /api/ratings', { query: { profile: profile.value, song } }, ['ratings']).value;
   /** The latest choice. It is shown until a newer response replaces the one that it was made on. */
   const chosen = useSignal<{ readonly rating: Stars | null; readonly over: typeof saved } | null>(null);
   const isPending = chosen.value !== null && chosen.value.over === saved;
@@ -24,7 +22,7 @@ export function Rating({ song }: { readonly song: string }) {
     chosen.value = { rating, over: saved };
     api('POST /api/ratings', { body: { profile: profile.value, song, rating } }).catch((error: unknown) => {
       chosen.value = null;
-      tellTrouble(error);
+      showError(error);
     });
   };
   return (

@@ -3,14 +3,14 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
-import { later } from '../../components/later.ts';
-import { tellTrouble } from '../../components/toast.tsx';
+import { lazyModule } from '../../components/later.ts';
+import { showError } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
-import { love, recordingOf } from '../../state/library/marks.ts';
+import { setLiked, recordingOf } from '../../state/library/marks.ts';
 import { addToQueue } from './song-menu.ts';
 import { titleOf } from '../../components/names.ts';
 
-const making = later(() => import('../../state/playlists/making.ts'));
+const making = lazyModule(() => import('../../state/playlists/making.ts'));
 
 /** A mouse has to move this far before a click becomes a drag. */
 const START_PIXELS = 6;
@@ -57,7 +57,7 @@ function targetAt(x: number, y: number, { songs, grid, onGap }: Dragged): Target
   const href = element.getAttribute('href');
   if (href === null) return into(() => addToQueue(songs));
   if (isGuest.peek()) return undefined;
-  if (href === '/liked') return into(() => love('songs', songs.map(recordingOf), true));
+  if (href === '/liked') return into(() => setLiked('songs', songs.map(recordingOf), true));
   const playlist = /^\/playlists\/(\w+)$/.exec(href)?.[1];
   return playlist === undefined ? undefined : into(() => addToPlaylist(playlist, songs));
 }
@@ -93,7 +93,7 @@ export function drag(down: PointerEvent, begin: () => Dragged): void {
     clearInterval(scrolling);
     label.remove();
     aim(undefined);
-    Promise.resolve(chosen?.drop()).catch(tellTrouble);
+    Promise.resolve(chosen?.drop()).catch(showError);
   };
   const follow = (event: PointerEvent): void => {
     if (event.buttons === 0) return end();

@@ -1,5 +1,5 @@
 // The keys of a song list. Space is left to the page, where it plays and pauses.
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { songKeys } from './song-menu.ts';
 import { itemAt, lengthOf, type List, movesInto, type Picked, songsOf } from './list.ts';
 import type { Selection } from './selection.ts';
@@ -30,7 +30,7 @@ function step<T>(
   const index = Math.min(Math.max(0, row.index + by), lengthOf(list) - 1);
   if (index === row.index) return false;
   const item = itemAt(list, index);
-  if (event.shiftKey) selection.range(list, index).catch(tellTrouble);
+  if (event.shiftKey) selection.range(list, index).catch(showError);
   else if (item === undefined) selection.clear();
   else selection.only(list, { item, index });
   focusRow(index);
@@ -52,7 +52,7 @@ function handle<T>(event: KeyboardEvent, row: Picked<T>, keyboard: Keyboard<T>):
   const { key } = event;
   if (event.ctrlKey || event.metaKey) {
     if (key.toLowerCase() !== 'a') return false;
-    selection.range(list, lengthOf(list) - 1, 0).catch(tellTrouble);
+    selection.range(list, lengthOf(list) - 1, 0).catch(showError);
     return true;
   }
   const by = STEPS[key];

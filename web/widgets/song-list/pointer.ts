@@ -2,7 +2,7 @@
 // selects.
 import type { HTMLAttributes } from 'preact';
 import { openMenu } from '../../components/menu.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { drag } from './drag.ts';
 import { type List, movesInto, type Picked, songsOf } from './list.ts';
 import { menuOf } from './menu.ts';
@@ -52,7 +52,7 @@ export function pointerHandlers<T>(
     },
     onClick(event) {
       if (press.isLong || isOnControl(event)) return;
-      if (event.shiftKey) selection.range(list, row.index).catch(tellTrouble);
+      if (event.shiftKey) selection.range(list, row.index).catch(showError);
       else if (event.ctrlKey || event.metaKey || selection.isByTouch.peek()) selection.toggle(list, row);
       else if (!press.isTouch) selection.only(list, row);
       else if (event.detail < 2) play();

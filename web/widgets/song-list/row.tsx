@@ -3,11 +3,11 @@ import type { VNode } from 'preact';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { Marked } from '../../components/marked.tsx';
+import { Highlighted } from '../../components/marked.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { common, songList as words, songMenu } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
-import { isHidden, isLoved, recordingOf } from '../../state/library/marks.ts';
+import { isHidden, isLiked, recordingOf } from '../../state/library/marks.ts';
 import { titleOf } from '../../components/names.ts';
 import { current, isPlaying, position } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
@@ -95,7 +95,7 @@ export function Row<T>({
       </span>
       <div class="song-names cut">
         <span role="gridcell" class="song-title" dir="auto">
-          {list.marked === undefined ? title : <Marked text={title} words={list.marked} />}
+          {list.marked === undefined ? title : <Highlighted text={title} words={list.marked} />}
         </span>
         {detail && (
           <span role="gridcell" class="song-detail soft small cut" dir="auto">
@@ -105,7 +105,7 @@ export function Row<T>({
       </div>
       {list.columns?.(item)}
       <span role="gridcell" class="line">
-        {song && isLoved(recordingOf(song)) && (
+        {song && isLiked(recordingOf(song)) && (
           <span class="song-loved" role="img" aria-label={common.loved}>
             <Icon name="heart" />
           </span>
@@ -129,7 +129,7 @@ export function Row<T>({
 }
 
 /** A row whose song has not arrived yet. */
-export const WaitingRow = ({ index }: { readonly index: number }): VNode => (
+export const SkeletonRow = ({ index }: { readonly index: number }): VNode => (
   <div role="row" class="song with-cover" aria-rowindex={index + 1} aria-busy="true">
     <span role="gridcell" />
     <span role="gridcell" class="waiting later" style={{ width: `${30 + ((index * 17) % 40)}%` }} />

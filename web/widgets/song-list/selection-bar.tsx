@@ -1,7 +1,7 @@
 // Actions for the selected songs, at the foot of the list.
 import type { VNode } from 'preact';
 import { isGuest } from '../../api/session.ts';
-import { isLoved, love, recordingOf } from '../../state/library/marks.ts';
+import { isLiked, setLiked, recordingOf } from '../../state/library/marks.ts';
 import { addToPlaylist, playNext } from './song-menu.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { openMenu } from '../../components/menu.tsx';
@@ -25,7 +25,7 @@ export function SelectionBar<T>({
   const songs = songsOf(list, picked);
   const count = common.songs(picked.length);
   const ids = songs.map(recordingOf);
-  const areLoved = ids.every(isLoved);
+  const areLoved = ids.every(isLiked);
   return (
     <div class="selection night" role="toolbar" aria-label={words.withSelected(count)}>
       <b>
@@ -52,7 +52,7 @@ export function SelectionBar<T>({
             class="love"
             label={common.love}
             aria-pressed={areLoved}
-            onClick={() => void love('songs', ids, !areLoved)}
+            onClick={() => void setLiked('songs', ids, !areLoved)}
           />
         </>
       )}

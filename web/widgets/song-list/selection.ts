@@ -1,7 +1,7 @@
 // The selected rows of a song list. Only one list has a selection at a time.
 import { signal } from '@preact/signals';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
-import { tell } from '../../components/toast.tsx';
+import { showToast } from '../../components/toast.tsx';
 import { number } from '../../locales/format.ts';
 import { indexOfKey, isShort, type List, type Picked } from './list.ts';
 import { songList as words } from '../../locales/texts.ts';
@@ -54,7 +54,7 @@ export class Selection<T> {
     const some = isShort(items) ? items.slice(first, last + 1) : await items.between(first, last);
     if (turn !== this.#turn) return;
     this.#set(some.map((item, i) => [list.keyOf(item), { item, index: first + i }]));
-    if (last < end) tell(words.selectedSome(number(SELECTED_MAX)));
+    if (last < end) showToast(words.selectedSome(number(SELECTED_MAX)));
   }
 
   /** The selected rows in the list's order. */

@@ -4,7 +4,7 @@ import { type ComponentChildren, Fragment, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { LongList } from '../../components/lists/long-list.tsx';
 import { isShort, lengthOf, type List } from './list.ts';
-import { Row, WaitingRow } from './row.tsx';
+import { Row, SkeletonRow } from './row.tsx';
 import { Selection } from './selection.ts';
 import { SelectionBar } from './selection-bar.tsx';
 
@@ -69,7 +69,7 @@ export function SongGrid<T>({ list, class: more = '', head, rowPixels = ROW_PIXE
   void [wanted.value, isShort(items) || items.version.value];
   const row = (item: T | undefined, index: number): VNode =>
     item === undefined ? (
-      <WaitingRow key={`waiting ${index}`} index={index} />
+      <SkeletonRow key={`waiting ${index}`} index={index} />
     ) : (
       <Row key={list.keyOf(item)} {...{ item, index, list, selection, focusRow }} isStop={index === stop} />
     );

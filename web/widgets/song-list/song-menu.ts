@@ -3,24 +3,24 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
 import { common, near, radio, songMenu as words } from '../../locales/texts.ts';
-import { later } from '../../components/later.ts';
+import { lazyModule } from '../../components/later.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { openSheet } from '../../components/sheet.tsx';
-import { tellTrouble } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { addSongs, removeEntries } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
-import { hide, isHidden, isLoved, love, recordingOf, unhide } from '../../state/library/marks.ts';
+import { hide, isHidden, isLiked, setLiked, recordingOf, unhide } from '../../state/library/marks.ts';
 
 export const playNext = (songs: readonly SongJson[]): void => addSongs(songs, 'next', words.isNext(songs.length));
 export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 'queue', words.isInQueue(songs.length));
 
-const adding = later(() => import('../playlists/add-sheet.tsx'));
-const making = later(() => import('../../state/playlists/making.ts'));
-const correcting = later(() => import('../song-details/correct-sheet.tsx'));
-const details = later(() => import('../song-details/details-sheet.tsx'));
-const downloading = later(() => import('../song-details/download.ts'));
+const adding = lazyModule(() => import('../playlists/add-sheet.tsx'));
+const making = lazyModule(() => import('../../state/playlists/making.ts'));
+const correcting = lazyModule(() => import('../song-details/correct-sheet.tsx'));
+const details = lazyModule(() => import('../song-details/details-sheet.tsx'));
+const downloading = lazyModule(() => import('../song-details/download.ts'));
 
 /** A phone's menu would get too long with Download, so it is only in the details dialog there. */
 const phone = matchMedia('(max-width: 700px)');
@@ -69,7 +69,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
   const [song] = songs;
   if (song === undefined) return [];
   const ids = songs.map(recordingOf);
-  const areLoved = ids.every(isLoved);
+  const areLoved = ids.every(isLiked);
   const artist = songs.length === 1 ? song.artists?.[0] : undefined;
   return [
     { icon: 'queue', text: words.playNext, key: 'N', act: () => playNext(songs) },
@@ -87,7 +87,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
             icon: 'heart',
             text: areLoved ? words.loveNoMore : common.love,
             key: 'L',
-            act: () => love('songs', ids, !areLoved),
+            act: () => setLiked('songs', ids, !areLoved),
           },
           { icon: 'list', text: words.addToPlaylist, key: 'A', act: () => addToPlaylist(songs) },
           ...(lastUsed.value === null
@@ -119,5 +119,5 @@ export function songKeys(event: KeyboardEvent, songs: readonly SongJson[]): void
   if (item === undefined) return;
   event.preventDefault();
   event.stopPropagation();
-  Promise.resolve(item.act()).catch(tellTrouble);
+  Promise.resolve(item.act()).catch(showError);
 }

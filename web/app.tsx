@@ -2,11 +2,11 @@
 import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
-import { Sidebar, Tabs } from './widgets/layout/side.tsx';
+import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
 import { frame as words } from './locales/texts.ts';
 import { isConnected } from './api/live.ts';
 import { needsLogin, session } from './api/session.ts';
-import { lazyModule } from './components/later.ts';
+import { lazyModule } from './components/lazy-module.ts';
 import { MenuOutlet } from './components/menu.tsx';
 import { SheetOutlet } from './components/sheet.tsx';
 import { showError } from './components/toast.tsx';
@@ -57,9 +57,9 @@ const MusicApp = page(() => import('./pages/settings/music-app.tsx'), 'MusicApp'
 const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery');
 const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
 
-lazyModule(() => import('./state/player/told.ts'));
+lazyModule(() => import('./state/player/remote-notices.ts'));
 lazyModule(() => import('./widgets/notices/notices.ts'));
-lazyModule(() => import('./widgets/notices/morning.ts'));
+lazyModule(() => import('./widgets/notices/new-mixes.ts'));
 
 const NoPage = () => (
   <section>

@@ -2,12 +2,12 @@
 import { render } from 'preact';
 import { App } from './app.tsx';
 import { followKeys } from './widgets/layout/keys.tsx';
-import './api/look.ts';
+import './api/theme.ts';
 import { listen } from './api/live.ts';
 import { arriveFromMove } from './state/player/move.ts';
 import { waitForAccess, openSession } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
-import { preloadModules } from './components/later.ts';
+import { preloadModules } from './components/lazy-module.ts';
 import { restorePlace } from './state/player/now.ts';
 import { language } from './locales/language.ts';
 import './style/tokens.css';

@@ -1,6 +1,6 @@
 // The empty state of a filtered list, with a link that searches the whole library instead.
 import { Icon } from './icon.tsx';
-import { EmptyState } from './nothing.tsx';
+import { EmptyState } from './empty-state.tsx';
 import { lists as words } from '../locales/later-texts.ts';
 
 export const NoMatches = ({ text }: { readonly text: string }) => (

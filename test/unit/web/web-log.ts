@@ -49,7 +49,7 @@ const ANNA = { profile: 'anna' };
 
 t.test('events that belong together are one sentence, with names', async (t) => {
   speaks('en');
-  const { entriesOf } = await webModule('widgets/log/tale.ts');
+  const { entriesOf } = await webModule('widgets/log/entries.ts');
   /** @param events in their order */
   const told = (...events: Event[]): string[] =>
     entriesOf([...events].reverse()).map(({ sentence }: { readonly sentence: Sentence }) => read(sentence));
@@ -150,7 +150,7 @@ t.test('no sentence has an empty place, in either language', async (t) => {
   };
   for (const language of ['en', 'es']) {
     speaks(language);
-    const { entriesOf } = await translatedWebModule('widgets/log/tale.ts');
+    const { entriesOf } = await translatedWebModule('widgets/log/entries.ts');
     for (const [kind, fields] of Object.entries(kinds)) {
       for (const deleted of [undefined, true]) {
         const [entry] = entriesOf([event(kind, { ...song('Tide'), ...ANNA, ...fields, deleted })]);

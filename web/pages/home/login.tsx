@@ -1,7 +1,7 @@
 // The login page. It only suggests names that were used on this device, so that strangers can't list the accounts.
 import { useSignal } from '@preact/signals';
 import { errorMessage } from '../../components/error-message.ts';
-import { recentNames, rememberName } from '../../api/names-here.ts';
+import { recentNames, rememberName } from '../../api/recent-names.ts';
 import { logIn } from '../../api/session.ts';
 import { Icon } from '../../components/icon.tsx';
 import { hueOf } from '../../components/hue.ts';

@@ -3,7 +3,7 @@ import type { Room, Wire } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
-import type { HouseState } from './rehearsal.ts';
+import type { HouseState } from './simulate-outage.ts';
 import { house as words } from '../../locales/later-texts.ts';
 
 /** From so many computers on, the windows are small. */

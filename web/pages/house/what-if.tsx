@@ -11,7 +11,7 @@ import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { copies as copyWords, house as words, jobs as jobNames } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { jobsAfter } from './rehearsal.ts';
+import { jobsAfter } from './simulate-outage.ts';
 import { size } from '../../locales/format.ts';
 
 /** Fetches the effects of this computer's outage, and refetches them when the network changes. */

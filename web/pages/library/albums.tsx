@@ -1,5 +1,5 @@
 // The list of albums.
-import { EmptyState } from '../../components/nothing.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';

@@ -1,5 +1,5 @@
 // The list of artists.
-import { EmptyState } from '../../components/nothing.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { ArtistTile } from './artist-tile.tsx';

@@ -7,7 +7,7 @@ import { api, isNotFound } from '../../api/client.ts';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
 import { hueOf } from '../../components/hue.ts';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
-import { NotFound } from '../../components/nothing.tsx';
+import { NotFound } from '../../components/empty-state.tsx';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words } from '../../locales/later-texts.ts';
@@ -15,7 +15,7 @@ import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
-import { PlayButton } from '../../widgets/library/play-lamp.tsx';
+import { PlayButton } from '../../widgets/library/play-button.tsx';
 import './shelf.css';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 

@@ -1,11 +1,11 @@
 // All genres, on shelves. The wider a shelf is, the more songs stand on it.
 import { useSignal } from '@preact/signals';
 import type { GenreJson } from '../../../lib/api/library.ts';
-import { LibraryTabs } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { hueOf } from '../../components/hue.ts';
-import { EmptyState, LoadError } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import './shelf.css';

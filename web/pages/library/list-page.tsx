@@ -1,9 +1,9 @@
 // The shared layout of the album and artist lists.
 import type { ComponentChildren, VNode } from 'preact';
-import { LibraryTabs } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { LongTiles } from '../../components/lists/long-tiles.tsx';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';

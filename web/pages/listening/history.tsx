@@ -3,7 +3,7 @@ import { useLocation } from 'preact-iso';
 import type { RecentJson } from '../../../lib/api/plays.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { EmptyState, LoadError } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { history as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { day, timeOfDay } from '../../locales/format.ts';

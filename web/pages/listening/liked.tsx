@@ -1,10 +1,10 @@
 // Liked Songs, most recently liked first.
-import { EmptyState, LoadError } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { liked as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { LibraryTabs } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
-import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
+import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { playSongs } from '../../state/player/player.ts';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';

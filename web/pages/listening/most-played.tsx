@@ -4,7 +4,7 @@ import { useLocation } from 'preact-iso';
 import type { TopJson } from '../../../lib/api/plays.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { history as words } from '../../locales/later-texts.ts';
 import { charts, common } from '../../locales/texts.ts';

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { EventJson, LogJson } from '../../../lib/api/log.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { placeAt, placeOf } from '../../widgets/log/place.ts';
-import { entriesOf, type Entry } from '../../widgets/log/tale.ts';
+import { entriesOf, type Entry } from '../../widgets/log/entries.ts';
 
 interface Question {
   readonly last: number;

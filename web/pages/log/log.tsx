@@ -9,7 +9,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { computers, status } from '../../api/status.ts';
 import { LongList } from '../../components/lists/long-list.tsx';
 import { withQuery } from '../../components/navigate.ts';
-import { EmptyState, LoadError } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { log as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { EntryLine } from '../../widgets/log/entry.tsx';

@@ -4,7 +4,7 @@ import { api } from '../../api/client.ts';
 import { profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { isSameName } from '../../state/player/shared-queue.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { mayChange, party } from '../../state/player/party.ts';
 import { party as words } from '../../locales/texts.ts';
 

@@ -3,11 +3,11 @@ import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { api, ApiError } from '../../api/client.ts';
 import { setProfile, refreshMachines, profile } from '../../api/session.ts';
-import { EmptyState } from '../../components/nothing.tsx';
-import { Logo } from '../../widgets/layout/mark.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { Logo } from '../../widgets/layout/logo.tsx';
 import { PartyPage } from './party-page.tsx';
 import { party } from '../../state/player/party.ts';
-import { NamePrompt } from './porch.tsx';
+import { NamePrompt } from './name-prompt.tsx';
 import { party as words } from '../../locales/texts.ts';
 
 /** Guests receive no live events, so their page polls. */

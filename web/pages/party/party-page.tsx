@@ -11,7 +11,7 @@ import { Invitation } from './invitation.tsx';
 import { NowPlaying } from './now-playing.tsx';
 import { hasJoined, mayChange, party, partyQueue } from '../../state/player/party.ts';
 import './party.css';
-import { NamePrompt } from './porch.tsx';
+import { NamePrompt } from './name-prompt.tsx';
 import { StartParty } from './start-party.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { party as words } from '../../locales/texts.ts';

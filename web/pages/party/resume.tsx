@@ -7,7 +7,7 @@ import { devices, nameOfDevice } from '../../state/player/devices.ts';
 import { isPlaying } from '../../state/player/now.ts';
 import { transferPlayback, toggle } from '../../state/player/player.ts';
 import { control, isSameName, queues } from '../../state/player/shared-queue.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { act } from './act.ts';
 import { mayChange, partyQueue } from '../../state/player/party.ts';
 import { party as words } from '../../locales/texts.ts';

@@ -8,7 +8,7 @@ import { current, engine, queue } from '../../state/player/now.ts';
 import { activeDevices } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { mayChange } from '../../state/player/party.ts';
-import { NameForm } from './porch.tsx';
+import { NameForm } from './name-prompt.tsx';
 import { party as words } from '../../locales/texts.ts';
 
 /** How many songs of the current queue a new party starts with. */

@@ -9,7 +9,7 @@ import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import '../../components/forms/forms.css';
-import { restorePlaylist } from '../../state/playlists/making.ts';
+import { restorePlaylist } from '../../state/playlists/edit-playlists.ts';
 
 export function DeletedPlaylists(): VNode | null {
   const deleted = useQuery('GET /api/playlists/deleted', isGuest.value ? null : {}, PLAYLIST_TOPICS).value.value ?? [];

@@ -11,7 +11,7 @@ import { AlbumCell } from '../../widgets/song-list/links.tsx';
 import type { List, LongItems, Move } from '../../widgets/song-list/list.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
 import './item-list.css';
-import type { OpenPlaylist } from './opened.ts';
+import type { OpenPlaylist } from './use-playlist.ts';
 import { playPlaylist } from './play.ts';
 
 /** Moves in quick succession are undone together. */

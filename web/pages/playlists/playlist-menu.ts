@@ -12,13 +12,13 @@ import { openSheet } from '../../components/sheet.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
 import { lastUsed, setLastUsed } from '../../state/playlists/last-used.ts';
-import { canEdit, removePlaylist, restorePlaylist } from '../../state/playlists/making.ts';
+import { canEdit, removePlaylist, restorePlaylist } from '../../state/playlists/edit-playlists.ts';
 import { editName } from './name.tsx';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { profile } from '../../api/session.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> =>

@@ -1,12 +1,12 @@
 // The list of playlists.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
-import { LibraryTabs } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isGuest } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { EmptyState, LoadError } from '../../components/nothing.tsx';
+import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { imports, playlists as words } from '../../locales/later-texts.ts';
@@ -14,7 +14,7 @@ import { common } from '../../locales/texts.ts';
 import { ArchedTile } from '../../widgets/playlists/arched-tile.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import { DeletedPlaylists } from './deleted.tsx';
-import { isOwn, peopleOf } from '../../state/playlists/making.ts';
+import { isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import { newSheet } from '../../widgets/playlists/new-sheet.tsx';
 import './playlists.css';
 import '../../widgets/playlists/states.css';

@@ -15,7 +15,7 @@ import { playWhenLoaded } from '../../state/player/player.ts';
 import { smart as words, smartRules } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import { createPlaylist } from '../../state/playlists/making.ts';
+import { createPlaylist } from '../../state/playlists/edit-playlists.ts';
 import { editName, Name } from './name.tsx';
 import { rename } from './playlist-menu.ts';
 import { type Counts, GenreNames, JointChoice, RuleList } from './rule-row.tsx';

@@ -3,7 +3,7 @@ import type { PlaylistSort } from '../../../lib/api/playlists.ts';
 import { QUERY_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import type { OpenPlaylist } from './opened.ts';
+import type { OpenPlaylist } from './use-playlist.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 
 export function ViewBar({ playlist, isSmart }: { readonly playlist: OpenPlaylist; readonly isSmart: boolean }) {

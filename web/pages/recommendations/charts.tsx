@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ChartsJson } from '../../../lib/api/recommendations.ts';
 import { CHART_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { charts as words, common } from '../../locales/texts.ts';
 import { ChartSongs, Listeners } from '../../widgets/recommendations/chart-songs.tsx';

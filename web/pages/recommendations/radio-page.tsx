@@ -16,7 +16,7 @@ import { jump, toggle } from '../../state/player/player.ts';
 import type { Entry } from '../../state/player/queue.ts';
 import { common, radio as words, reasons } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
-import { saveSongsAsPlaylist } from '../../state/playlists/keep.ts';
+import { saveSongsAsPlaylist } from '../../state/playlists/save-as-playlist.ts';
 import { chooseAgain, playLessLike } from '../../state/player/radio.ts';
 import { RadioOff } from './radio-off.tsx';
 import './radio-page.css';

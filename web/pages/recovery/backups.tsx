@@ -10,8 +10,8 @@ import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { date, number, size } from '../../locales/format.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
 
 function Merged({ merged: { added, unknownSongs, exposed } }: { readonly merged: MergedJson }): VNode {

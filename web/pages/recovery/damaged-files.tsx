@@ -9,9 +9,9 @@ import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { date } from '../../locales/format.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { damage as words } from '../../locales/later-texts.ts';
 
 const POLL_MS = 500;

@@ -5,12 +5,12 @@ import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { askWhereToRestore } from './restore.tsx';
 
 type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];

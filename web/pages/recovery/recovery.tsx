@@ -8,7 +8,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import '../../components/forms/forms.css';
 import { Backups } from './backups.tsx';
 import { DamagedFiles } from './damaged-files.tsx';

@@ -5,7 +5,7 @@ import { AppCard } from '../../widgets/accounts/app-card.tsx';
 import { LINKED_PAGE } from '../../state/app-login.ts';
 import { AppList } from './app-list.tsx';
 import { NewApp } from '../../widgets/accounts/new-app.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { useUsers } from '../../state/users.ts';
 import { apps as words } from '../../locales/later-texts.ts';
 

@@ -8,7 +8,7 @@ import { common } from '../../locales/texts.ts';
 import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { Pinned } from './pinned.tsx';
 import { pendingCopies, Protection } from '../../widgets/shortfall.tsx';
 import { Storage } from './storage.tsx';

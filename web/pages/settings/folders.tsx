@@ -4,14 +4,14 @@ import type { StatusJson } from '../../../lib/api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { number } from '../../locales/format.ts';
 import { apiHere } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { command } from '../../../lib/command.ts';
 

@@ -2,7 +2,7 @@
 import { store } from '../../api/stored.ts';
 import { chosenLanguage, LANGUAGE_KEY } from '../../locales/language.ts';
 import { LANGUAGES } from '../../locales/languages.ts';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 
 const CHOICES = [{ code: undefined, name: words.automatic }, ...LANGUAGES];

@@ -5,7 +5,7 @@ import { changes } from '../../api/live.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { network as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
@@ -21,7 +21,7 @@ import {
   others,
 } from '../../widgets/accounts/network-sheets.tsx';
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 
 /** Lists what the latest network change left behind. */
 function Changed({ how, network }: Change) {

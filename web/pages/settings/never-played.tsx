@@ -7,7 +7,7 @@ import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 
 /** Renders nothing while nothing is hidden. */
 export function NeverPlayed() {

@@ -5,15 +5,15 @@ import { useQuery } from '../../api/use-query.ts';
 import { api } from '../../api/client.ts';
 import { isGuest, logOut, NOBODY, session } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { people as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { AppList } from './app-list.tsx';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { useUsers } from '../../state/users.ts';
 

@@ -1,6 +1,6 @@
 // The playback settings of this browser.
 import { isLevelled, setLevelling } from '../../state/player/now.ts';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { StreamingQuality } from './streaming-quality.tsx';
 

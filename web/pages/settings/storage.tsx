@@ -8,7 +8,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { size } from '../../locales/format.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from './limit-form.tsx';
 import { Offsite } from './offsite.tsx';

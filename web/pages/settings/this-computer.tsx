@@ -6,10 +6,10 @@ import { NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { apiHere, type BodyOf } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { computer as words } from '../../locales/later-texts.ts';
 
 const change = (body: BodyOf<'POST /api/computer'>): Promise<ComputerSettingsJson> =>

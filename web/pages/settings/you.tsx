@@ -4,7 +4,7 @@ import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { Person } from '../../components/person.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { people as words } from '../../locales/later-texts.ts';
 
 /** Picks an existing profile, or enters a new name. */

@@ -2,13 +2,13 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
-import { LibraryTabs } from '../../widgets/layout/side.tsx';
+import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { changes } from '../../api/live.ts';
 import { hiddenCount } from '../../state/library/marks.ts';
 import { RoundButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
-import { LoadError } from '../../components/nothing.tsx';
+import { LoadError } from '../../components/empty-state.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { hasMusic, shuffleLibrary } from '../../state/player/any-music.ts';
 import { playSongs, playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';

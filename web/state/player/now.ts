@@ -13,7 +13,7 @@ import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
-import { PlayTracker } from './heard.ts';
+import { PlayTracker } from './play-tracker.ts';
 import { keepPlace, keptPlace } from './place.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
@@ -33,7 +33,7 @@ import {
   updateQueue,
   wantedSecond,
 } from './shared-queue.ts';
-import { reportSyncError } from './tell-step.ts';
+import { reportSyncError } from './report-sync-error.ts';
 
 export const queue = signal<queues.Queue>(queues.EMPTY);
 export const repeat = signal<queues.Repeat>('off');

@@ -2,7 +2,7 @@
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { device } from '../../api/this-device.ts';
-import { lazyModule } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { openSheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { isAtParty, isInParty } from './party.ts';

@@ -5,7 +5,7 @@ import type { UserJson } from '../../../lib/api/users.ts';
 import { comparable, folded } from '../../../lib/typed-names.ts';
 import { api } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
-import { rememberName } from '../../api/names-here.ts';
+import { rememberName } from '../../api/recent-names.ts';
 import { hasName, logIn, openSession, profile, session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';

@@ -3,7 +3,7 @@ import { api } from '../../api/client.ts';
 import { common, search as words } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
 import { goBack } from '../../components/navigate.ts';
-import { isFirstWanted, searched, searchFor } from './searched.ts';
+import { isFirstWanted, searched, searchFor } from './search-query.ts';
 
 let isWarm = false;
 

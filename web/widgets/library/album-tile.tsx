@@ -3,7 +3,7 @@ import type { AlbumJson } from '../../../lib/api/library.ts';
 import { Tile } from '../../components/lists/tile.tsx';
 import { common } from '../../locales/texts.ts';
 import { playAlbum, sourceOf } from './album-play.ts';
-import { PlayButton } from './play-lamp.tsx';
+import { PlayButton } from './play-button.tsx';
 
 /** @param detail what stands below the name. Default: the artist. */
 export function AlbumTile({

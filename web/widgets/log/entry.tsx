@@ -5,7 +5,7 @@ import { Person } from '../../components/person.tsx';
 import { day, timeOfDay } from '../../locales/format.ts';
 import './entry.css';
 import type { Part, Sentence } from './sentence.ts';
-import type { Entry } from './tale.ts';
+import type { Entry } from './entries.ts';
 
 const Name = ({ part }: { readonly part: Part }): VNode => {
   if ('text' in part) return <Told sentence={part} />;

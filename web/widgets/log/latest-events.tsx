@@ -4,7 +4,7 @@ import { useQuery } from '../../api/use-query.ts';
 import type { QueryOf } from '../../api/client.ts';
 import { EntryLine } from './entry.tsx';
 import { kindsOf } from './kinds.ts';
-import { entriesOf } from './tale.ts';
+import { entriesOf } from './entries.ts';
 import { log as words } from '../../locales/later-texts.ts';
 
 const SHOWN = 5;

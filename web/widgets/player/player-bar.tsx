@@ -6,7 +6,7 @@ import { openDevices } from '../devices/devices-sheet.tsx';
 import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
 import { devices, player as words } from '../../locales/texts.ts';
 import { isGuest } from '../../api/session.ts';
-import { LikeButton } from '../library/love-button.tsx';
+import { LikeButton } from '../library/like-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
 import { addToPlaylist, songMenuOf } from '../song-list/song-menu.ts';
 import { IconButton } from '../../components/controls.tsx';
@@ -19,7 +19,7 @@ import './player-bar.css';
 import { Controls } from './player-controls.tsx';
 import { current } from '../../state/player/now.ts';
 import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
-import { SeekBar } from './seek-line.tsx';
+import { SeekBar } from './seek-bar.tsx';
 import { SleepButton } from './sleep-button.tsx';
 import { NewSource, SourceAnnouncement, Source } from './source.tsx';
 

@@ -8,7 +8,7 @@ import './player-controls.css';
 import { current, isPlaying, queue, repeat, state } from '../../state/player/now.ts';
 import { next, previous, setRepeat, setShuffled } from '../../state/player/player.ts';
 import type { Repeat } from '../../state/player/queue.ts';
-import { Elapsed } from './seek-line.tsx';
+import { Elapsed } from './seek-bar.tsx';
 
 const REPEATS: Readonly<Record<Repeat, { readonly next: Repeat; readonly label: string }>> = {
   off: { next: 'all', label: words.repeatOff },

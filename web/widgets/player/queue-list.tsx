@@ -8,7 +8,7 @@ import { showError } from '../../components/toast.tsx';
 import { date, number, timeOfDay } from '../../locales/format.ts';
 import { titleOf } from '../../components/names.ts';
 import { isAtParty } from '../../state/player/party.ts';
-import { saveSongsAsPlaylist } from '../../state/playlists/keep.ts';
+import { saveSongsAsPlaylist } from '../../state/playlists/save-as-playlist.ts';
 import type { List } from '../song-list/list.ts';
 import { SongGrid } from '../song-list/song-grid.tsx';
 import { AutoplaySwitch } from './autoplay-switch.tsx';

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { lazy, useLocation } from 'preact-iso';
 import { store, stored } from '../../api/stored.ts';
 import { IconButton } from '../../components/controls.tsx';
-import { lazyModule } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { goBack, navigate } from '../../components/navigate.ts';
 import { player as words } from '../../locales/texts.ts';
 

@@ -17,7 +17,7 @@ import { common } from '../../locales/texts.ts';
 import { plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
-import { addChosen, canEdit, createPlaylist, isOwn, peopleOf } from '../../state/playlists/making.ts';
+import { addChosen, canEdit, createPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import './sheets.css';
 
 export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;

@@ -11,7 +11,7 @@ import { Icon } from '../../components/icon.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { VisibilityField } from './details-sheet.tsx';
-import { createPlaylist } from '../../state/playlists/making.ts';
+import { createPlaylist } from '../../state/playlists/edit-playlists.ts';
 import './sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 

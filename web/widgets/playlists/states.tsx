@@ -1,5 +1,5 @@
 // The loading and error states of the playlist page.
-import { NotFound } from '../../components/nothing.tsx';
+import { NotFound } from '../../components/empty-state.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { ArchedWindow } from './arched-window.tsx';

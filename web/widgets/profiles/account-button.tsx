@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { profile, session } from '../../api/session.ts';
 import { displayName } from '../../components/names.ts';
-import { lazyModule } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { Person } from '../../components/person.tsx';
 import { showError } from '../../components/toast.tsx';
 import { frame as words } from '../../locales/texts.ts';

@@ -6,7 +6,7 @@ import { setProfile, hasName, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { store, stored } from '../../api/stored.ts';
 import { Button } from '../../components/controls.tsx';
-import { lazyModule } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { isFirstRun } from '../../state/first-run.ts';
 import { chooseProfile } from './account-button.tsx';
 import { ProfileChips } from './profile-chips.tsx';

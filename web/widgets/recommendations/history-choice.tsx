@@ -4,7 +4,7 @@ import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { historySettings as words } from '../../locales/texts.ts';
 
 export function HistoryChoice() {

@@ -8,7 +8,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { number } from '../../locales/format.ts';
-import { askToConfirm } from '../../components/forms/ask-sheet.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { openFolderPicker } from './folder-picker.tsx';

@@ -3,14 +3,14 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
-import { lazyModule } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { showError } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { setLiked, recordingOf } from '../../state/library/marks.ts';
 import { addToQueue } from './song-menu.ts';
 import { titleOf } from '../../components/names.ts';
 
-const making = lazyModule(() => import('../../state/playlists/making.ts'));
+const making = lazyModule(() => import('../../state/playlists/edit-playlists.ts'));
 
 /** A mouse has to move this far before a click becomes a drag. */
 const START_PIXELS = 6;

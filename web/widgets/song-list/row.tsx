@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { Highlighted } from '../../components/marked.tsx';
+import { Highlighted } from '../../components/highlighted.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { common, songList as words, songMenu } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';

@@ -3,7 +3,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
 import { common, near, radio, songMenu as words } from '../../locales/texts.ts';
-import { lazyModule } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { openSheet } from '../../components/sheet.tsx';
@@ -17,7 +17,7 @@ export const playNext = (songs: readonly SongJson[]): void => addSongs(songs, 'n
 export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 'queue', words.isInQueue(songs.length));
 
 const adding = lazyModule(() => import('../playlists/add-sheet.tsx'));
-const making = lazyModule(() => import('../../state/playlists/making.ts'));
+const making = lazyModule(() => import('../../state/playlists/edit-playlists.ts'));
 const correcting = lazyModule(() => import('../song-details/correct-sheet.tsx'));
 const details = lazyModule(() => import('../song-details/details-sheet.tsx'));
 const downloading = lazyModule(() => import('../song-details/download.ts'));

@@ -26,7 +26,7 @@ import {
 } from '../../state/player/shared-queue.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import { clock, day } from '../../locales/format.ts';
-import './go-on.css';
+import './continue-listening.css';
 
 const FOLLOWING = 2;
 

@@ -6,15 +6,15 @@ import { profile, isGuest } from '../../api/session.ts';
 import { computers } from '../../api/status.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
-import { lazyModule } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { openSheet } from '../../components/sheet.tsx';
 import { party } from '../../state/player/party.ts';
 import { common, frame as words, party as partyWords } from '../../locales/texts.ts';
 import { Person } from '../../components/person.tsx';
 import { AccountButton } from '../profiles/account-button.tsx';
 import { SearchField } from './search-field.tsx';
-import { Logo } from './mark.tsx';
-import './side.css';
+import { Logo } from './logo.tsx';
+import './sidebar.css';
 import { SmallHouse } from './small-house.tsx';
 
 type Place = readonly [path: string, icon: IconName, name: string];

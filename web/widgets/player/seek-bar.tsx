@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { clock } from '../../locales/format.ts';
 import { buffered, current, position } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
-import './seek-line.css';
+import './seek-bar.css';
 import { player as words } from '../../locales/texts.ts';
 
 /** Heard part of the song. Only this line is drawn again four times a second, and nothing around it. */

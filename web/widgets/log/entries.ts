@@ -3,7 +3,7 @@
 import type { EventJson } from '../../../lib/api/log.ts';
 import { placeOf } from './place.ts';
 import type { Group, Read, Sentence } from './sentence.ts';
-import { type EventFormat, EVENT_FORMATS } from './tellings.ts';
+import { type EventFormat, EVENT_FORMATS } from './event-formats.ts';
 
 export interface Entry {
   /** Place of its first event, which stays the same when more happens. */
@@ -66,8 +66,8 @@ export function entriesOf(events: readonly EventJson[], former?: ReadonlyMap<str
 
 function entryOf(group: Group): Entry {
   const [{ event, isEdit }] = group;
-  const { icon, sentence: tell } = EVENT_FORMATS[event.kind] as EventFormat;
-  const sentence = tell(group);
+  const { icon, sentence: describe } = EVENT_FORMATS[event.kind] as EventFormat;
+  const sentence = describe(group);
   const who = sentence.parts['who'];
   const events = group.map((read) => read.event);
   return {

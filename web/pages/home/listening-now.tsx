@@ -13,7 +13,7 @@ import { playWhenLoaded } from '../../state/player/player.ts';
 import { listenAlong } from '../../state/player/play-there.ts';
 import { queues, activeDevices } from '../../state/player/shared-queue.ts';
 import { common, home as words } from '../../locales/texts.ts';
-import './sounding-now.css';
+import './listening-now.css';
 
 /** The Your house page shows the rest. */
 const SHOWN = 3;

@@ -1,8 +1,8 @@
 // The settings for the theme and the keyboard shortcuts.
 import { showKeys } from '../../widgets/layout/keys.tsx';
-import { type Theme as Choice, chosenTheme } from '../../api/look.ts';
+import { type Theme as Choice, chosenTheme } from '../../api/theme.ts';
 import { Button } from '../../components/controls.tsx';
-import { Section } from '../../components/forms/part.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 
 const LOOKS: readonly (readonly [Choice, string])[] = [

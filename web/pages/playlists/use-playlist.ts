@@ -7,7 +7,7 @@ import { api, ApiError } from '../../api/client.ts';
 import { changes, changesOfPlaylist } from '../../api/live.ts';
 import { profile } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
-import { addable, addSongs, removeItems } from '../../state/playlists/making.ts';
+import { addable, addSongs, removeItems } from '../../state/playlists/edit-playlists.ts';
 import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from './view.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 

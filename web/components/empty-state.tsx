@@ -6,7 +6,7 @@ import { changes, userDataChanged } from '../api/live.ts';
 import { common } from '../locales/texts.ts';
 import { Button } from './controls.tsx';
 import { Icon } from './icon.tsx';
-import './nothing.css';
+import './empty-state.css';
 
 interface NothingProps {
   readonly title: string;

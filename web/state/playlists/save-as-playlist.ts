@@ -1,6 +1,6 @@
 // Saves the songs of a radio or a mix as a playlist.
 import { showToast, showError } from '../../components/toast.tsx';
-import { createPlaylist, removePlaylist } from './making.ts';
+import { createPlaylist, removePlaylist } from './edit-playlists.ts';
 import { mixes as words } from '../../locales/texts.ts';
 
 export async function saveSongsAsPlaylist(name: string, songs: readonly string[]): Promise<void> {

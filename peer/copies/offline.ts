@@ -7,6 +7,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { PINNED_COLLECTIONS_MAX } from '../../lib/limits.ts';
 import { sizeOf } from '../../lib/music/song.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
@@ -62,7 +63,7 @@ export class Offline {
   #resolved: readonly Resolved[] = [];
   #kept: ReadonlySet<SongId> = new Set();
   readonly #requested = new Map<SongId, PayloadId>();
-  #work: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #timer: NodeJS.Timeout | undefined;
   #retry: NodeJS.Timeout | undefined;
   #delayMs = DELAY_MS;
@@ -87,14 +88,14 @@ export class Offline {
   }
 
   update(): Promise<void> {
-    return this.#inTurn(() => this.#update());
+    return this.#queue.run(() => this.#update());
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
     clearTimeout(this.#timer);
     clearTimeout(this.#retry);
-    await this.#work;
+    await this.#queue.settled();
   }
 
   /** A deleted album or playlist is not listed. It stays pinned in case it is restored. */
@@ -109,7 +110,7 @@ export class Offline {
   /** @throws PeerError NOT_FOUND, TOO_LARGE, DISK_FULL */
   set(asked: Collection, isPinned: boolean): Promise<void> {
     const { store, catalog } = this.#options;
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       await this.#update();
       const { contents, audios } = await this.#resolve(asked);
       const id = contents?.id ?? asked.id;
@@ -258,12 +259,6 @@ export class Offline {
       copying.want(job);
     }
     return isAny;
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#work.then(work);
-    this.#work = result.catch(() => undefined);
-    return result;
   }
 }
 

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../lib/limits.ts';
 import { type FileDescription, isGoneKey, parseDescriptionKey, sizeOf } from '../../lib/music/song.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -98,7 +99,7 @@ export class Trash {
   readonly #withdrawn = new Map<SongId, Set<FileId>>();
   /** The records of the files that had each song's wiped tags. */
   readonly #wiped = new Map<SongId, readonly FileDescription[]>();
-  #work: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   constructor(options: TrashOptions) {
     this.#options = options;
@@ -202,12 +203,12 @@ export class Trash {
   }
 
   settled(): Promise<void> {
-    return this.#work;
+    return this.#queue.settled();
   }
 
   #schedule(): void {
     if (this.#isAllStale || this.#stale.size > 0)
-      this.#work = this.#work.then(() => this.#reviewStale()).catch(this.#options.onError);
+      this.#queue.run(() => this.#reviewStale()).catch(this.#options.onError);
   }
 
   async #reviewStale(): Promise<void> {

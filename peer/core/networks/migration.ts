@@ -6,6 +6,7 @@ import { messageOf } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import { type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { shareSongs } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, moveNetworkCache, type NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { CurrentNetwork } from './current.ts';
@@ -31,7 +32,7 @@ export class Belongings {
   came: UserDataCounts | undefined;
   /** The number of songs that came along as copies with the latest move. */
   songsCame = 0;
-  #looking: Promise<void> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   constructor(options: BelongingsOptions) {
     this.#options = options;
@@ -83,7 +84,7 @@ export class Belongings {
     const look = async (): Promise<void> => {
       if ((await this.ofOneNetwork(current.key)).length > 0) await current.takeAlong();
     };
-    this.#looking = this.#looking.then(look).catch((error: unknown) => {
+    this.#queue.run(look).catch((error: unknown) => {
       const what = "cannot copy this computer's data from the network's earlier keys";
       this.#options.log('trouble', { what, why: messageOf(error) });
     });
@@ -91,7 +92,7 @@ export class Belongings {
 
   /** Resolves when everything that `lookForMore` found has come along. */
   settled(): Promise<void> {
-    return this.#looking;
+    return this.#queue.settled();
   }
 
   /** Copies the user data of another household's network, and the songs that exist only as copies on this computer. */

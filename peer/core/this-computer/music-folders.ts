@@ -4,6 +4,7 @@ import type { FolderJson, ListingJson } from '../../../lib/api/computer.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { displayPath } from '../../../lib/path-bytes.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import type { OwnMusic } from './local-music.ts';
 import type { Settings } from '../settings/settings.ts';
@@ -27,7 +28,7 @@ export class MusicFolders {
   readonly #options: MusicFoldersOptions;
   #paths: readonly string[];
   #defaultFolder: Promise<string | undefined> | undefined;
-  #changing: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
 
   constructor(options: MusicFoldersOptions) {
     this.#options = options;
@@ -94,9 +95,7 @@ export class MusicFolders {
   }
 
   async #change(work: () => Promise<void>): Promise<FolderJson[]> {
-    const change = this.#changing.then(work);
-    this.#changing = change.catch(() => undefined);
-    await change;
+    await this.#queue.run(work);
     await this.rescan();
     return this.list();
   }

@@ -7,6 +7,7 @@ import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
@@ -34,7 +35,7 @@ export interface StorageSettingsOptions {
 
 export class StorageSettings {
   readonly #options: StorageSettingsOptions;
-  #work: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
@@ -55,7 +56,8 @@ export class StorageSettings {
       if (isMissing !== location.isMissing) await current.restart();
     };
     this.#timer = setTimeout(() => {
-      this.#inTurn(check)
+      this.#queue
+        .run(check)
         .catch((error: unknown) =>
           log('trouble', { what: 'cannot switch the folder for copies', why: messageOf(error) }),
         )
@@ -173,15 +175,9 @@ export class StorageSettings {
   }
 
   async #change(work: () => Promise<void>): Promise<StorageJson> {
-    await this.#inTurn(work);
+    await this.#queue.run(work);
     this.#options.onChange();
     return this.describe();
-  }
-
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const result = this.#work.then(work);
-    this.#work = result.catch(() => undefined);
-    return result;
   }
 }
 

@@ -1,4 +1,4 @@
-// Checks the structure of the code: the import rules in .dependency-cruiser.cjs, and the size of source folders.
+// Checks the structure of the code: the import rules in .dependency-cruiser.cjs, cycles between folders, and their size.
 // It calls dependency-cruiser as a library, because its command line refuses odd-numbered Node versions.
 import { dirname } from 'node:path';
 import { cruise } from 'dependency-cruiser';
@@ -6,6 +6,8 @@ import extractDepcruiseOptions from 'dependency-cruiser/config-utl/extract-depcr
 import extractTsConfig from 'dependency-cruiser/config-utl/extract-ts-config';
 
 const SOURCE = ['bin', 'peer', 'discovery', 'storage', 'lib', 'web'];
+/** In these trees, no folder may import one that imports it back, not even its own subfolder. */
+const ACYCLIC = /^(peer|web)\//;
 /** Beyond this, a folder no longer fits on a screen and has probably grown a second subject. */
 const FOLDER_FILES_MAX = 32;
 
@@ -30,6 +32,31 @@ for (const folder of new Set(folders)) {
   const files = folders.filter((each) => each === folder).length;
   if (files > FOLDER_FILES_MAX) problems.push(`${folder}/ holds ${files} files; split it into subfolders`);
 }
+
+/** @type {Map<string, Map<string, string>>} For each folder, the folders that it imports, with one example each. */
+const folderImports = new Map();
+for (const { source, dependencies } of output.modules) {
+  for (const { resolved } of dependencies) {
+    const [from, to] = [dirname(source), dirname(resolved)];
+    if (from === to || !ACYCLIC.test(source) || !ACYCLIC.test(resolved)) continue;
+    folderImports.set(from, (folderImports.get(from) ?? new Map()).set(to, `${source} imports ${resolved}`));
+  }
+}
+
+const visited = new Set();
+/**
+ * @param {string} folder
+ * @param {readonly { from: string, example: string }[]} path the imports that led to `folder`
+ */
+function findFolderCycles(folder, path) {
+  const start = path.findIndex(({ from }) => from === folder);
+  if (start >= 0) problems.push(['folder cycle:', ...path.slice(start).map(({ example }) => example)].join('\n  '));
+  if (visited.has(folder)) return;
+  visited.add(folder);
+  for (const [to, example] of folderImports.get(folder) ?? [])
+    findFolderCycles(to, [...path, { from: folder, example }]);
+}
+for (const folder of folderImports.keys()) findFolderCycles(folder, []);
 
 for (const problem of problems) console.error(problem);
 if (problems.length > 0) process.exitCode = 1;

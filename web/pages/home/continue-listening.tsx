@@ -20,10 +20,11 @@ import {
   isSame,
   isSameName,
   queues,
-  secondsOf,
   shown,
   activeDevices,
 } from '../../state/player/shared-queue.ts';
+import { secondsAt } from '../../../lib/playback/follower.ts';
+import { networkNow } from '../../api/time.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import { clock, day } from '../../locales/format.ts';
 import './continue-listening.css';
@@ -73,7 +74,7 @@ function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped 
     song,
     then,
     told: isOn ? words.playsOn(namesOf(place.devices)) : words.stoppedElsewhere(day(savedAtMs)),
-    button: isOn ? words.playHere : words.goOn(clock(secondsOf(place))),
+    button: isOn ? words.playHere : words.goOn(clock(secondsAt(place, networkNow()))),
     goOn: () => void playHere(place).catch(showError),
     restart: () => void playHere(place, { seconds: 0 }).catch(showError),
   };

@@ -2,7 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { setProfile, hasName } from '../../api/session.ts';
 import { Person } from '../../components/person.tsx';
-import { control } from '../../state/player/shared-queue.ts';
+import { queueSync } from '../../state/player/now.ts';
 import { act } from './act.ts';
 import { AddSong } from './add-song.tsx';
 import { EndParty } from './end-party.tsx';
@@ -48,7 +48,7 @@ export function PartyPage() {
     const queue = hasJustStarted.value ? partyQueue.value : undefined;
     if (!queue?.playing) return;
     hasJustStarted.value = false;
-    act(control(queue));
+    act(queueSync.control(queue));
   });
   useSignalEffect(() => {
     if (party.value.queue !== null) hasJoined.value = true;

@@ -4,9 +4,9 @@ import { profile } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { Button, RoundButton } from '../../components/controls.tsx';
 import { devices, nameOfDevice } from '../../state/player/devices.ts';
-import { isPlaying } from '../../state/player/now.ts';
+import { isPlaying, queueSync } from '../../state/player/now.ts';
 import { transferPlayback, toggle } from '../../state/player/player.ts';
-import { control, isSameName, queues } from '../../state/player/shared-queue.ts';
+import { isSameName, queues } from '../../state/player/shared-queue.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { act } from './act.ts';
 import { mayChange, partyQueue } from '../../state/player/party.ts';
@@ -14,7 +14,7 @@ import { party as words } from '../../locales/texts.ts';
 
 /** @param on the device to play on. Default: the party's current devices */
 async function resume(queue: QueueJson, on?: string): Promise<void> {
-  await control(queue);
+  await queueSync.control(queue);
   if (on !== undefined) transferPlayback([on]);
   if (!isPlaying.peek()) toggle();
 }

@@ -6,7 +6,7 @@ import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { SongLyrics } from '../../widgets/player/lyrics.tsx';
-import { control } from '../../state/player/shared-queue.ts';
+import { queueSync } from '../../state/player/now.ts';
 import { act } from './act.ts';
 import { Invitation } from './invitation.tsx';
 import { PartyPage } from './party-page.tsx';
@@ -29,7 +29,7 @@ export function PartyScreen() {
   const queue = partyQueue.value;
   // The lyrics follow this page's player, so it has to show the party's queue.
   useEffect(() => {
-    if (queue !== undefined && !isAtParty.peek()) act(control(queue));
+    if (queue !== undefined && !isAtParty.peek()) act(queueSync.control(queue));
   }, [queue === undefined]);
   if (playing === null) return <PartyPage />;
   return (

@@ -4,11 +4,11 @@ import * as edits from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
-import { begin, current, heard, isPlaying, queue } from './now.ts';
+import { begin, current, heard, isPlaying, queue, queueSync } from './now.ts';
 import { next, playSongs } from './player.ts';
 import { currentOf, EMPTY, entriesOf, type Entry, type Queue } from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import { shown, updateQueue } from './shared-queue.ts';
+import { shown } from './shared-queue.ts';
 
 const songsAhead = ({ entries, index }: edits.EntryList<Entry>): readonly SongJson[] =>
   entries.slice(index + 1).map(({ song }) => song);
@@ -23,7 +23,7 @@ function edit(list: edits.EntryList<Entry> & Partial<Queue>, update: Update): bo
     return false;
   }
   queue.value = { ...before, ...list };
-  void updateQueue(update);
+  void queueSync.update(update);
   if (isOtherSong) {
     heard.begin(current.peek(), false);
     begin(0, { paused: !isPlaying.peek() });
@@ -79,8 +79,8 @@ export async function clearQueue(message: string): Promise<void> {
   const listed = [...idsOf(false), ...(whole?.songs.slice(-after) ?? [])];
   const { name, href, radio, isLibrary } = source;
   const undo = (): void => {
-    void updateQueue({ insert: { songs: idsOf(true), place: 'next' } });
-    void updateQueue({
+    void queueSync.update({ insert: { songs: idsOf(true), place: 'next' } });
+    void queueSync.update({
       insert: { songs: listed, place: 'end', isAdded: false },
       source: { name, href, isLibrary, ...(radio && { radio: radio.from }) },
     });

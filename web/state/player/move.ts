@@ -4,9 +4,9 @@ import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';
 import { setProfile, waitForAccess, hasName, profile, session } from '../../api/session.ts';
 import { device, playerTabChosen } from '../../api/this-device.ts';
-import { current, keep } from './now.ts';
+import { current, keep, queueSync } from './now.ts';
 import { transferPlayback } from './player.ts';
-import { control, playsHere, shown } from './shared-queue.ts';
+import { playsHere, shown } from './shared-queue.ts';
 
 /** @param url of the computer that is answering this page's requests */
 export async function moveTo(url: string): Promise<void> {
@@ -31,6 +31,6 @@ export async function arriveFromMove(): Promise<void> {
   if (name) setProfile(name.slice(0, PROFILE_CHARACTERS_MAX));
   if (!id || !person) return;
   await Promise.all([waitForAccess(), playerTabChosen]);
-  await control(await api('GET /api/queues/:person/:id', { params: { person, id } }));
+  await queueSync.control(await api('GET /api/queues/:person/:id', { params: { person, id } }));
   transferPlayback([device]);
 }

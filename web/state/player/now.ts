@@ -3,6 +3,7 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { gainOf } from '../../../lib/music/loudness.ts';
+import { actionFor, isPrimary, reportDelayMs } from '../../../lib/playback/follower.ts';
 import { handover } from '../../api/machines.ts';
 import { needsLogin } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
@@ -17,22 +18,8 @@ import { PlayTracker } from './play-tracker.ts';
 import { keepPlace, keptPlace } from './place.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import {
-  correctPlace,
-  type Followed,
-  followQueue,
-  playsHere,
-  playsInGroup,
-  type Place,
-  SAME_SECONDS,
-  show,
-  shown,
-  activeDevices,
-  tellPlace,
-  type Told,
-  updateQueue,
-  wantedSecond,
-} from './shared-queue.ts';
+import { type PlayerPosition, QueueSync, type RemoteQueue, type ReportOptions } from './queue-sync.ts';
+import { activeDevices, playsHere, playsInGroup, shown } from './shared-queue.ts';
 import { reportSyncError } from './report-sync-error.ts';
 
 export const queue = signal<queues.Queue>(queues.EMPTY);
@@ -60,6 +47,16 @@ export const isPlaying = computed(
 export const engine = openEngine();
 engine.quality = quality.peek();
 export const heard = new PlayTracker();
+export const queueSync = new QueueSync({
+  position: placeNow,
+  follow: (remote) =>
+    quietly(() => {
+      if (remote) return applyQueue(remote);
+      queue.value = queues.EMPTY;
+      engine.stop();
+    }),
+});
+
 const LOOK_MS = 250;
 /** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
 const TROUBLES_MAX = 5;
@@ -129,7 +126,7 @@ function reload(): void {
   if (state.peek() !== 'idle') quietly(() => begin(engine.position, { isRunning: true, paused: !isPlaying.peek() }));
 }
 
-function placeNow(): Place | undefined {
+function placeNow(): PlayerPosition | undefined {
   const entry = queues.currentOf(queue.peek());
   // The engine has no position until a song is loaded.
   return (
@@ -145,25 +142,22 @@ const remember = (): void => keepPlace({ owner: shown.peek(), queue: queue.peek(
 
 /** Saves the place after something that a listener would want to find again, on any device.
  *  @param start a new list, which the current entry belongs to */
-export function keep(how: Told = {}, start?: Update): void {
+export function keep(how: ReportOptions = {}, start?: Update): void {
   const place = placeNow();
   if (isQuiet || place === undefined) return;
   remember();
-  tellPlace(place, how, start);
+  queueSync.report(place, how, start);
 }
 
-/** Time that a device has to tell the house what happened by itself, before the next one does. */
-const TURN_MS = 2_000;
-
-/** Keeps the place after what happened by itself. One of several devices tells the house, mostly the first. */
-function keepByItself(how: Told = {}): void {
-  const turn = activeDevices.peek().indexOf(device);
-  if (!playsHere.peek() || turn < 0) return;
-  if (turn === 0) return keep(how);
+/** Saves the position after a change that nobody asked for, unless another device of the queue does so first. */
+function keepInTurn(how: ReportOptions = {}): void {
+  const delayMs = reportDelayMs(activeDevices.peek(), device);
+  if (!playsHere.peek() || delayMs === undefined) return;
+  if (delayMs === 0) return keep(how);
   const song = current.peek();
   setTimeout(() => {
     if (current.peek() === song && playsHere.peek() && engine.wanted() === undefined) keep(how);
-  }, turn * TURN_MS);
+  }, delayMs);
 }
 
 engine.on((event) => {
@@ -175,20 +169,21 @@ engine.on((event) => {
       heard.goOn(engine.position);
     }
     // A browser that lets nothing sound before a press does not stop the other rooms.
-    if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) keepByItself();
+    if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) keepInTurn();
   } else if (event.kind === 'song') {
     if (playsHere.peek()) heard.end();
     const index = queues.indexAfter(queue.value, repeat.value);
     if (index !== undefined) queue.value = { ...queue.value, index };
     heard.begin(current.value, false);
     standAt(0);
-    keepByItself({ isNext: true });
+    keepInTurn({ isNext: true });
   } else if (event.kind === 'ended') {
     if (playsHere.peek()) heard.end();
     standAt(0);
     // The peer decides what follows: a song that was added at the last moment, or a pause.
     const ended = queues.currentOf(queue.peek())?.id;
-    if (playsHere.peek() && activeDevices.peek()[0] === device && ended !== undefined) void updateQueue({ ended });
+    if (playsHere.peek() && isPrimary(activeDevices.peek(), device) && ended !== undefined)
+      void queueSync.update({ ended });
   } else {
     troubles += 1;
     // Nobody hears what is left of this song.
@@ -197,7 +192,7 @@ engine.on((event) => {
     const waits = playsHere.peek() && activeDevices.peek().indexOf(device) > 0;
     if (waits || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) {
       engine.stop();
-      if (!playsInGroup.peek()) keepByItself();
+      if (!playsInGroup.peek()) keepInTurn();
     }
     showToast(errorText(event));
   }
@@ -223,7 +218,7 @@ setInterval(() => {
   }
   if (state.peek() === 'playing' && playsHere.peek()) {
     heard.look(engine.position);
-    if (activeDevices.peek()[0] === device) correctPlace(engine.position);
+    if (isPrimary(activeDevices.peek(), device)) queueSync.correct(engine.position);
   }
   reportSyncError(engine.keepStep());
   if (document.hidden) return;
@@ -247,46 +242,36 @@ effect(() => {
 // A device that plays alone needs no exact time. Other answers of the house tell it well enough.
 effect(() => keepTime(playsInGroup.value && isPlaying.value));
 
-engine.wanted = () => wantedSecond(queues.currentOf(queue.peek())?.id);
+engine.wanted = () => queueSync.target(queues.currentOf(queue.peek())?.id);
 
-/** Beginning of a song, which nobody wants to miss because it was late. */
+/** A song that is no further than this plays from its start, which nobody wants to miss. */
 const BEGINNING_SECONDS = 1;
+const TOLERANCE_SECONDS = 0.3;
 
-function obey({ page, seconds, isKnownPlace }: Followed): void {
-  const was = current.peek()?.id;
-  const isWanted = page.playing;
+function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
+  const previous = current.peek()?.id;
   queue.value = queues.queueOf(page, queue.peek());
   repeat.value = page.repeat;
   sleep.value = page.sleep;
-  const isOther = current.value?.id !== was || state.peek() === 'idle';
-  if (isOther) heard.begin(current.value, true);
-  // A press begins here. Until then nothing has to be loaded.
-  if (!isWanted && state.peek() === 'idle') return standAt(seconds);
-  // A pause takes its time too. All devices then wait at the same place.
-  const isNear = isKnownPlace || Math.abs(engine.position - seconds) < SAME_SECONDS;
-  const isSame = isWanted && !engine.isSilent && isNear;
-  if (isOther || !isSame) {
-    const isBeginning = isWanted && !engine.isSilent && seconds < BEGINNING_SECONDS;
-    return begin(isBeginning ? 0 : seconds, { isRunning: !isBeginning, paused: !isWanted });
-  }
-  if (!isPlaying.peek()) engine.resume();
+  const hasSong = current.value?.id === previous && state.peek() !== 'idle';
+  if (!hasSong) heard.begin(current.value, true);
+  // Nothing has to be loaded until someone presses Play.
+  if (!page.playing && state.peek() === 'idle') return standAt(seconds);
+  // A pause takes time to arrive, so every device returns to the position at which it was pressed.
+  if (!page.playing || engine.isSilent) return begin(seconds, { isRunning: true, paused: !page.playing });
+  const player = { hasSong, isPaused: !isPlaying.peek(), seconds: engine.position, expectedSeconds };
+  const action = actionFor({ ...player, toleranceSeconds: TOLERANCE_SECONDS }, seconds);
+  const isRunning = seconds >= BEGINNING_SECONDS;
+  if (action === 'resume') engine.resume();
+  // Unlike a seek, a new start makes up for the time that the engine takes to load.
+  else if (action !== 'none') begin(isRunning ? seconds : 0, { isRunning, paused: false });
 }
-
-followQueue({
-  place: placeNow,
-  follow: (followed) =>
-    quietly(() => {
-      if (followed) return obey(followed);
-      queue.value = queues.EMPTY;
-      engine.stop();
-    }),
-});
 
 /** Gets ready to resume where this browser stopped. */
 export function restorePlace(): void {
   const kept = keptPlace();
   if (kept === undefined || current.peek() !== undefined) return;
-  show(kept.owner);
+  queueSync.show(kept.owner);
   queue.value = kept.queue;
   heard.begin(current.value, false);
   begin(kept.seconds, { paused: true });

@@ -7,7 +7,8 @@ import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isGuest, hasAccess, profile } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
-import { isSame, isSameName, queues, showOwn, shown } from './shared-queue.ts';
+import { queueSync } from './now.ts';
+import { isSame, isSameName, queues, shown } from './shared-queue.ts';
 import { party as words } from '../../locales/texts.ts';
 
 const NONE: PartyJson = {
@@ -31,7 +32,7 @@ export const refreshParty = oneAtATime(async () => {
   party.value = await api('GET /api/party');
   if (party.value.queue === null) hasJoined.value = false;
   // Songs that somebody adds after the end belong to their own queue, and begin no party.
-  if (before && party.value.queue === null && isSame(before, shown.peek())) showOwn();
+  if (before && party.value.queue === null && isSame(before, shown.peek())) queueSync.showOwn();
 });
 
 effect(() => {

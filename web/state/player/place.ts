@@ -2,7 +2,7 @@
 import { session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import type { Queue } from './queue.ts';
-import type { Owner } from './queue-updates.ts';
+import type { Owner } from './shared-queue.ts';
 
 const STORED = 'place';
 /** Enough to play on until a peer has sent the queue. */

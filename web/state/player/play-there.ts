@@ -1,14 +1,13 @@
 // Takes music from one device to another, and listens along.
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { device } from '../../api/this-device.ts';
-import { isPlaying } from './now.ts';
+import { isPlaying, queueSync } from './now.ts';
 import { seek, transferPlayback, toggle } from './player.ts';
-import { control } from './shared-queue.ts';
 
 /** Takes the music of another device to this one. It goes on at the same second.
  *  @param start.seconds of the song. Default: where the music is */
 export async function playHere(queue: QueueJson, { seconds }: { readonly seconds?: number } = {}): Promise<void> {
-  await control(queue);
+  await queueSync.control(queue);
   transferPlayback([device]);
   if (seconds !== undefined) seek(seconds);
   if (!isPlaying.peek()) toggle();
@@ -16,6 +15,6 @@ export async function playHere(queue: QueueJson, { seconds }: { readonly seconds
 
 /** Plays here what another device plays, and both go on together. */
 export async function listenAlong(queue: QueueJson): Promise<void> {
-  await control(queue);
+  await queueSync.control(queue);
   transferPlayback([...queue.devices.filter((one) => one !== device), device]);
 }

@@ -14,6 +14,7 @@ import {
   keep,
   position,
   queue,
+  queueSync,
   quietly,
   repeat,
   sleep,
@@ -22,16 +23,7 @@ import {
 } from './now.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import {
-  onlineDevices,
-  followShown,
-  isMine,
-  ownDevices,
-  showOwn,
-  shown,
-  activeDevices,
-  updateQueue,
-} from './shared-queue.ts';
+import { onlineDevices, isMine, shown, activeDevices } from './shared-queue.ts';
 import { unlessInUse } from './takeover.ts';
 
 function jumpTo(index: number | undefined): void {
@@ -76,11 +68,11 @@ export function playSongs(songs: readonly SongJson[], start: Start & { readonly 
   if (songs.length === 0) return;
   const choice = (choices += 1);
   const requested = start.at === undefined ? songs : songs.slice(start.at, start.at + 1);
-  unlessInUse({ devices: ownDevices(), requested }, () => {
+  unlessInUse({ devices: queueSync.ownDevices(), requested }, () => {
     const firstEntry = startList(songs, start);
     start.rest?.().then((rest) => {
       if (choice !== choices || rest.length === 0) return;
-      void updateQueue({
+      void queueSync.update({
         insert: { songs: rest, firstEntry: firstEntry + songs.length, place: 'end', isAdded: false },
       });
     }, showError);
@@ -104,7 +96,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   };
   heard.begin(current.value, true);
   quietly(() => {
-    showOwn();
+    queueSync.showOwn();
     soundWhereShown();
     begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
   });
@@ -119,19 +111,19 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
 export function playEndless(source: SourceUpdate, onStarted?: () => void): void {
   const choice = (choices += 1);
   const start = async (): Promise<void> => {
-    showOwn();
+    queueSync.showOwn();
     soundWhereShown();
-    await updateQueue({
+    await queueSync.update({
       songs: [],
       keepAdded: true,
       source: fitted(source),
       playing: true,
       devices: activeDevices.peek(),
     });
-    await followShown();
+    await queueSync.fetchShown();
     if (choice === choices && queue.peek().source.name !== '') onStarted?.();
   };
-  unlessInUse({ devices: ownDevices() }, () => void start().catch(showError));
+  unlessInUse({ devices: queueSync.ownDevices() }, () => void start().catch(showError));
 }
 
 export interface PlayRequest extends Start {
@@ -186,19 +178,19 @@ export function jump(id: EntryId): void {
 
 export function setShuffled(isShuffled: boolean): void {
   queue.value = { ...queue.value, source: { ...queue.value.source, isShuffled } };
-  void updateQueue({ shuffle: isShuffled });
+  void queueSync.update({ shuffle: isShuffled });
 }
 
 export function setRepeat(wanted: queues.Repeat): void {
   repeat.value = wanted;
-  void updateQueue({ repeat: wanted });
+  void queueSync.update({ repeat: wanted });
 }
 
 /** @param timer an empty one turns it off */
 export function setSleep(timer: NonNullable<Update['sleep']>): void {
   // The song may be about to end, and the next one must not begin.
   if (timer.afterSong) sleep.value = { atMs: null };
-  void updateQueue({ sleep: timer });
+  void queueSync.update({ sleep: timer });
 }
 
 /** Moves the music to other devices. It continues there at the same second. */

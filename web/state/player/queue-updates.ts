@@ -1,16 +1,11 @@
 // Sends this page's changes of a queue to the peers, in the order in which they were made.
-import type { QueueJson } from '../../../lib/api/playback.ts';
 import { api, type BodyOf, ApiError } from '../../api/client.ts';
 import { errorMessage } from '../../components/error-message.ts';
 import { machines, markUnresponsive } from '../../api/machines.ts';
 import { showToast } from '../../components/toast.tsx';
+import { isSame, type Owner } from './shared-queue.ts';
 
-/** A person and the device that started the queue. Together they name it. */
-export type Owner = Pick<QueueJson, 'id' | 'person'>;
 export type Update = BodyOf<'POST /api/queues/:person/:id'>;
-
-export const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
-export const isSame = (a: Owner, b: Owner): boolean => a.id === b.id && isSameName(a.person, b.person);
 
 /** Updates with only these fields can be merged, since each replaces the one before. */
 const PLACE_FIELDS = ['entry', 'song', 'positionMs', 'placeAtMs', 'playing', 'devices'];

@@ -5,10 +5,10 @@ import { navigate } from '../../components/navigate.ts';
 import { showToast } from '../../components/toast.tsx';
 import { common, radio as words } from '../../locales/texts.ts';
 import { removeEntries } from './edit-queue.ts';
-import { current, isPlaying, queue } from './now.ts';
+import { current, isPlaying, queue, queueSync } from './now.ts';
 import { fitted, next, playEndless, type SourceUpdate, toggle } from './player.ts';
 import { currentOf, type Entry } from './queue.ts';
-import { followShown, isMine, shown, updateQueue } from './shared-queue.ts';
+import { isMine, shown } from './shared-queue.ts';
 
 export interface RadioSeed {
   /** Ids of songs, albums, artists and genres, or "pl-" with the id of a playlist. */
@@ -34,17 +34,17 @@ export async function startSongRadio(song: SongJson): Promise<void> {
   const beginning = { from: [song.id], name: song.title || common.unknownTitle };
   if (current.peek()?.id !== song.id || !isMine(shown.peek())) return startRadio(beginning);
   if (!isPlaying.peek()) toggle();
-  await updateQueue({ clear: true, source: fitted(sourceOf(beginning)) });
-  await followShown();
+  await queueSync.update({ clear: true, source: fitted(sourceOf(beginning)) });
+  await queueSync.fetchShown();
   navigate(hrefOf(beginning));
 }
 
 /** Has the upcoming songs chosen again, for example after a like. @param far from 0, close to the seeds, to 100 */
-export const chooseAgain = (far?: number): void => void updateQueue({ radio: { far } });
+export const chooseAgain = (far?: number): void => void queueSync.update({ radio: { far } });
 
 /** Plays fewer songs like this one, and not this one. */
 export function playLessLike({ id, song }: Entry): void {
   if (currentOf(queue.peek())?.id === id) next();
   else if (removeEntries([id])) showToast(words.lessLike(song.title || common.unknownTitle));
-  void updateQueue({ radio: { skip: song.id } });
+  void queueSync.update({ radio: { skip: song.id } });
 }

@@ -1,18 +1,13 @@
-// Reports this page's sync error while it plays together with other devices.
+// Reports this page's offset from the queue's position while several devices are playing in sync.
+import { OffsetThrottle } from '../../../lib/playback/follower.ts';
 import { api } from '../../api/client.ts';
 import { device } from '../../api/this-device.ts';
 
-const EVERY_MS = 2_000;
-const NEVER = -Infinity;
-let toldAt = NEVER;
+const throttle = new OffsetThrottle();
 
-/** @param late seconds; undefined while this page plays for itself */
-export function reportSyncError(late: number | undefined): void {
-  const now = performance.now();
-  const isOver = late === undefined;
-  if (isOver ? toldAt === NEVER : now - toldAt < EVERY_MS) return;
-  toldAt = isOver ? NEVER : now;
-  api('POST /api/devices/:id/step', { params: { id: device }, body: isOver ? {} : { offMs: -late * 1000 } }).catch(
-    () => undefined,
-  );
+/** @param lateSeconds undefined while this page is playing alone */
+export function reportSyncError(lateSeconds: number | undefined): void {
+  const offMs = lateSeconds === undefined ? undefined : -lateSeconds * 1000;
+  if (throttle.shouldReport(offMs, performance.now()))
+    api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs } }).catch(() => undefined);
 }

@@ -8,7 +8,7 @@ import { showError } from '../../components/toast.tsx';
 import { namesOf } from './devices.ts';
 import { takeover as words } from '../../locales/texts.ts';
 import { addToParty, party } from './party.ts';
-import { isSame } from './queue-updates.ts';
+import { isSame } from './shared-queue.ts';
 
 interface Question {
   /** The queue that would lose `devices`. */

@@ -12,9 +12,9 @@ import { showToast, showError } from '../../components/toast.tsx';
 import { titleOf } from '../../components/names.ts';
 import { isAtParty, party } from '../../state/player/party.ts';
 import { devices as words, party as partyWords } from '../../locales/texts.ts';
-import { current, isPlaying } from '../../state/player/now.ts';
+import { current, isPlaying, queueSync } from '../../state/player/now.ts';
 import { transferPlayback } from '../../state/player/player.ts';
-import { control, isMine, isSame, isSameName, queues, shown, activeDevices } from '../../state/player/shared-queue.ts';
+import { isMine, isSame, isSameName, queues, shown, activeDevices } from '../../state/player/shared-queue.ts';
 import { unlessInUse } from '../../state/player/takeover.ts';
 import { number } from '../../locales/format.ts';
 import { refreshDevices, canSync, devices, nameOfDevice, setLatency, volumeOf } from '../../state/player/devices.ts';
@@ -105,7 +105,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
     else unlessInUse({ devices: [device.id], isMove: true }, () => transferPlayback([...others, device.id]));
   };
   const takeControl = (queue: QueueJson): void => {
-    control(queue).then(closeSheet, showError);
+    queueSync.control(queue).then(closeSheet, showError);
   };
   const isTogether = isOn && !isEmpty && activeDevices.value.length > 1;
   const off = isTogether && device.offMs !== null ? number(Math.round(Math.abs(device.offMs) * 10) / 10) : undefined;

@@ -24,7 +24,7 @@ t.test('a partial language shows its own texts, and English for the others', asy
   t.same([common.home, common.search], ['Start', 'Search']);
   t.same([devices.of.phone, devices.of.tablet], ['telefon', 'tablet'], 'inside a nested group too');
   const { jobs } = await translatedWebModule('locales/later-texts.ts', POLISH);
-  t.strictSame(jobs.caretaker, ['Coordinator', 'Assigns the other roles']);
+  t.strictSame(jobs.coordinator, ['Coordinator', 'Assigns the other roles']);
 });
 
 t.test('each text follows the plural rules of the language that it is written in', async (t) => {

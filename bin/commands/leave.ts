@@ -32,6 +32,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
   const left = await network();
   const wait = new LeaveWait();
   let told = '';
+  let restMs = POLL_MS;
   let leaving = await client.api('POST /api/leave', { body: { leaving: true } });
   for (;;) {
     const how = wait.step(leaving, performance.now());
@@ -48,8 +49,9 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
     const text = leavingText(leaving);
     if (text !== told && !json) process.stdout.write(`${text}\n`);
     told = text;
+    await setTimeout(restMs, undefined, { signal: stop.signal }).catch(() => undefined);
     const askedAt = performance.now();
     leaving = await client.api('GET /api/leave');
-    await setTimeout(Math.max(POLL_MS, REST_FACTOR * (performance.now() - askedAt)), undefined, { signal: stop.signal }).catch(() => undefined);
+    restMs = Math.max(POLL_MS, REST_FACTOR * (performance.now() - askedAt));
   }
 }

@@ -2,12 +2,12 @@
 import type { Millis } from './time.ts';
 
 /** Bounds of how far another clock is ahead of this one. Both are negative if it is behind. */
-export interface Lead {
+export interface ClockOffset {
   readonly least: Millis;
   readonly most: Millis;
 }
 
-export const middleOf = ({ least, most }: Lead): Millis => (least + most) / 2;
+export const midpoint = ({ least, most }: ClockOffset): Millis => (least + most) / 2;
 
 /** Difference from which on a clock jumps. Machines that once agreed drift less apart within minutes. */
 export const NEAR_MS: Millis = 20;
@@ -36,7 +36,7 @@ export async function compare(
   now: () => Millis,
   ask: () => Promise<Millis>,
   exactMs = -Infinity,
-): Promise<Lead | undefined> {
+): Promise<ClockOffset | undefined> {
   let [least, most] = [-Infinity, Infinity];
   for (let asked = 0; asked < QUESTIONS && most - least > exactMs; asked += 1) {
     const before = now();

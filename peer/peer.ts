@@ -22,7 +22,7 @@ import { OwnMusic } from './core/this-computer/local-music.ts';
 import { type Machine, openMachine } from './core/machine.ts';
 import { CurrentNetwork } from './core/networks/current.ts';
 import { LeftBehind } from './core/networks/left-behind.ts';
-import { Belongings, hashOf } from './core/networks/migration.ts';
+import { NetworkMigration, hashOf } from './core/networks/migration.ts';
 import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
 import { type Session, startSession } from './core/session/session.ts';
@@ -49,7 +49,7 @@ export class Peer {
   readonly #music: OwnMusic;
   readonly #cacheLocation: CacheLocation;
   readonly #ownNames: OwnNames;
-  readonly #belongings: Belongings;
+  readonly #migration: NetworkMigration;
   readonly #leftBehind: LeftBehind;
   readonly #current: CurrentNetwork;
   readonly #interfaces: InterfaceWatcher;
@@ -104,7 +104,7 @@ export class Peer {
     });
     this.#resources.add(() => music.close());
     const leftBehind = new LeftBehind(music.caches, music.files, music.originals);
-    const belongings = new Belongings({ settings, former, caches: music.caches, leftBehind, log });
+    const migration = new NetworkMigration({ settings, former, caches: music.caches, leftBehind, log });
     const current = new CurrentNetwork(machine.network, {
       settings,
       open: (network, from) => this.#openSession(network, from),
@@ -124,7 +124,7 @@ export class Peer {
       clock,
       machine,
       music,
-      belongings,
+      migration,
       leftBehind,
       current,
       lans,
@@ -142,7 +142,7 @@ export class Peer {
     this.#clock = clock;
     this.#machine = machine;
     this.#music = music;
-    this.#belongings = belongings;
+    this.#migration = migration;
     this.#leftBehind = leftBehind;
     this.#current = current;
     this.#interfaces = new InterfaceWatcher({ names: options.interfaces });
@@ -278,7 +278,7 @@ export class Peer {
     const { database, settings } = this.#machine;
     await reopenIfFailed(database);
     await this.#cacheLocation.open();
-    const toMove = await this.#belongings.gather(network, from);
+    const toMove = await this.#migration.gather(network, from);
     // A cache that is still to be moved is spared, as is that of the network just left.
     const left = new Set([...toMove.map((move) => move.from), ...(from ? [hashOf(from)] : [])]);
     await this.#leftBehind.sweep({ network: hashOf(network), left }, this.#clock.wall());
@@ -286,7 +286,7 @@ export class Peer {
     if (session.replica.salvaged?.missing.commits) await this.#machine.health.recordLoss();
     // Moves are struck off only now. If the session had failed, the next start would need them.
     if (toMove.length > 0 || settings.moves.length > 0) await settings.saveMoves(toMove);
-    this.#belongings.lookForMore(this.#current);
+    this.#migration.lookForMore(this.#current);
     // New operations come after those of the former network, in case the two turn out to be one.
     session.replica.clock.catchUp(this.#latest?.replica.clock.time ?? 0);
     this.#latest = session;
@@ -320,7 +320,7 @@ export class Peer {
       clock: this.#clock,
       log,
       emit: (what, changes) => {
-        if (what === 'network') this.#belongings.lookForMore(this.#current);
+        if (what === 'network') this.#migration.lookForMore(this.#current);
         this.core.emit(what, changes);
       },
       wereIn: (id, machines) => former.wereIn(id, { here: hashOf(network), machines }),

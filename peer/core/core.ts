@@ -36,7 +36,7 @@ import type { Machine } from './machine.ts';
 import { NetworkApi } from './networks/commands.ts';
 import type { CurrentNetwork } from './networks/current.ts';
 import { exposureOf } from './networks/exposure.ts';
-import type { Belongings } from './networks/migration.ts';
+import type { NetworkMigration } from './networks/migration.ts';
 import type { Session } from './session/session.ts';
 import { statusOf } from './status.ts';
 import type { ComputerJson } from '../../lib/api/machines.ts';
@@ -67,7 +67,7 @@ export interface CoreOptions {
   readonly cacheLocation: CacheLocation;
   readonly log: Log;
   readonly music: OwnMusic;
-  readonly belongings: Belongings;
+  readonly migration: NetworkMigration;
   readonly leftBehind: LeftBehind;
   readonly current: CurrentNetwork;
   readonly lans: TrustedLans;
@@ -107,7 +107,7 @@ export class Core {
 
   constructor(options: CoreOptions) {
     this.#options = options;
-    const { clock, machine, music, belongings, leftBehind, current, lans, log, shutdown } = options;
+    const { clock, machine, music, migration, leftBehind, current, lans, log, shutdown } = options;
     const session = this.session;
     const nameOf = this.nameOf;
     const folders = (): readonly string[] => this.folders.paths;
@@ -131,7 +131,7 @@ export class Core {
     this.songs = new SongLookup(session);
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
     this.lans = lans;
-    this.network = new NetworkApi({ ...machine, current, belongings, leftBehind, lans, nameOf });
+    this.network = new NetworkApi({ ...machine, current, migration, leftBehind, lans, nameOf });
     this.playlistFiles = new PlaylistFiles({
       folders,
       files: music.files,

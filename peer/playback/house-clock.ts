@@ -2,7 +2,7 @@
 // master. Each one compares its clock with those of some others and moves towards their mean. If clocks are far apart,
 // the latest one counts, so that two houses that meet agree at once, and a machine that slept catches up.
 import { checker } from '../../lib/check.ts';
-import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
+import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/following-clock.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { type Clock, type Millis, untilNextMultiple } from '../../lib/time.ts';
 import type { Handler } from '../transport/stream/connection.ts';
@@ -37,7 +37,7 @@ export interface HouseClockOptions {
   readonly clock: Clock;
 }
 
-interface Compared extends Lead {
+interface Compared extends ClockOffset {
   readonly isSettled: boolean;
 }
 
@@ -102,13 +102,13 @@ export class HouseClock {
 
   /** Moves towards the mean of the clocks that are near the latest one.
    *  @param isNewcomer its own time does not count */
-  #move(others: readonly Lead[], isNewcomer: boolean): void {
-    const own: Lead = { least: 0, most: 0 };
+  #move(others: readonly ClockOffset[], isNewcomer: boolean): void {
+    const own: ClockOffset = { least: 0, most: 0 };
     const clocks = isNewcomer ? others : [own, ...others];
     const latest = clocks.reduce((one, other) => (other.least > one.least ? other : one));
     const near = clocks.filter(({ most }) => most > latest.least - NEAR_MS);
-    if (near.includes(own)) this.#clock.follow(near.reduce((sum, one) => sum + middleOf(one), 0) / near.length);
-    else this.#clock.jump(middleOf(latest));
+    if (near.includes(own)) this.#clock.follow(near.reduce((sum, one) => sum + midpoint(one), 0) / near.length);
+    else this.#clock.jump(midpoint(latest));
   }
 
   /** Takes other machines in turn. */
@@ -141,7 +141,7 @@ export class HouseClock {
   /** A full comparison with a distant machine would cost 7 MB an hour, and nobody hears two LANs at once. So it gets one
    *  question, and only the difference that the round trip can't explain counts, which also keeps its jitter out.
    *  @returns undefined if the clocks are so far apart that one has to jump */
-  async #compareRoughly(ask: () => Promise<Millis>): Promise<Lead | undefined> {
+  async #compareRoughly(ask: () => Promise<Millis>): Promise<ClockOffset | undefined> {
     const bounds = await compare(() => this.now(), ask, ONE_QUESTION_MS);
     if (bounds === undefined) return undefined;
     const leadMs = Math.min(Math.max(0, bounds.least), bounds.most);

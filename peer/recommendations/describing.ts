@@ -11,10 +11,10 @@ import type { FileStore } from '../../storage/file-store.ts';
 import type { SoundStore } from '../../storage/sound-store.ts';
 import type { SoundFile, SoundReader } from '../../storage/sound/sound-reader.ts';
 import type { Change } from '../replication/transaction.ts';
-import type { Idle } from './idle.ts';
+import type { IdleDetector } from './idle.ts';
 import type { Sounds } from './sounds.ts';
 
-export interface DescribingOptions {
+export interface AudioAnalysisOptions {
   readonly self: PeerId;
   readonly files: Pick<FileStore, 'all'>;
   readonly catalog: Pick<Catalog, 'songs'>;
@@ -25,7 +25,7 @@ export interface DescribingOptions {
   readonly loaded?: () => Promise<void>;
   readonly isOnline: (peer: PeerId) => boolean;
   readonly write: (changes: readonly Change[]) => Promise<unknown>;
-  readonly idle: Idle;
+  readonly idle: IdleDetector;
   readonly makeReader: () => Pick<SoundReader, 'describe' | 'close'>;
   readonly onError: (error: unknown) => void;
   /** Work began, went on for a while, or ended. */
@@ -53,8 +53,8 @@ interface Undescribed extends SoundFile {
   readonly song: SongId;
 }
 
-export class Describing {
-  readonly #options: DescribingOptions;
+export class AudioAnalysis {
+  readonly #options: AudioAnalysisOptions;
   readonly #stop = new AbortController();
   /** Songs that this machine has no decoder for. Somebody may install ffmpeg before the next start. */
   readonly #unsupported = new Set<SongId>();
@@ -64,7 +64,7 @@ export class Describing {
   #work: Promise<void> | undefined;
   #progressAt = performance.now();
 
-  constructor(options: DescribingOptions) {
+  constructor(options: AudioAnalysisOptions) {
     this.#options = options;
   }
 

@@ -11,7 +11,7 @@ const LOOK_MS: Millis = 5_000;
 /** Share of all processors that other programs may use meanwhile. */
 const BUSY = 0.5;
 
-export interface IdleOptions {
+export interface IdleDetectorOptions {
   /** Whether somebody hears music of this machine. */
   readonly isPlaying: () => boolean;
   /** Tests have answers of their own. */
@@ -20,13 +20,13 @@ export interface IdleOptions {
   readonly lookMs?: Millis;
 }
 
-export class Idle {
-  readonly #options: IdleOptions;
+export class IdleDetector {
+  readonly #options: IdleDetectorOptions;
   readonly #isOnBattery = createBatteryCheck();
   #resting: WaitReason | null = null;
   #lookedAt = -Infinity;
 
-  constructor(options: IdleOptions) {
+  constructor(options: IdleDetectorOptions) {
     this.#options = options;
   }
 

@@ -14,17 +14,17 @@ import { reasonJson, reasonText } from './words.ts';
 
 const COVERS = 4;
 
-export interface ShownOptions {
+export interface SuggestionViewsOptions {
   readonly catalog: Pick<Catalog, 'library' | 'songs'>;
   readonly people: Pick<People, 'profiles'>;
   readonly sounds: Sounds;
   readonly isOnline: (peer: PeerId) => boolean;
 }
 
-export class Shown {
-  readonly #options: ShownOptions;
+export class SuggestionViews {
+  readonly #options: SuggestionViewsOptions;
 
-  constructor(options: ShownOptions) {
+  constructor(options: SuggestionViewsOptions) {
     this.#options = options;
   }
 

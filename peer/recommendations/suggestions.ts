@@ -30,9 +30,9 @@ import type { People } from '../user-data/user-data.ts';
 import { Builder } from './builder.ts';
 import { chartsOf } from './charts.ts';
 import { DailyMixes } from './daily-mixes.ts';
-import { Describing } from './describing.ts';
+import { AudioAnalysis } from './describing.ts';
 import { AvailableSongsCache } from './few-available.ts';
-import { Idle } from './idle.ts';
+import { IdleDetector } from './idle.ts';
 import { type Mix, reasonIn, SONGS_MIN, tasteOf } from './mixes.ts';
 import { pathBetween } from './path.ts';
 import { nextOfRadio, type Suggested } from './radio.ts';
@@ -40,7 +40,7 @@ import { rank, type Sources } from './ranking.ts';
 import { reasonFor } from './reasons.ts';
 import { RoleClient, recommendationsService, type RoleDuties } from './role.ts';
 import { SavedSounds } from './saved-sounds.ts';
-import { mixJson, Shown } from './shown.ts';
+import { mixJson, SuggestionViews } from './shown.ts';
 import { Sounds } from './sounds.ts';
 import { CooccurrenceModel } from './cooccurrence-model.ts';
 import { diversify } from './variety.ts';
@@ -104,10 +104,10 @@ export class Suggestions {
   readonly #sounds = new Sounds(() => this.#options.catalog.recordings);
   readonly #options: SuggestionsOptions;
   readonly #onError: (error: unknown) => void;
-  readonly #idle: Idle;
-  readonly #describing: Describing;
+  readonly #idle: IdleDetector;
+  readonly #describing: AudioAnalysis;
   readonly #daily: DailyMixes;
-  readonly #shown: Shown;
+  readonly #shown: SuggestionViews;
   readonly #startedAt = performance.now();
   readonly #savedSounds: SavedSounds;
   readonly #together: CooccurrenceModel;
@@ -132,9 +132,9 @@ export class Suggestions {
       summaries: new Summaries({ store, vectors: () => replica.origins }),
       onError: this.#onError,
     };
-    this.#shown = new Shown({ ...shared, sounds: this.#sounds });
-    this.#idle = new Idle(options);
-    this.#describing = new Describing({
+    this.#shown = new SuggestionViews({ ...shared, sounds: this.#sounds });
+    this.#idle = new IdleDetector(options);
+    this.#describing = new AudioAnalysis({
       ...shared,
       store: new SoundStore(options.database),
       sounds: this.#sounds,

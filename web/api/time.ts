@@ -1,5 +1,5 @@
 // The network clock, which devices use to play in sync.
-import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
+import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/following-clock.ts';
 import { api } from './client.ts';
 
 const clock = new FollowingClock(() => performance.now(), Date.now());
@@ -16,8 +16,8 @@ const errorNow = (): number => set.errorMs + DRIFT * (performance.now() - set.at
 
 export const isTimed = (): boolean => set.errorMs < Infinity;
 
-function correct({ least, most }: Lead, isSmooth = false): void {
-  const ms = middleOf({ least, most });
+function correct({ least, most }: ClockOffset, isSmooth = false): void {
+  const ms = midpoint({ least, most });
   if (isSmooth && Math.abs(ms) < NEAR_MS) clock.follow(ms);
   else clock.jump(ms);
   set = { errorMs: Math.abs(most - least) / 2, at: performance.now() };

@@ -15,13 +15,13 @@ import type { CurrentNetwork } from './current.ts';
 import { exposureOf } from './exposure.ts';
 import type { FormerNetworks } from './former.ts';
 import type { LeftBehind } from './left-behind.ts';
-import { type Belongings, hashOf } from './migration.ts';
+import { type NetworkMigration, hashOf } from './migration.ts';
 
 export interface NetworkApiOptions {
   readonly settings: Settings;
   readonly current: CurrentNetwork;
   readonly former: FormerNetworks;
-  readonly belongings: Belongings;
+  readonly migration: NetworkMigration;
   readonly leftBehind: LeftBehind;
   readonly lans: TrustedLans;
   readonly nameOf: (peer: PeerId) => string;
@@ -38,8 +38,8 @@ export class NetworkApi {
   }
 
   async show(): Promise<NetworkJson> {
-    const { current, belongings, nameOf } = this.#options;
-    await belongings.settled();
+    const { current, migration, nameOf } = this.#options;
+    await migration.settled();
     const session = await current.session();
     const { name, open } = current.key;
     return {
@@ -49,8 +49,8 @@ export class NetworkApi {
       code: open ? null : codeOf(current.key),
       apart: [...session.otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
       copies: session.copies.wanted,
-      ...(belongings.came && { came: belongings.came }),
-      ...(belongings.songsCame > 0 && { songsCame: belongings.songsCame }),
+      ...(migration.came && { came: migration.came }),
+      ...(migration.songsCame > 0 && { songsCame: migration.songsCame }),
       ...exposureOf(session, this.#options.lans),
     };
   }
@@ -108,9 +108,9 @@ export class NetworkApi {
   /** Changes the network. @param how.along takes everything along; otherwise that happens only if both keys are known
    *  to belong to one house */
   async #change(network: Network, how: { readonly along: boolean }): Promise<NetworkJson> {
-    const { current, settings, former, belongings, leftBehind } = this.#options;
-    belongings.came = undefined;
-    belongings.songsCame = 0;
+    const { current, settings, former, migration, leftBehind } = this.#options;
+    migration.came = undefined;
+    migration.songsCame = 0;
     const [from, to] = [hashOf(current.key), hashOf(network)];
     if (from === to) return this.show();
     const along = how.along || settings.areOneHouse(from, to);

@@ -1,6 +1,5 @@
-// Moves a network's belongings on this disk to its present key: the cache, the pins, and everything replicated. The
-// move happens between two sessions. Otherwise other machines would meet one on which nobody seems to have made
-// anything.
+// Migrates a network's data on this disk to its current key: the cache, the pins and everything replicated. This
+// happens between two sessions, so that other computers never meet one that seems to have no user data.
 import { join } from 'node:path';
 import { messageOf } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
@@ -18,7 +17,7 @@ import type { Settings } from '../settings/settings.ts';
 
 export const hashOf = (network: Network): string => hex(networkHash(network));
 
-export interface BelongingsOptions {
+export interface NetworkMigrationOptions {
   readonly settings: Settings;
   readonly former: FormerNetworks;
   readonly caches: NetworkCacheOptions;
@@ -26,15 +25,15 @@ export interface BelongingsOptions {
   readonly log: Log;
 }
 
-export class Belongings {
-  readonly #options: BelongingsOptions;
+export class NetworkMigration {
+  readonly #options: NetworkMigrationOptions;
   /** How much that people made came along with the latest move. */
   came: UserDataCounts | undefined;
   /** The number of songs that came along as copies with the latest move. */
   songsCame = 0;
   readonly #queue = new SerialQueue();
 
-  constructor(options: BelongingsOptions) {
+  constructor(options: NetworkMigrationOptions) {
     this.#options = options;
   }
 

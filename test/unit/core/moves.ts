@@ -5,7 +5,7 @@ import t from 'tap';
 import { hex } from '../../../lib/ids.ts';
 import { closeNetwork, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { LeftBehind } from '../../../peer/core/networks/left-behind.ts';
-import { Belongings } from '../../../peer/core/networks/migration.ts';
+import { NetworkMigration } from '../../../peer/core/networks/migration.ts';
 import type { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { takeAlong } from '../../../peer/core/settings/pending-migrations.ts';
 import { Settings } from '../../../peer/core/settings/settings.ts';
@@ -141,14 +141,14 @@ t.test('what belongs here and cannot come is tried again at the next start, and 
   const caches = { data: folder, bytesMax: 0, database, files: new OpenFiles(), log: () => undefined };
   const files = new FileStore(database);
   const leftBehind = new LeftBehind(caches, files, { damaged: async () => ({ total: 0, files: [] }) });
-  const belongings = new Belongings({ settings, former: former as unknown as FormerNetworks, caches, leftBehind, log: () => undefined });
-  const left = await belongings.gather(here);
+  const migration = new NetworkMigration({ settings, former: former as unknown as FormerNetworks, caches, leftBehind, log: () => undefined });
+  const left = await migration.gather(here);
   await settings.saveMoves(left);
-  t.same([left, await belongings.ofOneNetwork(here), tried], [[found], [], 1]);
-  t.same(await belongings.ofOneNetwork(B), [], 'and nothing goes into an open network by itself');
-  await belongings.gather(here);
+  t.same([left, await migration.ofOneNetwork(here), tried], [[found], [], 1]);
+  t.same(await migration.ofOneNetwork(B), [], 'and nothing goes into an open network by itself');
+  await migration.gather(here);
   t.equal(tried, 2);
-  await t.rejects(belongings.gather(here, B), { message: 'unreadable' }, 'but nobody enters a network without what has to go along');
+  await t.rejects(migration.gather(here, B), { message: 'unreadable' }, 'but nobody enters a network without what has to go along');
 });
 
 t.test('no move leads out of the folder of caches, whatever the file says', async (t) => {

@@ -7,8 +7,8 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Sound } from '../../../lib/music/audio-features.ts';
 import type { SoundAnswer } from '../../../storage/sound/sound-reader.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
-import { Describing, type DescribingOptions } from '../../../peer/recommendations/describing.ts';
-import { Idle } from '../../../peer/recommendations/idle.ts';
+import { AudioAnalysis, type AudioAnalysisOptions } from '../../../peer/recommendations/describing.ts';
+import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { Sounds } from '../../../peer/recommendations/sounds.ts';
 
 const MACHINES = ['attic', 'kitchen', 'study'].map((name) => contentId<PeerId>(name));
@@ -33,12 +33,12 @@ const houseOf = (): House => ({
 });
 
 /** A machine that has all songs. What it writes reaches the others at once. */
-function machine(t: Test, self: PeerId, house: House, options: Partial<DescribingOptions> = {}) {
+function machine(t: Test, self: PeerId, house: House, options: Partial<AudioAnalysisOptions> = {}) {
   const sounds = new Sounds();
   house.told.push(sounds);
   const stored = new Map<SongId, Sound | null>();
   const description = { codec: 'mp3', suffix: 'mp3', durationMs: 1, prefixBytes: 0, payloadBytes: 1, suffixBytes: 0 };
-  const describing = new Describing({
+  const describing = new AudioAnalysis({
     self,
     files: {
       all: async function* () {
@@ -52,7 +52,7 @@ function machine(t: Test, self: PeerId, house: House, options: Partial<Describin
     write: async (changes: readonly Change[]) => {
       for (const one of house.told) one.refresh(changes.map((change) => change as unknown as Operation));
     },
-    idle: new Idle({ isPlaying: () => false, isOnBattery: async () => false, load: () => 0, lookMs: 1 }),
+    idle: new IdleDetector({ isPlaying: () => false, isOnBattery: async () => false, load: () => 0, lookMs: 1 }),
     makeReader: () => ({
       describe: async ({ path }): Promise<SoundAnswer> => {
         await pause(1);
@@ -122,7 +122,7 @@ t.test('what was described before is told again, without the music', async (t) =
 
 t.test('work waits for music, other programs and a battery', async (t) => {
   const now = { playing: true, battery: false, load: 0 };
-  const idle = new Idle({
+  const idle = new IdleDetector({
     isPlaying: () => now.playing,
     isOnBattery: async () => now.battery,
     load: () => now.load,

@@ -37,6 +37,10 @@ t.test('a feature is supported from the release that introduced it', async (t) =
   t.strictSame(supporting, ['0.3', '0.4.0', '0.10.0', '1.0.0-rc.1']);
 });
 
+t.test('a build that reports a low version number is not mistaken for an older release', async (t) => {
+  t.ok(supports({ programVersion: '0.0.0-dev' }, 'last-copies'));
+});
+
 t.test('a peer of unknown version neither supports nor lacks a feature', async (t) => {
   t.notOk(supports(undefined, 'last-copies'));
   t.notOk(supports({}, 'last-copies'));

@@ -7,7 +7,7 @@ type CountLabel = readonly [one: string, many?: string];
 export interface KindDeclaration<Register extends string = string> {
   /** The first parts of its register keys. */
   readonly registers: readonly Register[];
-  /** Who sees its log entries and change events on a network with accounts. Routes must ask a `Viewer` themselves.
+  /** The audience of its log entries and change events on a network with accounts. Routes must ask a `Viewer`.
    *  - `public`: all members and guests.
    *  - `listening`: those who may see the person's listening. The second part of each key must be the profile.
    *  - `playlist`: those who may see the playlist that the key names. */

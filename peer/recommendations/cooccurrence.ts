@@ -18,7 +18,7 @@ export interface Group {
   readonly person: Profile;
 }
 
-/** One person's sittings, playlists or liked songs. */
+/** A person's listening sessions, playlists or liked songs. */
 export interface Evidence extends Group {
   readonly lists: SongLists;
 }

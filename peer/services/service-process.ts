@@ -7,7 +7,7 @@ import type { Millis } from '../../lib/time.ts';
 /** The process answers each request with one of these. */
 export type ProcessReply = { readonly value: unknown } | { readonly failure: string };
 
-/** One run of the process. It remembers what earlier jobs sent to it. */
+/** A connection to the running process, which remembers what earlier jobs sent to it. */
 export interface Connection<Request> {
   /** @throws PeerError ROLE_UNAVAILABLE if the process fails, hangs or exits */
   ask(request: Request): Promise<unknown>;

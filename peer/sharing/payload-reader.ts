@@ -289,7 +289,7 @@ interface ReadingOptions {
   readonly leave: (fetch: SongFetch, lingers: boolean) => void;
 }
 
-/** One reader's use of a shared fetch. It joins the fetch at the first chunk that isn't on this machine. */
+/** A reader's use of a shared fetch. It joins the fetch at the first chunk that isn't on this machine. */
 class Reading {
   readonly payload: PayloadId;
   readonly last: number;

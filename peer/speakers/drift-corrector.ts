@@ -25,7 +25,7 @@ const SPEED_CHANGE_MAX = 0.01;
 /** Serves one track, or several that follow without a gap. Expects about five readings a second. */
 export class DriftCorrector {
   #driftsMs: readonly Millis[] = [];
-  /** The drift that is worth a jump. It doubles until a jump lands close, or a slow computer would stutter for ever. */
+  /** The drift that is worth a jump. It doubles until a jump lands close, or a slow computer would stutter forever. */
   #jumpMs = JUMP_MS;
 
   /** @param should any moment, with the place that should be heard then */

@@ -213,7 +213,7 @@ export class TranscodedFile {
   }
 
   /**
-   * Commits the finished song. It is synced first, or a crash could leave an incomplete file that is served for ever.
+   * Commits the finished song. It is synced first, or a crash could leave an incomplete file that is served forever.
    * @returns whether it succeeded
    */
   async keep(): Promise<boolean> {

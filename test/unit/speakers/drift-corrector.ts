@@ -72,7 +72,7 @@ t.test('one wrong reading changes nothing', async (t) => {
   t.strictSame(said, Array(5).fill({ kind: 'speed', speed: 1 }));
 });
 
-t.test('a machine that jumps slowly does not stutter for ever', async (t) => {
+t.test('a machine that jumps slowly does not stutter forever', async (t) => {
   const { jumps } = play({ startMs: 1_000, seekMs: 600, minutes: 10 });
   t.ok(jumps > 0);
   t.ok(jumps < 10);

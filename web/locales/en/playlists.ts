@@ -14,7 +14,7 @@ export const playlists = {
   noneMore: 'Playlists created by anyone in the house will appear here.',
   makeOne: 'Create playlist',
 
-  // One playlist
+  // Playlist page
   playlistOf: (owner: string | null): string => (owner === null ? 'Your playlist' : `By ${owner}`),
   access: { private: 'Private', visible: 'Others can’t edit', collaborative: 'Anyone can edit' },
   editDetails: 'Edit details',

@@ -1,4 +1,5 @@
 // Recovering from accidents: recently deleted songs, restoring and verifying files, and backups of user data.
+import { forEachReason, RESTORE_SKIPS } from '../restore-skips.ts';
 import { forEachCount } from '../user-data-kinds.ts';
 import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX, VERIFY_PROBLEMS_MAX, VERIFY_SONGS_MAX } from '../limits.ts';
 import { acknowledged, count, diskPath, id, paging, peerId, songId, text, time, WrittenSchema } from './fields.ts';
@@ -99,6 +100,7 @@ export type AddedJson = Infer<typeof AddedSchema>;
 const MergedSchema = object({
   createdAtMs: { ...time, description: 'When the backup was made' },
   added: AddedSchema,
+  skipped: object(forEachReason((reason) => ({ ...count, description: RESTORE_SKIPS[reason] }))),
   unknownSongs: { ...count, description: 'Songs in the backup that are not in the library. Their data is kept.' },
   exposed: { ...flag, description: 'Whether it has private data that everyone can see, because there are no accounts' },
   acknowledged: nullable(acknowledged),

@@ -189,11 +189,15 @@ export const bookmarkBackup: Backup<People, BookmarkRecord> = {
     }
   },
   merger:
-    ({ people, idOf, count }) =>
+    ({ people, idOf, count, skip }) =>
     (record) => {
       const { profile, createdAtMs: createdAt, changedAtMs: changedAt } = record;
       const song = idOf(record.song);
-      if (people.bookmarks.positionOf(profile, song) !== undefined) return [];
+      const current = people.bookmarks.positionOf(profile, song);
+      if (current !== undefined) {
+        if (current !== record.positionMs) skip('changedSince');
+        return [];
+      }
       count('bookmarks');
       const value = encodeBookmark({ ...record, createdAt, changedAt, rest: [] });
       return [{ key: bookmarkKey({ profile, song }), value }];

@@ -1,7 +1,7 @@
 // Backs up edits of songs, with the covers that they chose.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
-import { type Backup, coverRecord, type Fields, parse } from './base/backup.ts';
+import { type Backup, type Fields, parse } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { checkProfile, type Profile } from './base/profile.ts';
 import {
@@ -46,28 +46,28 @@ function parseEdit(line: Fields): EditRecord {
 
 export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof corrections> }, EditRecord> = {
   parsers: { edit: parseEdit },
-  async *export({ people }) {
+  *export({ people }) {
     const all = [...people.corrections.all()].flatMap(([song, fields]) =>
       [...fields].map(([field, edit]) => ({ song, field, ...edit })),
     );
-    for (const id of new Set(all.flatMap(({ field, value }) => (field === 'cover' ? String(value) : [])))) {
-      const picture = await people.corrections.cover(id);
-      if (picture) yield coverRecord(picture);
-    }
     for (const { song, field, value, by, at, madeFor } of all.sort((a, b) => a.lamport - b.lamport))
       yield { type: 'edit', song, field, value, profile: by, atMs: at, track: madeFor };
   },
   merger:
-    ({ people, library, idOf, count }) =>
+    ({ people, library, idOf, count, skip }) =>
     (record) => {
       const { song: backedUp, field, value, profile: by, atMs: at, track } = record;
       const { id: song, madeFor } =
         idOf(backedUp) === backedUp
           ? { id: backedUp, madeFor: track }
           : library.recordings.correctionTarget(idOf(backedUp));
-      if (people.corrections.all().get(song)?.has(field) || library.correctionOf(song)?.[field] !== undefined)
+      const current = people.corrections.all().get(song)?.get(field)?.value ?? library.correctionOf(song)?.[field];
+      if (current !== undefined) {
+        if (current !== value) skip('changedSince');
         return [];
+      }
       count('edits');
       return [{ key: correctionKey({ song, field }), value: encodeCorrection({ value, by, at, madeFor, rest: [] }) }];
     },
+  coverIn: ({ field, value }) => (field === 'cover' ? String(value) : ''),
 };

@@ -73,7 +73,11 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
       return (record) => {
         const { profile, what, name, value } = record;
         const id = what === 'song' ? context.idOf(record.id as SongId) : record.id;
-        if (exists({ ...record, id })) return [];
+        if (exists({ ...record, id })) {
+          if (type === 'rating' && context.people.ratings.ratingOf(profile, id) !== value) context.skip('changedSince');
+          if (type === 'hidden' && what === 'album') context.skip('unsupported');
+          return [];
+        }
         const key = markKey(register, { profile, what, id });
         if (!context.isPending(key)) context.count(countedAs);
         return [

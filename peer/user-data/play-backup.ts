@@ -39,10 +39,16 @@ export const playBackup: Backup<{ readonly plays: ActionsOf<typeof plays> }, Pla
     }
   },
   merger:
-    ({ people, idOf, count }) =>
+    ({ people, idOf, count, skip }) =>
     (record) => {
       const listening = { profile: record.profile, song: idOf(record.song) };
-      if (people.plays.isKnown(record.type, listening, record.atMs)) return [];
+      if (people.plays.isKnown(record.type, listening, record.atMs)) {
+        const { profile, song } = listening;
+        // An app may have reported an earlier play after the clearing.
+        const isShown = (): boolean => people.plays.timesOfRecording(profile, song).includes(record.atMs);
+        if (record.atMs <= people.plays.clearedUpTo(profile) && !isShown()) skip('clearedPlays');
+        return [];
+      }
       count(`${record.type}s`);
       return [{ key: playKey(listening, record.id, record.type), value: encodePlay({ ...record, at: record.atMs }) }];
     },

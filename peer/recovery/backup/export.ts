@@ -2,8 +2,17 @@
 import type { SongId } from '../../../lib/ids.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { BackupSource } from '../../user-data/base/backup.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
-import { type BackupRecord, KIND_BACKUPS, type SongRecord } from './records.ts';
+import {
+  backupOf,
+  type BackupRecord,
+  KIND_BACKUPS,
+  type KindRecord,
+  ownerOf,
+  type SongRecord,
+  withPeople,
+} from './records.ts';
 
 export type UserData = BackupSource<People>;
 
@@ -21,14 +30,31 @@ function songRecord(id: SongId, library: Library): SongRecord | undefined {
   );
 }
 
-export async function* exportUserData(data: UserData): AsyncGenerator<BackupRecord> {
-  const songs = new Set<SongId>();
+/** Everyone's records, or those of one person without anyone else's name. */
+export async function* recordsOf(data: UserData, only?: Profile): AsyncGenerator<KindRecord> {
   for (const backup of KIND_BACKUPS) {
     for await (const record of backup.export(data)) {
-      if ('song' in record) songs.add(record.song);
-      if (record.type !== 'cover') for (const song of backup.songsIn?.(record) ?? []) songs.add(song);
-      yield record;
+      if (only === undefined) yield record;
+      else if (ownerOf(record) === only) yield withPeople(record, (profile) => (profile === only ? only : undefined));
     }
+  }
+}
+
+/** Adds the covers and song tags that the records refer to, and no others. */
+export async function* exportUserData(data: UserData, only?: Profile): AsyncGenerator<BackupRecord> {
+  const songs = new Set<SongId>();
+  const covers = new Set<string>();
+  for await (const record of recordsOf(data, only)) {
+    const { songsIn, coverIn } = backupOf(record);
+    if ('song' in record) songs.add(record.song);
+    for (const song of songsIn?.(record) ?? []) songs.add(song);
+    const cover = coverIn?.(record);
+    if (cover && !covers.has(cover)) {
+      covers.add(cover);
+      const picture = await data.people.corrections.cover(cover);
+      if (picture) yield { type: 'cover', base64: Buffer.from(picture).toString('base64') };
+    }
+    yield record;
   }
   for (const id of songs) {
     const record = songRecord(id, data.library);

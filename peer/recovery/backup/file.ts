@@ -22,6 +22,9 @@ export type BackupFile = string | Buffer;
 
 export type Header = { readonly type: 'header'; readonly createdAtMs: WallClock };
 
+/** Stands for a record whose type a later version has added. */
+type Unknown = { readonly type: 'unknown' };
+
 const refused = (why: string, cause?: unknown): PeerError =>
   new PeerError('BAD_FILE', `${why}, so nothing was restored`, { cause });
 
@@ -120,7 +123,7 @@ function parseHeader(line: string): Header {
 
 /** Yields the header, then the records. Only the end shows that a file is complete, so read it once before acting on it.
  *  @throws PeerError BAD_FILE */
-export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | BackupRecord> {
+export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | BackupRecord | Unknown> {
   let [count, isComplete] = [-1, false];
   for await (const { number, text: line } of linesOf(file)) {
     if (count < 0) {
@@ -136,8 +139,7 @@ export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | B
       continue;
     }
     count += 1;
-    const record = parseLine(json, number);
-    if (record) yield record;
+    yield parseLine(json, number) ?? { type: 'unknown' };
   }
   if (!isComplete) throw refused(count < 0 ? 'this file is empty' : 'this backup is incomplete or damaged');
 }

@@ -2,6 +2,7 @@
 // nothing more, and an interrupted merge can be repeated.
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import { forEachReason } from '../../../lib/restore-skips.ts';
 import { forEachCount } from '../../../lib/user-data-kinds.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
@@ -24,6 +25,7 @@ export interface MergeOptions {
 
 export class Merge {
   readonly added = forEachCount(0);
+  readonly skipped = forEachReason(() => 0);
   acknowledged: Acknowledgement | null = null;
   readonly #target: MergeTarget<People> & Pick<MergeOptions, 'write'>;
   readonly #mergers: ReadonlyMap<KindBackup, ReturnType<KindBackup['merger']>>;
@@ -35,6 +37,7 @@ export class Merge {
     const context: MergeContext<People> = {
       ...target,
       count: (name, amount = 1) => (this.added[name] += amount),
+      skip: (reason, amount = 1) => (this.skipped[reason] += amount),
       isPending: (key) => this.#pending.has(key),
       flush: () => this.flush(),
       acknowledge: (acknowledged) => (this.acknowledged = acknowledged),
@@ -76,7 +79,8 @@ export async function mergeBackup(file: BackupFile, options: MergeOptions): Prom
     if (record.type === 'header') createdAtMs = record.createdAtMs;
     else if (record.type === 'song') {
       if (!library.entry(record.id)) missing.push(record);
-    } else if (record.type !== 'cover') hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
+    } else if (record.type !== 'cover' && record.type !== 'unknown')
+      hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
   }
 
   // A song keeps its id as long as its audio is the same. Other encodings are found by their tags.
@@ -88,9 +92,19 @@ export async function mergeBackup(file: BackupFile, options: MergeOptions): Prom
     else unknown.set(song.id, song);
   }
 
-  const merge = new Merge({ ...options, unknown, idOf: (song) => ids.get(song) ?? song });
-  for await (const record of decodeBackup(file)) if (record.type !== 'header') await merge.add(record);
+  const merge = new Merge({ ...options, isRestore: true, unknown, idOf: (song) => ids.get(song) ?? song });
+  for await (const record of decodeBackup(file)) {
+    if (record.type === 'unknown') merge.skipped.unsupported += 1;
+    else if (record.type !== 'header') await merge.add(record);
+  }
   await merge.flush();
   const exposed = hasPrivateData && people.accounts.all().length === 0;
-  return { createdAtMs, added: merge.added, unknownSongs: unknown.size, exposed, acknowledged: merge.acknowledged };
+  return {
+    createdAtMs,
+    added: merge.added,
+    skipped: merge.skipped,
+    unknownSongs: unknown.size,
+    exposed,
+    acknowledged: merge.acknowledged,
+  };
 }

@@ -1,7 +1,8 @@
 // The records of a backup. Songs and covers are shared, and each kind of user data supplies its other records.
 import type { SongId } from '../../../lib/ids.ts';
-import { type Backup, type CoverRecord, parse, parseTags, type SongTags } from '../../user-data/base/backup.ts';
+import { type Backup, parse, parseTags, type PeopleMap, type SongTags } from '../../user-data/base/backup.ts';
 import { piecesOf } from '../../user-data/base/chosen-cover.ts';
+import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
 import { type Actions, BACKUPS } from '../../user-data/kinds.ts';
 
 export interface SongRecord extends SongTags {
@@ -9,10 +10,16 @@ export interface SongRecord extends SongTags {
   readonly id: SongId;
 }
 
+/** A chosen cover. It comes before the first record that refers to it. */
+interface CoverRecord {
+  readonly type: 'cover';
+  readonly base64: string;
+}
+
 type RecordOf<Code> = Code extends { readonly parsers: Readonly<Record<string, (line: never) => infer Saved>> }
   ? Saved
   : never;
-type KindRecord = RecordOf<(typeof BACKUPS)[keyof typeof BACKUPS]>;
+export type KindRecord = RecordOf<(typeof BACKUPS)[keyof typeof BACKUPS]>;
 export type BackupRecord = KindRecord | SongRecord | CoverRecord;
 export type KindBackup = Backup<Actions, KindRecord>;
 
@@ -22,6 +29,13 @@ export const KIND_BACKUPS = [...new Set(Object.values(BACKUPS))] as readonly Kin
 const BY_TYPE = new Map(KIND_BACKUPS.flatMap((backup) => Object.keys(backup.parsers).map((type) => [type, backup])));
 
 export const backupOf = ({ type }: KindRecord): KindBackup => BY_TYPE.get(type) as KindBackup;
+
+/** This stops compiling if a kind adds a record that belongs to nobody. */
+export const ownerOf = (record: KindRecord): Profile =>
+  record.type === 'profile' ? profileNamed(record.name).profile : record.profile;
+
+export const withPeople = <Saved extends KindRecord>(record: Saved, map: PeopleMap): Saved =>
+  (backupOf(record).withPeople?.(record, map) ?? record) as Saved;
 
 /** @returns undefined for a type that a later version has added @throws PeerError */
 export function parseRecord(value: unknown): BackupRecord | undefined {

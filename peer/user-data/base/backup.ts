@@ -4,6 +4,7 @@ import { checker } from '../../../lib/check.ts';
 import { isHalfId, isId, type SongId } from '../../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { SkipReason } from '../../../lib/restore-skips.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { RestoreCount } from '../../../lib/user-data-kinds.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -11,17 +12,42 @@ import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import type { Winners } from './merge.ts';
+import type { Profile } from './profile.ts';
 import type { SongRelations } from './song-relations.ts';
 
-/** @template People the kinds that this code uses, such as `{ bookmarks: Bookmarks }` */
-export interface Backup<People, Saved extends { readonly type: string }, Restored = Saved> {
+/** Each record belongs to the person in its `profile` field. A kind whose records name anyone else must supply
+ *  `withPeople`, or a one-person backup would reveal them.
+ *  @template People the kinds that this code uses, such as `{ bookmarks: Bookmarks }` */
+export type Backup<People, Saved extends { readonly type: string }, Restored = Saved> = BackupCode<
+  People,
+  Saved,
+  Restored
+> &
+  (true extends NamesPeople<Omit<Saved, 'profile'>> ? { readonly withPeople: unknown } : unknown);
+
+type NamesPeople<T> = T extends string
+  ? T extends Profile
+    ? true
+    : false
+  : T extends readonly (infer Item)[]
+    ? NamesPeople<Item>
+    : { [Key in keyof T & string]: T extends object ? NamesPeople<T[Key]> : false }[keyof T & string];
+
+/** Returns undefined for a person who must not be named. */
+export type PeopleMap = (profile: Profile) => Profile | undefined;
+
+interface BackupCode<People, Saved extends { readonly type: string }, Restored> {
   /** Validates a line of the file, for each type of record. */
   readonly parsers: Readonly<Record<Saved['type'], (line: Fields) => Saved>>;
-  readonly export: (source: BackupSource<People>) => Iterable<Saved | CoverRecord> | AsyncIterable<Saved | CoverRecord>;
+  readonly export: (source: BackupSource<People>) => Iterable<Saved> | AsyncIterable<Saved>;
   /** Starts a restore. The result returns the changes that add a record, and none if the library has it already. */
   readonly merger: (context: MergeContext<People>) => Merger<Restored>;
   /** The songs whose tags the backup must include, apart from the record's `song`. */
   readonly songsIn?: (record: Restored) => readonly SongId[];
+  /** The id of the picture that the backup must include; empty for none. */
+  readonly coverIn?: (record: Restored) => string;
+  /** Replaces the people that a record names. The caller replaces its `profile`. */
+  readonly withPeople?: (record: Restored, map: PeopleMap) => Saved;
   /** Whether a restore must warn that the record would be public on a network without accounts. Default: false. */
   readonly isPrivate?: (record: Restored) => boolean;
 }
@@ -41,11 +67,15 @@ export interface MergeTarget<People> {
   readonly idOf: (song: SongId) => SongId;
   /** The tags of the songs that this library doesn't know. */
   readonly unknown: ReadonlyMap<SongId, SongTags>;
+  /** The privacy settings in a backup were chosen by someone. Those of an import are only defaults. */
+  readonly isRestore?: boolean;
 }
 
 export interface MergeContext<People> extends MergeTarget<People> {
   /** Adds to a number that the restore reports. Default: 1. */
   readonly count: (name: RestoreCount, amount?: number) => void;
+  /** Reports something that is left out although the library lacks it. Default: 1. */
+  readonly skip: (reason: SkipReason, amount?: number) => void;
   /** Changes are written in batches, and `people` doesn't show those that are pending. */
   readonly isPending: (key: string) => boolean;
   readonly flush: () => Promise<void>;
@@ -59,17 +89,6 @@ export interface SongTags {
   readonly album: string;
   readonly durationMs: Millis;
 }
-
-/** A chosen cover. Any kind may export one, before the record that refers to it. */
-export interface CoverRecord {
-  readonly type: 'cover';
-  readonly base64: string;
-}
-
-export const coverRecord = (picture: Uint8Array): CoverRecord => ({
-  type: 'cover',
-  base64: Buffer.from(picture).toString('base64'),
-});
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,4 +1,5 @@
 // Backs up playlists, and works out what a playlist in a backup adds to the library.
+import { isDeepStrictEqual } from 'node:util';
 import { VISIBILITIES, type Visibility } from '../../../lib/api/playlists.ts';
 import { encode } from '../../../lib/codec.ts';
 import { contentId, idToBytes, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
@@ -11,7 +12,7 @@ import {
 import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { type Backup, coverRecord, type Fields, type MergeTarget, parse, parseTags } from '../base/backup.ts';
+import { type Backup, type Fields, type MergeContext, type MergeTarget, parse, parseTags } from '../base/backup.ts';
 import type { ActionsOf } from '../base/kind.ts';
 import { checkProfile, type Profile } from '../base/profile.ts';
 import {
@@ -24,8 +25,9 @@ import {
   pickedTrackOf,
   playlistName,
 } from './playlist-records.ts';
-import type { Item, playlists as playlistKind } from './playlist.ts';
+import type { Item, Playlist, playlists as playlistKind } from './playlist.ts';
 import { isPosition, type Position } from './position.ts';
+import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
 
 export interface ItemRecord {
   readonly id: ItemId;
@@ -49,6 +51,8 @@ export interface PlaylistRecord {
   readonly cover: string;
   readonly rules: object | null;
   readonly items: readonly ItemRecord[];
+  /** Whether it is being restored to another profile than the one in the file. Never saved. */
+  readonly isReassigned?: boolean;
 }
 
 interface People {
@@ -123,22 +127,71 @@ function lacking(items: readonly Item[], present: readonly Item[], { recordings 
   });
 }
 
+/** A playlist never merges into someone else's. Imports derive ids from a name, so two homes can have the same id. */
+function firstIdOf({ id, profile, isReassigned }: PlaylistRecord, { playlists }: People): PlaylistId {
+  const owner = (playlists.find(playlists.currentId(id)) ?? playlists.deleted(id))?.profile;
+  const isOwn = owner === undefined ? !isReassigned : owner === profile;
+  return isOwn ? id : contentId('restored', `${id}/${profile}`);
+}
+
+interface MergedPlaylist {
+  readonly id: PlaylistId;
+  readonly changes: readonly Change[];
+  readonly isNew: boolean;
+  readonly visibility: Visibility;
+  readonly songs: number;
+  /** The number of songs that didn't fit. */
+  readonly overflow: number;
+}
+
 /** A playlist that exists keeps its name, settings and order. One that was deleted returns under a derived id. */
-export function mergePlaylist(
-  record: PlaylistRecord,
-  context: MergeTarget<People>,
-): { readonly changes: readonly Change[]; readonly isNew: boolean; readonly songs: number } {
+export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<People>): MergedPlaylist {
   const { playlists } = context.people;
-  const id = playlists.currentId(record.id);
+  const first = firstIdOf(record, context.people);
+  const id = playlists.currentId(first);
   const items = record.items.map((item) => toItem(item, id, context));
   if (!playlists.find(id)) {
-    const playlist = { ...record, createdAt: record.createdAtMs, rest: record.rules ? [record.rules] : [] };
-    return { changes: playlists.recreation(id, playlist, items), isNew: true, songs: items.length };
+    const earlier = [record.id, first].map((one) => strictestSince(playlists, one));
+    const visibility = strictest(record.visibility, ...earlier);
+    const playlist = { ...record, visibility, createdAt: record.createdAtMs, rest: record.rules ? [record.rules] : [] };
+    const changes = playlists.recreation(id, playlist, items);
+    return { id, changes, isNew: true, visibility, songs: items.length, overflow: 0 };
   }
   const present = playlists.items(id);
-  const added = lacking(items, present, context.library).slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
+  const wanted = lacking(items, present, context.library);
+  const added = wanted.slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
   const changes = added.map((item) => ({ key: itemKey(id, item.id), value: encodeItem(item) }));
-  return { changes, isNew: false, songs: added.length };
+  const overflow = wanted.length - added.length;
+  return { id, changes, isNew: false, visibility: playlists.visibilityOf(id), songs: added.length, overflow };
+}
+
+const hasDetailsOf = (playlist: Playlist, { name, comment, cover, rules }: PlaylistRecord): boolean =>
+  playlist.name === name &&
+  [playlist.comment, ''].includes(comment) &&
+  [playlist.cover, ''].includes(cover) &&
+  isDeepStrictEqual(playlist.rules, rules);
+
+function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord) => Promise<readonly Change[]> {
+  const { people, isRestore, count, skip } = context;
+  const ofNamesake = visibilityByName(people.playlists);
+  return async (record) => {
+    // A new playlist's register names the logical time at which it is written.
+    await context.flush();
+    const merged = mergePlaylist({ ...record, visibility: strictest(record.visibility, ofNamesake(record)) }, context);
+    const visibility = strictest(record.visibility, merged.visibility);
+    if (isRestore && visibility !== merged.visibility) {
+      // This is written first, so that no computer shows the returning songs to others.
+      context.acknowledge(await people.playlists.changeDetails(merged.id, { visibility }));
+      count('settings');
+    }
+    if (visibility !== record.visibility) skip('lessPrivate');
+    const existing = people.playlists.find(merged.id);
+    if (existing && !hasDetailsOf(existing, record)) skip('changedSince');
+    skip('playlistFull', merged.overflow);
+    count('playlists', Number(merged.isNew));
+    count('playlistSongs', merged.songs);
+    return merged.changes;
+  };
 }
 
 export const playlistBackup: Backup<People, PlaylistRecord> = {
@@ -155,7 +208,6 @@ export const playlistBackup: Backup<People, PlaylistRecord> = {
         tags: calledSongOf(item),
       }));
       const picture = cover === '' ? null : await people.corrections.cover(cover);
-      if (picture) yield coverRecord(picture);
       yield {
         type: 'playlist',
         id,
@@ -170,14 +222,13 @@ export const playlistBackup: Backup<People, PlaylistRecord> = {
       };
     }
   },
-  merger: (context) => async (record) => {
-    // A new playlist's register names the logical time at which it is written.
-    await context.flush();
-    const { changes, isNew, songs } = mergePlaylist(record, context);
-    context.count('playlists', Number(isNew));
-    context.count('playlistSongs', songs);
-    return changes;
-  },
+  merger: playlistMerger,
+  withPeople: (record, map) => ({
+    ...record,
+    ...(map(record.profile) !== record.profile && { isReassigned: true }),
+    items: record.items.map((item) => ({ ...item, addedBy: item.addedBy && map(item.addedBy) })),
+  }),
+  coverIn: ({ cover }) => cover,
   songsIn: ({ items }) => items.map(({ song }) => song),
   isPrivate: ({ visibility }) => visibility === 'private',
 };

@@ -191,6 +191,11 @@ class Playlists {
     return this.#shown().gone.has(id) && detailsOf(this.#shown(), id).visibility !== 'private';
   }
 
+  /** Also known for a deleted playlist, whichever release deleted it. */
+  visibilityOf(id: PlaylistId): Details['visibility'] {
+    return detailsOf(this.#shown(), id).visibility;
+  }
+
   /** The id under which a playlist exists or would be restored, however often it has been deleted. */
   currentId(id: PlaylistId): PlaylistId {
     return this.#shown().gone.has(id) ? this.currentId(restoredId(id)) : id;

@@ -17,7 +17,8 @@ const write = (...records: readonly object[]): Promise<Buffer> => buffer(encodeB
 
 async function read(file: Buffer): Promise<BackupRecord[]> {
   const records: BackupRecord[] = [];
-  for await (const record of decodeBackup(file)) if (record.type !== 'header') records.push(record);
+  for await (const record of decodeBackup(file))
+    if (record.type !== 'header' && record.type !== 'unknown') records.push(record);
   return records;
 }
 

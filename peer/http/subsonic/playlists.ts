@@ -143,8 +143,14 @@ interface Update {
   readonly changesMore: boolean;
 }
 
+/** Whether a call has the form of a song edit or a rename, even if it turns out to change nothing. A form with a Public
+ *  switch also resends the name, but together with the comment. */
+const looksLikeEdit = (parameters: Call['parameters']): boolean =>
+  parameters.has('songIdToAdd') || (parameters.has('name') && !parameters.has('comment'));
+
 /** Applies `public` and `comment`. Some apps send `public=false` with every edit. So where the playlist can't be made
- *  private, the call fails only if it asks for nothing else; otherwise the playlist is still reported as public. */
+ *  private, the call fails only if it asks for nothing else; otherwise the playlist is still reported as public.
+ *  Other apps send `public=true` with every edit, so only a call that asks for nothing else publishes a playlist. */
 async function changeDetails(
   { peer, who, parameters }: Call,
   { viewer, playlist, changesMore }: Update,
@@ -152,10 +158,12 @@ async function changeDetails(
   const sent = parameters.texts('comment')[0]?.trim();
   const comment = sent === playlist.comment ? undefined : sent;
   const wasPublic = viewer.visibilityOf(playlist) !== 'private';
-  const isPublic = parameters.flag('public', wasPublic);
+  const isOnlyChange = !changesMore && comment === undefined;
+  const mayPublish = isOnlyChange && !looksLikeEdit(parameters);
+  const isPublic = parameters.flag('public', wasPublic) && (wasPublic || mayPublish);
   const wanted = isPublic ? 'visible' : 'private';
   const isAllowed = viewer.hasAccounts && who.profile === playlist.profile;
-  if (isPublic !== wasPublic && !changesMore && comment === undefined)
+  if (isPublic !== wasPublic && isOnlyChange)
     checkVisibilityChange(viewer, playlist, { by: who.profile, visibility: wanted });
   const visibility = isPublic !== wasPublic && isAllowed ? wanted : undefined;
   if ((visibility ?? comment) !== undefined)

@@ -74,6 +74,7 @@ t.test('music apps set `public` and `comment`', async (t) => {
   t.match(playlist, { public: false, comment: 'Loud' });
   const playlistId = playlist.id;
   t.equal((await apps.Anna.ask('getPlaylist', { id: playlistId })).error.code, 70);
+  await apps.Ben.ask('updatePlaylist', { playlistId, public: true });
   await apps.Ben.ask('updatePlaylist', { playlistId, public: true, comment: 'Louder' });
   t.match((await apps.Anna.ask('getPlaylist', { id: playlistId })).playlist, {
     public: true,
@@ -82,6 +83,29 @@ t.test('music apps set `public` and `comment`', async (t) => {
   });
   await apps.Ben.ask('updatePlaylist', { playlistId, public: false });
   t.same((await apps.Gil.ask('getPlaylists')).playlists.playlist, []);
+});
+
+t.test('an edit that comes with `public=true` leaves a playlist private', async (t) => {
+  const { id } = (await apps.Ben.ask('createPlaylist', { name: 'Diary', public: false })).playlist;
+  const isSeenAfter = async (method: 'createPlaylist' | 'updatePlaylist', edit: object): Promise<boolean> => {
+    t.equal((await apps.Ben.ask(method, { playlistId: id, public: true, ...edit })).status, 'ok');
+    return (await apps.Anna.ask('getPlaylist', { id })).status === 'ok';
+  };
+  t.notOk(await isSeenAfter('createPlaylist', { songId: `so-${song}` }), 'replacing the songs');
+  for (const [what, edit] of Object.entries({
+    'adding a song': { songIdToAdd: `so-${other}` },
+    'adding a song that nobody has': { songIdToAdd: `so-${contentId('deleted')}` },
+    'removing a song': { songIndexToRemove: 0 },
+    renaming: { name: 'Journal', comment: '' },
+    'confirming a rename with the same name': { name: 'Journal' },
+    'changing the comment': { name: 'Journal', comment: 'Mine' },
+  }))
+    t.notOk(await isSeenAfter('updatePlaylist', edit), what);
+  const form = { name: 'Journal', comment: 'Mine' };
+  t.match((await apps.Ben.ask('getPlaylist', { id })).playlist, { ...form, songCount: 1, public: false });
+  t.ok(await isSeenAfter('updatePlaylist', form), 'a form in which only Public was switched on publishes it');
+  t.notOk(await isSeenAfter('updatePlaylist', { name: 'Diary', public: false }), 'any edit can make it private');
+  await apps.Ben.ask('deletePlaylist', { id });
 });
 
 t.test('on an open network nothing is reported as private', async (t) => {

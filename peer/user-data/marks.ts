@@ -107,14 +107,13 @@ export class Marks {
     return this.#stored(profile, id)[0];
   }
 
-  /** Marked things of a person, the latest first. Each recording is listed once, under the id that stands for it. */
+  /** Marked things of a person, the latest first. Each is listed once, under its current id and name. */
   of(profile: Profile, only?: Thing['what']): readonly MarkedThing[] {
     const things = [...(this.#marks().get(profile)?.values() ?? [])].filter(({ what }) => what === (only ?? what));
-    const { recordings } = this.#writer;
     const listed = new Map<string, MarkedThing>();
     for (const thing of things.sort(latestFirst)) {
-      const id = thing.what === 'song' ? recordings.idOf(thing.id as SongId) : thing.id;
-      if (!listed.has(id)) listed.set(id, id === thing.id ? thing : { ...thing, id });
+      const current = this.#asListed(profile, thing);
+      if (!listed.has(current.id)) listed.set(current.id, current);
     }
     return [...listed.values()];
   }
@@ -151,12 +150,28 @@ export class Marks {
     return this.#write(who, things, () => null);
   }
 
+  #asListed(profile: Profile, thing: MarkedThing): MarkedThing {
+    if (thing.what === 'song') {
+      const id = this.#writer.recordings.idOf(thing.id as SongId);
+      return id === thing.id ? thing : { ...thing, id };
+    }
+    const { id, name } = this.#writer.albumOrArtist(thing.id) ?? thing;
+    // Albums that were merged may each have a mark, and the list must agree with `get` about which one counts.
+    return { ...(this.get(profile, id) ?? thing), id, name };
+  }
+
+  /** All ids of an album or artist, starting with the current one. A client may still use a former id. */
+  #albumOrArtistIds(id: string): readonly string[] {
+    const current = this.#writer.albumOrArtist(id)?.id ?? id;
+    return [current, ...this.#writer.formerAlbums(current)];
+  }
+
   /** The marks under all ids of a thing, starting with the one that counts. */
   #stored(profile: Profile, id: string): readonly MarkedThing[] {
     const marks = this.#marks().get(profile);
     if (marks === undefined) return [];
     const isSong = isId(id);
-    const ids = isSong ? this.#writer.recordings.storedIds(id as SongId) : [id, ...this.#writer.formerAlbums(id)];
+    const ids = isSong ? this.#writer.recordings.storedIds(id as SongId) : this.#albumOrArtistIds(id);
     // Every entry of a list is looked up here, and few have a mark.
     if (!ids.some((each) => marks.has(each))) return [];
     const found = ids.flatMap((each) => marks.get(each) ?? []);

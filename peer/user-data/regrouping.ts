@@ -50,5 +50,15 @@ function shownIds(people: People): readonly string[] {
   const marked = profiles
     .all()
     .flatMap(({ profile }) => [...stars.of(profile).map(({ song }) => song), ...hidden.songsOf(profile)]);
-  return marked.flatMap((song) => [song, ...people.recordings().tracksOf(song)]);
+  const albumsAndArtists = profiles
+    .all()
+    .flatMap(({ profile }) => [
+      ...stars.albumsOf(profile),
+      ...stars.artistsOf(profile),
+      ...hidden.of(profile).filter(({ what }) => what === 'artist'),
+    ]);
+  return [
+    ...marked.flatMap((song) => [song, ...people.recordings().tracksOf(song)]),
+    ...albumsAndArtists.map(({ id }) => id),
+  ];
 }

@@ -25,6 +25,7 @@ export interface PeopleOptions extends Pick<
   | 'write'
   | 'knowsSong'
   | 'formerAlbums'
+  | 'albumOrArtist'
   | 'catalogSettled'
   | 'lamport'
   | 'wall'

@@ -179,6 +179,11 @@ export class Catalog {
     return this.#library.formerIds(id);
   }
 
+  /** The album or artist that has or had this id, as far as songs are known now. */
+  albumOrArtist(id: string): { readonly id: string; readonly name: string } | undefined {
+    return id.startsWith('al-') ? this.#library.album(id) : this.#library.artist(id);
+  }
+
   /** A search with the full description of each song. Lists use the library's index instead. */
   async search(
     words: string,

@@ -68,6 +68,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     summaries: new Summaries({ store, vectors: () => replica.origins }),
     knowsSong: (song) => catalog.recordings.playable(song) !== undefined,
     formerAlbums: (album) => catalog.formerAlbums(album),
+    albumOrArtist: (id) => catalog.albumOrArtist(id),
     recordings: () => catalog.recordings,
     catalogSettled: () => catalog.settled(),
     write: (changes) => replica.writeForUser(changes),

@@ -30,6 +30,8 @@ export interface WriterOptions {
   readonly knowsSong: (song: SongId) => boolean;
   /** Ids that an album had before its tags were put right. Marks may lie under these. Default: none. */
   readonly formerAlbums?: (album: string) => readonly string[];
+  /** Finds an album or artist by its current id or a former one. Default: finds none. */
+  readonly albumOrArtist?: (id: string) => { readonly id: string; readonly name: string } | undefined;
   readonly recordings: () => SongRelations;
   /** Resolves when `recordings` includes every file that is known so far. Default: at once. */
   readonly catalogSettled?: () => Promise<void>;
@@ -76,6 +78,10 @@ export class Writer {
 
   formerAlbums(album: string): readonly string[] {
     return this.#options.formerAlbums?.(album) ?? [];
+  }
+
+  albumOrArtist(id: string): { readonly id: string; readonly name: string } | undefined {
+    return this.#options.albumOrArtist?.(id);
   }
 
   /** For queries, whose callers wait for the catalog. */

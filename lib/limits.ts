@@ -217,6 +217,8 @@ export const SEARCH_RESULTS_MAX = 10_000;
 
 /** Of a profile: at most six bytes each in a key, so that `play/<profile>/<song>/<play>` stays within KEY_BYTES_MAX. */
 export const PROFILE_CHARACTERS_MAX = 32;
+/** Names that one person can take by renaming. Each stays reserved, and is checked whenever the person is shown. */
+export const PROFILE_NAMES_MAX = 100;
 export const PLAYLIST_NAME_CHARACTERS_MAX = 128;
 /** A few paragraphs. At three bytes each, the characters stay within VALUE_BYTES_MAX. */
 export const PLAYLIST_COMMENT_CHARACTERS_MAX = 2_000;

@@ -28,3 +28,6 @@ export function typedName(text: string, { what, charactersMax }: NameOptions): s
 
 /** The form that is compared. Takes a name as `typedName` or `folded` returns it. */
 export const comparable = (name: string): string => name.toLowerCase().normalize('NFC');
+
+/** The profile that all browsers share until they choose a name. */
+export const UNNAMED_PROFILE = 'Guest';

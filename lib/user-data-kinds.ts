@@ -29,10 +29,10 @@ export const declareKind = <const Register extends string, const Declaration>(
 
 export const USER_DATA_KINDS = {
   profiles: declareKind({
-    registers: ['profile'],
+    registers: ['profile', 'alias'],
     privacy: 'public',
     event: 'userData',
-    logged: ['profile'],
+    logged: ['profile', 'alias'],
     keepsNetworksApart: false,
     backup: { counts: {} },
   }),

@@ -1,5 +1,5 @@
 // People: profiles, and on a closed network their accounts and app passwords.
-import { count, personName, text, time, WrittenSchema } from './fields.ts';
+import { acknowledged, count, personName, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, integer, object, oneOf, orNull, string } from './schema.ts';
 
@@ -46,10 +46,15 @@ const password = string({ maxLength: 1_000 });
 const ProfilesSchema = array(
   object(
     {
-      id: { ...text, description: 'Normalised name, used for comparison' },
+      id: {
+        ...text,
+        description: 'The first name in lower case. It never changes, and is accepted in place of the name.',
+      },
       name: { ...text, description: 'Name as its owner typed it' },
     },
     {
+      formerNames: array(text, { description: 'Earlier names, which still mean this person' }),
+      wanted: { ...text, description: 'Name that the person chose while someone else took it too' },
       formerAccount: {
         ...flag,
         description:
@@ -59,11 +64,19 @@ const ProfilesSchema = array(
   ),
 );
 
+export type ProfileJson = Infer<typeof ProfilesSchema>[number];
+
 export const userRoutes = {
   'GET /api/profiles': {
     summary: 'List all profiles by name',
     audience: 'listener',
     response: ProfilesSchema,
+  },
+  'POST /api/profiles/rename': {
+    summary: 'Rename a profile and its account. Its data and logins are kept, and the old name still works.',
+    audience: 'member',
+    body: input({ from: personName, to: personName }),
+    response: object({ id: text, name: text, acknowledged }),
   },
   'GET /api/users': {
     summary: 'List the accounts of a private network. An open network has none.',

@@ -55,6 +55,7 @@ import { StorageSettings } from './this-computer/storage-settings.ts';
 import { ComputerSettings } from './this-computer/computer-settings.ts';
 import { MusicFolders } from './this-computer/music-folders.ts';
 import { verificationStatus } from './verification-status.ts';
+import type { NamedProfile } from '../user-data/base/profile.ts';
 
 export interface CoreOptions {
   readonly version: string;
@@ -427,6 +428,11 @@ export class Core {
   }
 
   // --- what people made
+
+  /** The person that a current or former name means. @throws PeerError BAD_USAGE */
+  person(name: string): Promise<NamedProfile> {
+    return this.people(({ profiles }) => profiles.named(name));
+  }
 
   /** A session that ends refuses new writes. The work is then done in the next session. */
   async people<T>(work: (people: People) => T | Promise<T>): Promise<T> {

@@ -12,6 +12,7 @@ import type { Outsiders } from './auth/outsiders.ts';
 import type { PlayUrls } from '../streaming/play-urls.ts';
 import type { EventStreams } from './events.ts';
 import type { LogStreams } from './log-streams.ts';
+import type { NamedProfile } from '../user-data/base/profile.ts';
 
 /** State shared by all requests to one server. */
 export interface RouteContext {
@@ -32,6 +33,8 @@ export interface RouteCall<R> extends RouteContext {
   readonly params: Validated<R, 'params'>;
   readonly query: Validated<R, 'query'>;
   readonly body: Validated<R, 'body'>;
+  /** The person that `body.profile` names. The caller may act as them. */
+  readonly who: Validated<R, 'body'> extends { readonly profile: string } ? NamedProfile : NamedProfile | undefined;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
 }

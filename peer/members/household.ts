@@ -4,6 +4,7 @@ import type { JoiningJson } from '../../lib/api/network.ts';
 import { type Network, networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
 import { hex, type PeerId } from '../../lib/ids.ts';
 import { PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
+import { type Feature, supports } from '../../lib/protocol/features.ts';
 import type { Known } from '../transport/known-peers.ts';
 
 export interface HouseholdOptions {
@@ -41,6 +42,15 @@ export class Household {
   has(peer: PeerId): boolean {
     const { origins, isForgotten } = this.#options;
     return (this.#members?.has(peer) === true || origins().has(peer)) && !isForgotten(peer);
+  }
+
+  /** The computers that have not been seen with a feature, including offline ones. */
+  lacking(feature: Feature, online: Iterable<PeerId>): readonly PeerId[] {
+    const { known, isForgotten } = this.#options;
+    const remembered = [...(this.#members ?? [])].filter((peer) => !isForgotten(peer));
+    return [...new Set([...online, ...remembered])].filter(
+      (peer) => !supports({ programVersion: known.versionOf(peer) }, feature),
+    );
   }
 
   /** Records peers that have proved who they are and are in this network. @returns whether any of them was new */

@@ -133,7 +133,7 @@ export class House {
     const lengthOf = (song: SongId): Millis => library.song(song)?.durationMs ?? 0;
     const wall = clock.wall();
     const players = this.players.sounding(wall, lengthOf);
-    return {
+    const activity = {
       sends: sent.at(clock.now()),
       listeners: [
         ...players.map(({ at, ...listener }) => ({ ...listener, sinceMs: Math.max(0, wall - at) })),
@@ -141,6 +141,8 @@ export class House {
       ],
       devices: this.devices.all(),
     };
+    // A computer that doesn't know of a rename would find no privacy settings under the new name.
+    return withNames(activity, people.profiles.permanentName);
   }
 
   /** Devices here that make sound. */
@@ -171,7 +173,9 @@ export class House {
     };
     const told = await Promise.all(others.map(async (peer) => [peer, await answerOf(peer)] as const));
     const known = told.filter((one): one is [PeerId, Activity] => one[1] !== undefined);
-    return withoutRepeats(new Map([[self(), await this.#own()], ...known]));
+    const all = [[self(), await this.#own()] as const, ...known];
+    const { currentName } = session.people.profiles;
+    return withoutRepeats(new Map(all.map(([peer, activity]) => [peer, withNames(activity, currentName)])));
   }
 
   async #askOne(session: HouseSession, peer: PeerId, now: Millis): Promise<Activity | undefined> {
@@ -199,3 +203,9 @@ function withoutRepeats(activities: ReadonlyMap<PeerId, Activity>): ReadonlyMap<
     }),
   );
 }
+
+const withNames = (activity: Activity, nameFor: (name: string) => string): Activity => ({
+  ...activity,
+  listeners: activity.listeners.map((listener) => ({ ...listener, person: nameFor(listener.person) })),
+  devices: activity.devices.map((device) => ({ ...device, person: nameFor(device.person) })),
+});

@@ -10,9 +10,10 @@ import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { hiddenRecordings } from '../user-data/hidden.ts';
 import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
-import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/base/profile.ts';
+import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { HouseQueue, Remote } from './remote.ts';
+import { comparable, folded } from '../../lib/typed-names.ts';
 
 export interface PartyOptions {
   /** Waits until everything that was written so far is shown. */
@@ -79,10 +80,10 @@ export class Party {
     if (queue === undefined || isOver(queue)) return NONE;
     const online = (await remote.devices()).filter(({ person }) => person !== '');
     const devices = online.filter(({ id }) => queue.devices.includes(id));
-    const isOnline = (name: string): boolean =>
-      online.some(({ person }) => profileNamed(person).profile === profileNamed(name).profile);
-    return people(({ party }) => {
-      const waiting = party.waiting();
+    return people(({ party, profiles }) => {
+      const isOnline = (name: string): boolean =>
+        online.some(({ person }) => profiles.idOf(person) === profiles.idOf(name));
+      const waiting = party.waiting().map((song) => ({ ...song, by: profiles.currentName(song.by) }));
       const guests = party.guests().filter(({ isOut }) => !isOut);
       const names = [
         ...guests.map(({ name }) => name),
@@ -90,9 +91,11 @@ export class Party {
         ...devices.map(({ person }) => person),
       ].filter((name) => name !== '');
       const voters = waiting.flatMap(({ votes }) => votes);
-      const there = [...new Set([...names.map((name) => profileNamed(name).profile), ...voters])];
+      const there = [...new Set([...names.map(profiles.idOf), ...voters])];
       const link = party.link();
-      const startedBy = link?.startedBy ? { name: link.startedBy, isOnline: isOnline(link.startedBy) } : undefined;
+      const startedBy = link?.startedBy
+        ? { name: profiles.currentName(link.startedBy), isOnline: isOnline(link.startedBy) }
+        : undefined;
       return { queue, waiting, there, guests, link, startedBy };
     });
   }
@@ -115,7 +118,7 @@ export class Party {
    *  @throws PeerError BAD_USAGE, EXISTS, FORBIDDEN */
   async add(who: NamedProfile, songs: readonly SongId[]): Promise<Acknowledgement> {
     const { queue, waiting, there, guests } = await this.#here();
-    const guest = guests.find(({ name }) => profileNamed(name).profile === who.profile);
+    const guest = guests.find(({ name }) => comparable(name) === who.profile);
     const own = waiting.filter(({ by }) => by === guest?.name).length;
     if (guest && own + songs.length > guest.songsMax)
       throw new PeerError(
@@ -193,12 +196,12 @@ export class Party {
     const { queue, link } = await this.now();
     if (queue === undefined || link?.key !== key)
       throw new PeerError('FORBIDDEN', 'this link is no longer valid; ask someone at the party for a new one');
-    const who = profileNamed(typed);
-    return people(async ({ party, accounts, profiles }) => {
+    return people(async ({ party, profiles }) => {
+      const who = profiles.named(typed);
       const guests = party.guests();
-      const isTaken = guests.some(({ name }) => profileNamed(name).profile === who.profile);
-      const isKnown = accounts.hadAccount(who) || profiles.all().some(({ profile }) => profile === who.profile);
-      if (isTaken || isKnown) throw new PeerError('EXISTS', `the name ${who.name} is already taken; choose another`);
+      const isTaken = guests.some(({ name }) => comparable(name) === who.profile);
+      if (isTaken || profiles.isUsed(typed))
+        throw new PeerError('EXISTS', `the name ${folded(typed)} is already taken; choose another`);
       if (guests.length >= GUESTS_MAX)
         throw new PeerError('TOO_LARGE', `a party can have at most ${GUESTS_MAX} guests`);
       await party.putGuest({ name: who.name, party: link.party, songsMax: GUEST_SONGS_MAX, isOut: false });

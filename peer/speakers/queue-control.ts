@@ -7,7 +7,6 @@ import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
 import { isNetworkSpeakerId } from '../playback/open-devices.ts';
 import { queuePageJson } from '../playback/queue-json.ts';
-import { profileNamed } from '../user-data/base/profile.ts';
 import { Viewer } from '../user-data/viewer.ts';
 
 export interface QueueControl {
@@ -40,10 +39,12 @@ export function createQueueControl(core: Core): QueueControl {
     },
     settingsOf: async (device) =>
       isNetworkSpeakerId(device) ? { lateMs: 0 } : core.people(({ devices }) => devices.get(device)),
-    update: ({ person, id }, update) =>
-      core.remote.change({ who: profileNamed(person), device: id as DeviceId }, update),
+    update: async ({ person, id }, update) =>
+      core.remote.change({ who: await core.person(person), device: id as DeviceId }, update),
     record: (kind, person, song, listened) =>
-      core.people(({ plays }) => plays[kind === 'plays' ? 'played' : 'skipped'](profileNamed(person), song, listened)),
+      core.people(({ plays, profiles }) =>
+        plays[kind === 'plays' ? 'played' : 'skipped'](profiles.named(person), song, listened),
+      ),
     reportOffset: (device, offMs) => void core.house.devices.isOff(device, offMs),
   };
 }

@@ -30,6 +30,8 @@ export class Known {
   readonly #members: Section;
   readonly #stored: Section;
   readonly #locations: Section;
+  readonly #versionRows: Section;
+  readonly #versions = new Map<PeerId, string>();
   readonly #distant = new Set<PeerId>();
 
   private constructor(database: Database, addresses: Section, stored: Section, names: Map<PeerId, string>) {
@@ -38,6 +40,7 @@ export class Known {
     this.#pages = section(database, 'pages');
     this.#members = section(database, 'members');
     this.#locations = section(database, 'distant');
+    this.#versionRows = section(database, 'versions');
     this.#stored = stored;
     this.#names = names;
   }
@@ -49,6 +52,8 @@ export class Known {
     const known = new Known(database, section(database, 'addresses'), stored, names);
     for await (const [peer] of known.#locations.iterator({ limit: PEERS_REMEMBERED_MAX }))
       known.#distant.add(peer as PeerId);
+    for await (const [peer, version] of known.#versionRows.iterator({ limit: PEERS_REMEMBERED_MAX }))
+      known.#versions.set(peer as PeerId, Buffer.from(version).toString());
     return known;
   }
 
@@ -68,7 +73,22 @@ export class Known {
     const oldest = this.#names.keys().next().value as PeerId;
     this.#names.delete(oldest);
     this.located(oldest, false);
+    this.setVersion(oldest, undefined);
     written(this.#database, () => this.#stored.del(oldest)).catch(() => undefined);
+  }
+
+  /** The program version that a peer ran when it was last connected. */
+  versionOf(peer: PeerId): string | undefined {
+    return this.#versions.get(peer);
+  }
+
+  setVersion(peer: PeerId, version: string | undefined): void {
+    if (version === this.#versions.get(peer)) return;
+    if (version === undefined) this.#versions.delete(peer);
+    else this.#versions.set(peer, version);
+    const save = (): Promise<void> =>
+      version === undefined ? this.#versionRows.del(peer) : this.#versionRows.put(peer, Buffer.from(version));
+    written(this.#database, save).catch(() => undefined);
   }
 
   /** Whether a peer was on another LAN when it was last connected. Copies depend on that while it is offline. */

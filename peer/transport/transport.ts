@@ -452,6 +452,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.#options.known.met(peer, hello.name);
     this.#options.known.located(peer, distant);
     this.#programVersions.set(peer, { bootId, programVersion: hello.programVersion });
+    this.#options.known.setVersion(peer, hello.programVersion);
     this.#otherVersions.met(peer);
     this.nearby.remove(peer);
     const reason = this.#unnamed.get(peer);

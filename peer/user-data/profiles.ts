@@ -1,19 +1,56 @@
-// The list of all profiles, as a kind of user data.
+// The list of all profiles and their names, as a kind of user data. base/aliases.ts describes renames.
 //
-// `profile/<profile>` -> [name as shown, …]
+// `profile/<profile>` -> [first name as typed, …]
+import { PeerError } from '../../lib/errors.ts';
+import { comparable, folded, UNNAMED_PROFILE } from '../../lib/typed-names.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import { aliasChange, type AliasKey, Claims, decodeAlias, parseAliasKey } from './base/aliases.ts';
+import type { StoredNames } from './base/directory.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setOrDelete } from './base/merge.ts';
-import { decodeProfile, type NamedProfile, parseProfileKey, type Profile } from './base/profile.ts';
+import {
+  decodeProfile,
+  type NamedProfile,
+  PARTY,
+  parseProfileKey,
+  type Profile,
+  profileNamed,
+} from './base/profile.ts';
+import type { Writer } from './base/writer.ts';
+import { PROFILE_NAMES_MAX } from '../../lib/limits.ts';
+
+/** Several people use these profiles, so a rename would give their data to one of them. */
+const SHARED: readonly Profile[] = [PARTY.profile, profileNamed(UNNAMED_PROFILE).profile];
+
+/** @throws PeerError BAD_USAGE, EXISTS, TOO_LARGE */
+function rename(writer: Writer, who: NamedProfile, typed: string): Promise<Acknowledgement> {
+  const { profile: alias, name } = profileNamed(typed);
+  if (SHARED.includes(who.profile))
+    throw new PeerError('BAD_USAGE', `${who.name} is a shared profile and cannot be renamed; start a new one instead`);
+  if (SHARED.includes(alias)) throw new PeerError('EXISTS', `the name ${name} is reserved; choose another`);
+  // New accounts take names too.
+  return writer.inTurn('accounts', async () => {
+    const { directory } = writer;
+    if ((directory.holderOf(alias) ?? who.profile) !== who.profile)
+      throw new PeerError('EXISTS', `the name ${name} is or was someone else's; choose another`);
+    const claims = directory.claimsOf(who.profile);
+    const earlier = claims.find((claim) => claim.alias === alias);
+    if (earlier === undefined && claims.length >= PROFILE_NAMES_MAX)
+      throw new PeerError('TOO_LARGE', `a person can take at most ${PROFILE_NAMES_MAX} names; choose an earlier one`);
+    const claimedAt = earlier?.claimedAt ?? writer.lamport();
+    return writer.write([...writer.introduce(who), aliasChange(who.profile, { name, claimedAt })]);
+  });
+}
 
 export const profiles = defineKind({
   registers: {
-    profile: defineRegister<Map<Profile, string>, { readonly profile: Profile }>({
+    profile: defineRegister<StoredNames, { readonly profile: Profile }>({
       parts: (key) => {
         const profile = parseProfileKey(key);
         return profile && { profile };
       },
-      put: (names, { profile }, winners) =>
-        setOrDelete(names, profile, newest(winners, (value) => decodeProfile(profile, value))?.record),
+      put: ({ firstNames }, { profile }, winners) =>
+        setOrDelete(firstNames, profile, newest(winners, (value) => decodeProfile(profile, value))?.record),
       facts: (value, { profile }) => ({ profileName: decodeProfile(profile, value) }),
       sentence: {
         needs: ['profile'],
@@ -21,14 +58,57 @@ export const profiles = defineKind({
           `${deleted ? 'deleted' : 'created'} profile ${profileName}`,
       },
     }),
+    alias: defineRegister<StoredNames, AliasKey>({
+      parts: parseAliasKey,
+      put: ({ claims }, key, winners) => claims.put(key, winners),
+      facts: (value, { alias }) => ({ profileName: decodeAlias(alias, value).name }),
+      sentence: {
+        needs: ['profile', 'profileName'],
+        words: ({ profile, profileName }) => `renamed ${profile} to ${profileName}`,
+      },
+    }),
   },
-  empty: () => new Map<Profile, string>(),
-  actions: (_writer, names) => ({
-    /** All profiles, sorted by name. */
-    all: (): readonly NamedProfile[] =>
-      [...names()].map(([profile, name]) => ({ profile, name })).sort((a, b) => (a.profile < b.profile ? -1 : 1)),
+  empty: (): StoredNames => ({ firstNames: new Map(), claims: new Claims() }),
+  actions: (writer, stored) => {
+    const { directory } = writer;
+    const idOf = (name: string): Profile => {
+      const typed = comparable(folded(name)) as Profile;
+      return directory.holderOf(typed) ?? typed;
+    };
+    return {
+      /** All profiles, sorted by their current names. */
+      all: (): readonly NamedProfile[] =>
+        [...stored().firstNames.keys()]
+          .map((profile) => ({ profile, name: directory.nameOf(profile) }))
+          .sort((a, b) => (comparable(a.name) < comparable(b.name) ? -1 : 1)),
 
-    /** Name as its owner typed it. */
-    nameOf: (profile: Profile): string => names().get(profile) ?? profile,
-  }),
+      /** The person that a current or former name means. @throws PeerError BAD_USAGE */
+      named: (text: string): NamedProfile => directory.named(text),
+
+      /** Like `named`, but for comparing: any text is accepted. */
+      idOf,
+
+      /** Whether anyone has ever had this name. */
+      isUsed: (name: string): boolean => directory.holderOf(idOf(name)) !== undefined,
+
+      nameOf: (profile: Profile): string => directory.nameOf(profile),
+
+      /** All names that mean a person, from the first to the current one. */
+      namesOf: (profile: Profile): readonly string[] => [
+        directory.firstNameOf(profile) ?? profile,
+        ...directory.laterNamesOf(profile),
+      ],
+
+      /** A name that will always mean the same person, in every release. Store and send this one. */
+      permanentName: (name: string): string =>
+        idOf(name) === comparable(name) ? name : (directory.firstNameOf(idOf(name)) ?? idOf(name)),
+
+      /** The name to show for one that was stored or sent. */
+      currentName: (name: string): string => directory.laterNamesOf(idOf(name)).at(-1) ?? name,
+
+      wantedBy: (profile: Profile): string | undefined => directory.wantedBy(profile),
+
+      rename: async (who: NamedProfile, name: string): Promise<Acknowledgement> => rename(writer, who, name),
+    };
+  },
 });

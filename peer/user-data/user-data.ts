@@ -10,6 +10,8 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { KindName } from '../../lib/user-data-kinds.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import { firstAccountName } from './accounts/account-names.ts';
+import { Directory } from './base/directory.ts';
 import { Changes } from './changes.ts';
 import { type Actions, KINDS, REGISTERS } from './kinds.ts';
 import type { Kind } from './base/kind.ts';
@@ -74,7 +76,10 @@ export function openPeople(options: PeopleOptions): People {
     registers: (prefix) => options.store.registers(prefix),
     settled: () => index.settled(),
     recordings: () => index.recordings(),
-    names: () => index.shown.profiles,
+    directory: new Directory(
+      () => index.shown.profiles,
+      (profile) => firstAccountName(index.shown.accounts, profile),
+    ),
     isListeningPrivate: (profile) => index.shown.privacy.get(profile)?.isListeningPrivate ?? false,
   });
   const actions = Object.fromEntries(

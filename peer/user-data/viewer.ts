@@ -2,7 +2,6 @@
 // docs/internals/SECURITY.md describes the rules.
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId } from '../../lib/ids.ts';
-import { comparable } from '../../lib/typed-names.ts';
 import { command } from '../../lib/command.ts';
 import { OWNED_EVENTS } from '../../lib/protocol/kinds.ts';
 import { declarationOf } from '../../lib/user-data-kinds.ts';
@@ -59,7 +58,7 @@ export class Viewer {
   /** Listening is what a person plays, skips, likes, rates and hides, and their queues and bookmarks.
    *  @param person a profile, or the name of one */
   seesListeningOf(person: string): boolean {
-    const profile = comparable(person) as Profile;
+    const profile = this.#people.profiles.idOf(person);
     if (this.#actsAs(profile) || profile === PARTY.profile) return true;
     return !this.isGuest && !this.#people.privacy.isListeningPrivate(profile);
   }

@@ -89,7 +89,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
         privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
       if (kinds.has('queues') && !people.queues.isEmpty)
         queueSupport.announce().catch(trouble('cannot announce support for long queues'));
-      if ([...kinds].some(isPlaybackState) || kinds.has('privacy')) emit('playing');
+      if ([...kinds].some(isPlaybackState) || kinds.has('privacy') || kinds.has('profiles')) emit('playing');
       if ([...kinds].every(isPlaybackState)) return;
       // Bookmarks change every minute, and no list depends on them.
       if ([...kinds].every((kind) => kind === 'bookmarks' || isPlaybackState(kind))) return emit('userData', changes);

@@ -19,9 +19,10 @@ import {
   LOGIN_LINKS_MAX,
 } from '../../../lib/limits.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
+import { comparable } from '../../../lib/typed-names.ts';
 import type { Rank } from '../../user-data/accounts/account-records.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
+import type { NamedProfile } from '../../user-data/base/profile.ts';
 import { readCookie, setCookieHeader } from './cookies.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';
@@ -141,11 +142,11 @@ export class Access {
   }
 
   /** Throws FORBIDDEN if a person changes something under the profile of somebody else. */
-  async checkProfile(request: FastifyRequest, profile: string): Promise<void> {
+  async checkProfile(request: FastifyRequest, { profile }: NamedProfile): Promise<void> {
     const visitor = await this.visitorOf(request);
     if (visitor.kind !== 'person' && visitor.kind !== 'guest') return;
     const { name } = visitor.kind === 'guest' ? visitor : visitor.account;
-    if (profileNamed(profile).profile === profileNamed(name).profile) return;
+    if (profile === (visitor.kind === 'guest' ? comparable(name) : visitor.account.profile)) return;
     throw new PeerError('FORBIDDEN', `you are logged in as ${name} and cannot make changes under another name`);
   }
 

@@ -1,6 +1,5 @@
 // Device ownership, and access to the queue that is playing on a device.
 import type { DeviceId } from '../../../lib/ids.ts';
-import { comparable } from '../../../lib/typed-names.ts';
 import type { Core } from '../../core/core.ts';
 import { isNetworkSpeakerId, speakerIdOf } from '../../playback/open-devices.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
@@ -12,7 +11,9 @@ export const OWN_DEVICES_ONLY = 'guests can only play music on their own device'
 /** The online devices that a person is logged in on. */
 export async function devicesOf(core: Core, profile: Profile | undefined): Promise<ReadonlySet<DeviceId>> {
   const online = await core.remote.devices();
-  return new Set(online.filter(({ person }) => comparable(person) === profile).map(({ id }) => id));
+  return core.people(
+    ({ profiles }) => new Set(online.filter(({ person }) => profiles.idOf(person) === profile).map(({ id }) => id)),
+  );
 }
 
 /** Whether a device is a speaker, online or not, or is in use by another account. */
@@ -21,8 +22,10 @@ export async function isSomeoneElses(core: Core, device: DeviceId, profile: Prof
   const { replica } = await core.session();
   if ([core.id, ...replica.origins.keys()].some((peer) => speakerIdOf(peer) === device)) return true;
   const online = (await core.remote.allDevices()).find(({ id }) => id === device);
-  if (online === undefined || comparable(online.person) === profile) return false;
-  return online.person === '' || core.people(({ accounts }) => accounts.named(online.person) !== undefined);
+  if (online === undefined) return false;
+  if (online.person === '') return true;
+  const account = await core.people(({ accounts }) => accounts.named(online.person));
+  return account !== undefined && account.profile !== profile;
 }
 
 /** The queues that a viewer may see. They include one that its owner has sent to the viewer's device, which has to play it. */

@@ -3,7 +3,7 @@ import type { FastifyRequest } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { type Identity, Viewer } from '../../user-data/viewer.ts';
 import type { Access } from './access.ts';
 
@@ -34,7 +34,7 @@ export async function viewerOf(caller: Caller): Promise<Viewer> {
 
 /** The profile with this name, if the caller may see its listening. @throws PeerError FORBIDDEN */
 export async function readableProfile(caller: Caller, person: string): Promise<Profile> {
-  const { profile, name } = profileNamed(person);
+  const { profile, name } = await caller.core.person(person);
   const viewer = await viewerOf(caller);
   if (viewer.seesListeningOf(profile)) return profile;
   throw new PeerError(

@@ -2,7 +2,6 @@
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
 import { CHOSEN_COVER_BYTES_MAX } from '../../../lib/limits.ts';
 import { pictureDecoder } from '../../library/picture-decoder.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, withSongs, written } from '../shared.ts';
 
@@ -13,22 +12,21 @@ const COVER_PIXELS = [1_000, 700, 500];
 export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   'GET /api/corrections': async ({ query, core }) => {
     const all = await songData(core, ({ corrections }) => [...corrections.byTrack()]);
+    const nameOf = await core.people(({ profiles }) => profiles.currentName);
     const page = pageOf(all, query).map(([songId, fields]) => ({
       songId,
-      fields: [...fields].map(([field, { value, by, at }]) => ({ field, value, by, correctedAtMs: at })),
+      fields: [...fields].map(([field, { value, by, at }]) => ({ field, value, by: nameOf(by), correctedAtMs: at })),
     }));
     return { total: all.length, corrections: await withSongs(core, page) };
   },
 
-  'POST /api/corrections': async ({ body: { profile: name, songs: ids, cover, ...fields }, core }) => {
+  'POST /api/corrections': async ({ body: { profile: _, songs: ids, cover, ...fields }, who, core }) => {
     const picture = cover === undefined ? undefined : await coverFrom(cover);
-    return written(
-      core.people(({ corrections }) => corrections.correct(profileNamed(name), ids, { ...fields, picture })),
-    );
+    return written(core.people(({ corrections }) => corrections.correct(who, ids, { ...fields, picture })));
   },
 
-  'POST /api/corrections/undo': ({ body, core }) =>
-    core.people(({ corrections }) => corrections.undo(profileNamed(body.profile), body.songs)),
+  'POST /api/corrections/undo': ({ body, who, core }) =>
+    core.people(({ corrections }) => corrections.undo(who, body.songs)),
 };
 
 /** Checks that a cover decodes, and shrinks it to what the web app needs if this computer can.

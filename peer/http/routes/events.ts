@@ -1,6 +1,5 @@
 // Routes for live notifications of changes.
 import type { eventRoutes } from '../../../lib/api/events.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import { isSomeoneElses } from '../auth/device-access.ts';
 import { isLocalRequest } from '../auth/origins.ts';
 import { identityOfVisitor } from '../auth/viewers.ts';
@@ -17,7 +16,9 @@ export const eventHandlers: Handlers<typeof eventRoutes> = {
   }) => {
     const visitor = await access.visitorOf(request);
     const account = visitor.kind === 'person' ? visitor.account : undefined;
-    const person = account?.name ?? (profile === undefined ? '' : profileNamed(profile).name);
+    const name = account?.name ?? profile;
+    const person =
+      name === undefined ? '' : await core.people(({ profiles }) => profiles.permanentName(profiles.named(name).name));
     // Claiming another device's id would let a person control it, or read the queue that is playing on it.
     const isTaken =
       device !== undefined && account !== undefined && (await isSomeoneElses(core, device, account.profile));

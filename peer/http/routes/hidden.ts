@@ -3,7 +3,7 @@ import type { HiddenJson, hiddenRoutes } from '../../../lib/api/hidden.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { parseId, type SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
-import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
@@ -34,8 +34,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
     return { hidden: shown, songs: [...(await songsHiddenBy(core, who))] };
   },
 
-  'POST /api/hidden': async ({ body, core }) => {
-    const who = profileNamed(body.profile);
+  'POST /api/hidden': async ({ body, who, core }) => {
     const things = [...thingsOf('song', body.songs), ...thingsOf('artist', body.artists)];
     if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song or an artist');
     if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, things)));

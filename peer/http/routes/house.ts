@@ -4,7 +4,6 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Activity, Listener } from '../../playback/activity.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import { isLocalRequest } from '../auth/origins.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
@@ -82,10 +81,10 @@ export const houseHandlers: Handlers<typeof houseRoutes> = {
 
   'GET /api/time': ({ core }) => ({ houseMs: core.house.time.now() }),
 
-  'POST /api/playing': ({ body, core, request }) => {
+  'POST /api/playing': ({ body, who, core, request }) => {
     core.house.players.set({
       player: body.player,
-      person: profileNamed(body.profile).name,
+      person: who.name,
       app: 'spotify-peer',
       song: body.song,
       state: body.state,

@@ -1,7 +1,6 @@
 // Routes for imports from other programs.
 import type { importRoutes } from '../../../lib/api/imports.ts';
 import type { Import } from '../../imports/import.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 
 type Call = Pick<RouteCall<(typeof importRoutes)['GET /api/imports/:id']>, 'access' | 'core' | 'params' | 'request'>;
@@ -10,12 +9,12 @@ type Call = Pick<RouteCall<(typeof importRoutes)['GET /api/imports/:id']>, 'acce
  *  @throws PeerError NOT_FOUND, FORBIDDEN */
 async function importOf({ core, params, access, request }: Call): Promise<Import> {
   const found = core.imports.get(params.id);
-  await access.checkProfile(request, found.who.name);
+  await access.checkProfile(request, found.who);
   return found;
 }
 
 export const importHandlers: Handlers<typeof importRoutes> = {
-  'POST /api/imports': ({ body, core }) => core.imports.create(profileNamed(body.profile)).toJson(),
+  'POST /api/imports': ({ who, core }) => core.imports.create(who).toJson(),
 
   'POST /api/imports/:id/files': async (call) => {
     const { query, core, request } = call;

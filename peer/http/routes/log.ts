@@ -5,7 +5,7 @@ import type { logRoutes } from '../../../lib/api/log.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
 import { type LogQuery, withDeletion } from '../../core/event-log.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { identityOf, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
@@ -13,7 +13,10 @@ import { withEventNames } from './log-names.ts';
 
 const LIMIT_DEFAULT = 100;
 
-function queryOf({ after, limit, last, before, kinds, profile, peer }: InputOf<'GET /api/log', 'query'>): LogQuery {
+function queryOf(
+  { after, limit, last, before, kinds, peer }: InputOf<'GET /api/log', 'query'>,
+  profile: Profile | undefined,
+): LogQuery {
   if (last === undefined) {
     if ([before, kinds, profile, peer].some((value) => value !== undefined))
       throw new PeerError('BAD_USAGE', 'before, kinds, profile and peer require last');
@@ -27,7 +30,7 @@ function queryOf({ after, limit, last, before, kinds, profile, peer }: InputOf<'
     before: before === undefined ? undefined : stampFromText(before),
     only: {
       kinds: kinds?.split(','),
-      profile: profile === undefined ? undefined : profileNamed(profile).profile,
+      profile,
       peer,
     },
   };
@@ -39,7 +42,7 @@ export const logHandlers: Handlers<typeof logRoutes> = {
     const { names = false, ...query } = call.query;
     const viewer = await viewerOf(call);
     const log = await core.eventLog.read(
-      queryOf(query),
+      queryOf(query, query.profile === undefined ? undefined : (await core.person(query.profile)).profile),
       viewer.isUnrestricted ? undefined : (event) => viewer.seesEvent(event),
     );
     return names ? { ...log, events: await withEventNames(core, log.events) } : log;

@@ -1,7 +1,6 @@
 // Routes for the party of the house.
 import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
@@ -32,19 +31,18 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     };
   },
 
-  'POST /api/party': ({ body, core }) =>
+  'POST /api/party': ({ body, who, core }) =>
     written(
-      core.party.begin(profileNamed(body.profile), {
+      core.party.begin(who, {
         songs: body.songs,
         positionMs: body.positionMs,
         devices: body.devices,
       }),
     ),
 
-  'POST /api/party/songs': ({ body, core }) => written(core.party.add(profileNamed(body.profile), body.songs)),
+  'POST /api/party/songs': ({ body, who, core }) => written(core.party.add(who, body.songs)),
 
-  'POST /api/party/votes': ({ body, core }) =>
-    written(core.party.vote(profileNamed(body.profile), body.song, body.isFor !== false)),
+  'POST /api/party/votes': ({ body, who, core }) => written(core.party.vote(who, body.song, body.isFor !== false)),
 
   'GET /api/party/search': async ({ query, core }) => {
     const { songs } = await core.songs.search(query.q.trim(), { limit: FOUND, offset: 0 });

@@ -8,7 +8,7 @@ import { checkSpeakerIsOnline } from '../../playback/offline-speaker.ts';
 import { isNetworkSpeakerId } from '../../playback/open-devices.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
-import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { devicesOf, isSomeoneElses, OWN_DEVICES_ONLY, queuesFor } from '../auth/device-access.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
@@ -23,7 +23,7 @@ async function queueNamed(
   caller: Caller,
   { person, id }: InputOf<'GET /api/queues/:person/:id', 'params'>,
 ): Promise<HouseQueue> {
-  const { profile } = profileNamed(person);
+  const { profile } = await caller.core.person(person);
   const queues = await queuesFor(caller.core, await viewerOf(caller));
   const queue = queues.find((one) => one.profile === profile && one.device === id);
   if (queue === undefined) throw new PeerError('NOT_FOUND', 'nothing has been played in that queue');
@@ -35,7 +35,7 @@ async function checkGuest(
   { core, params, body }: RouteCall<(typeof playbackRoutes)['POST /api/queues/:person/:id']>,
   guest: Profile | undefined,
 ): Promise<void> {
-  if (profileNamed(params.person).profile !== guest) throw new PeerError('FORBIDDEN', GUESTS_LISTEN);
+  if ((await core.person(params.person)).profile !== guest) throw new PeerError('FORBIDDEN', GUESTS_LISTEN);
   // The device that a queue is named after plays it by default, and may not have connected yet.
   const others = (body.devices ?? []).filter((one) => one !== params.id);
   const own = await devicesOf(core, guest);
@@ -69,7 +69,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'POST /api/queues/:person/:id': async (call) => {
     const { params, body, core } = call;
-    const who = profileNamed(params.person);
+    const who = await core.person(params.person);
     const viewer = await viewerOf(call);
     if (viewer.isGuest) await checkGuest(call, viewer.profile);
     // Otherwise a member could read a private queue by moving it to their own device.
@@ -86,8 +86,8 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     return { isOn: await call.core.people(({ queues }) => queues.hasAutoplay(profile)) };
   },
 
-  'POST /api/autoplay': ({ body, core }) =>
-    written(core.people(({ queues }) => queues.setAutoplay(profileNamed(body.profile), body.isOn))),
+  'POST /api/autoplay': ({ body, who, core }) =>
+    written(core.people(({ queues }) => queues.setAutoplay(who, body.isOn))),
 
   'GET /api/devices': async ({ core }) =>
     (await core.remote.devices()).map(

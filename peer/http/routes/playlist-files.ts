@@ -5,24 +5,23 @@ import type { Core } from '../../core/core.ts';
 import { calledBy, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
+import type { NamedProfile } from '../../user-data/base/profile.ts';
 import type { Handlers } from '../route.ts';
 
 export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
   'GET /api/playlists/files': ({ core }) => core.playlistFiles.offered(),
 
-  'POST /api/playlists/import': async ({ body, core }) => {
+  'POST /api/playlists/import': async ({ body, who, core }) => {
     const { path: from, content, name } = body;
     const bytes = content === undefined ? await core.playlistFiles.read(from) : Buffer.from(content, 'base64');
-    if (/\.nsp$/i.test(from))
-      return importSmart(core, { profile: body.profile, bytes, name: name ?? '', file: nameOf(from) });
+    if (/\.nsp$/i.test(from)) return importSmart(core, { who, bytes, name: name ?? '', file: nameOf(from) });
     const file = readPlaylistFile(bytes, from);
     const found = await core.playlistFiles.match(file.entries, folderOf(from));
     const entries = file.entries.map((entry, i) => found[i] ?? calledBy(entry));
     if (entries.length === 0)
       throw new PeerError('BAD_USAGE', `${file.name} contains no songs${file.streams > 0 ? ', only URLs' : ''}`);
     const wanted = { name: name ?? file.name, songs: entries };
-    const created = await core.people(({ playlists }) => playlists.create(profileNamed(body.profile), wanted));
+    const created = await core.people(({ playlists }) => playlists.create(who, wanted));
     return {
       id: created.id,
       name: wanted.name,
@@ -48,17 +47,15 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
 async function importSmart(
   core: Core,
   {
-    profile: who,
+    who,
     bytes,
     name,
     file,
-  }: { readonly profile: string; readonly bytes: Uint8Array; readonly name: string; readonly file: string },
+  }: { readonly who: NamedProfile; readonly bytes: Uint8Array; readonly name: string; readonly file: string },
 ): Promise<ImportedJson> {
   const smart = readNsp(bytes);
   const wanted = { name: name || smart.name || file, rules: smart.rules };
-  const { id: playlist, acknowledged: how } = await core.people(({ playlists }) =>
-    playlists.create(profileNamed(who), wanted),
-  );
+  const { id: playlist, acknowledged: how } = await core.people(({ playlists }) => playlists.create(who, wanted));
   const { smartLists } = await core.session();
   return {
     id: playlist,

@@ -8,7 +8,7 @@ import { type CalledSong, calledSongOf } from '../../user-data/playlists/playlis
 import type { Playlist, ShownItem } from '../../user-data/playlists/playlist.ts';
 import { decodeRules } from '../../user-data/playlists/smart/rules.ts';
 import { indexesInView } from '../../user-data/playlists/view.ts';
-import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
@@ -128,7 +128,7 @@ async function edit<T>(
 export const playlistHandlers: Handlers<typeof playlistRoutes> = {
   'GET /api/playlists': async (call) => {
     const { query, core } = call;
-    const owner = query.profile === undefined ? undefined : profileNamed(query.profile).profile;
+    const owner = query.profile === undefined ? undefined : (await core.person(query.profile)).profile;
     const viewer = await viewerOf(call);
     return Promise.all(
       viewer.playlists(owner).map(async (playlist) => {
@@ -154,7 +154,7 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
     };
     if (wanted.rules !== null && wanted.songs.length > 0)
       throw new PeerError('BAD_USAGE', 'a playlist can have songs or rules, but not both');
-    return core.people(({ playlists }) => playlists.create(profileNamed(body.profile), wanted));
+    return core.people(({ playlists }) => playlists.create(call.who, wanted));
   },
 
   'GET /api/playlists/:id': async (call) => {
@@ -188,13 +188,12 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
   },
 
   'POST /api/playlists/:id/add': (call) => {
-    const { songs: known = [], called: unknown = [], at, profile: who, addedAtMs: times } = call.body;
+    const { songs: known = [], called: unknown = [], at, addedAtMs: times } = call.body;
     const some = [...known, ...unknown.map(checkCalled)];
     if (some.length === 0) throw new PeerError('BAD_USAGE', 'there are no songs to add');
     if (times !== undefined && times.length !== some.length)
       throw new PeerError('BAD_USAGE', 'addedAtMs must have one time for each song');
-    const by = who === undefined ? undefined : profileNamed(who);
-    return edit(call, (playlists, id) => playlists.add(id, { songs: some, at, by, times }));
+    return edit(call, (playlists, id) => playlists.add(id, { songs: some, at, by: call.who, times }));
   },
 
   'POST /api/playlists/:id/duplicates': async (call) => {
@@ -222,10 +221,10 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
   },
 
   'POST /api/playlists/:id/visibility': async (call) => {
-    const { profile, visibility } = call.body;
+    const { visibility } = call.body;
     const viewer = await viewerOf(call);
     const playlist = viewer.playlist(call.params.id);
-    checkVisibilityChange(viewer, playlist, { by: profileNamed(profile).profile, visibility });
+    checkVisibilityChange(viewer, playlist, { by: call.who.profile, visibility });
     return written(call.core.people(({ playlists }) => playlists.changeDetails(playlist.id, { visibility })));
   },
 
@@ -241,7 +240,7 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
       songs: found,
       durationMs,
       counts,
-    } = await smartLists.preview(profileNamed(who).profile, decodeRules(wanted));
+    } = await smartLists.preview((await core.person(who)).profile, decodeRules(wanted));
     const { left, fitting, songs: library } = counts;
     return {
       total: found.length,
@@ -255,7 +254,7 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
 
   'POST /api/playlists/:id/delete': async (call) => {
     const name = call.body.profile ?? (await viewerOf(call)).profile;
-    const who = name === undefined ? undefined : profileNamed(name);
+    const who = name === undefined ? undefined : await call.core.person(name);
     return written(edit(call, (playlists, id) => playlists.delete(id, who)));
   },
 

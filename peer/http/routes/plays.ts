@@ -1,29 +1,15 @@
 // Routes for plays, skips and bookmarks, and for who may see and use them.
 import type { playRoutes } from '../../../lib/api/plays.ts';
-import type { SongId } from '../../../lib/ids.ts';
 import { isAudiobook } from '../../../storage/library/audiobooks.ts';
 import { mostPlayedIn, recentlyPlayed } from '../../library/listening-history.ts';
 import { resumePosition } from '../../playback/resume.ts';
-import type { Report } from '../../user-data/play.ts';
-import { type NamedProfile, profileNamed } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
-import type { Handlers, InputOf } from '../route.ts';
+import type { Handlers } from '../route.ts';
 import { pageOf, songData, withSongs, written } from '../shared.ts';
 import { PeerError } from '../../../lib/errors.ts';
 
 const HISTORY_LIMIT_DEFAULT = 20;
-
-const heardIn = ({
-  profile: who,
-  song: songId,
-  listenedMs,
-  at,
-}: InputOf<'POST /api/plays', 'body'>): [NamedProfile, SongId, Report] => [
-  profileNamed(who),
-  songId,
-  { listenedMs, at },
-];
 
 export const playHandlers: Handlers<typeof playRoutes> = {
   'GET /api/plays': async (call) => {
@@ -39,9 +25,11 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     return { total: all.length, plays: await withSongs(core, page) };
   },
 
-  'POST /api/plays': ({ body, core }) => written(core.people(({ plays }) => plays.played(...heardIn(body)))),
+  'POST /api/plays': ({ body: { song, listenedMs, at }, who, core }) =>
+    written(core.people(({ plays }) => plays.played(who, song, { listenedMs, at }))),
 
-  'POST /api/skips': ({ body, core }) => written(core.people(({ plays }) => plays.skipped(...heardIn(body)))),
+  'POST /api/skips': ({ body: { song, listenedMs, at }, who, core }) =>
+    written(core.people(({ plays }) => plays.skipped(who, song, { listenedMs, at }))),
 
   'GET /api/bookmarks': async (call) => {
     const who = await readableProfile(call, call.query.profile);
@@ -88,11 +76,9 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     });
   },
 
-  'POST /api/history': ({ body, core }) =>
-    written(core.people(({ plays }) => plays.setCounts(profileNamed(body.profile), body.counts))),
+  'POST /api/history': ({ body, who, core }) => written(core.people(({ plays }) => plays.setCounts(who, body.counts))),
 
-  'POST /api/history/forget': ({ body, core }) =>
-    written(core.people(({ plays }) => plays.clear(profileNamed(body.profile)))),
+  'POST /api/history/forget': ({ who, core }) => written(core.people(({ plays }) => plays.clear(who))),
 
   'GET /api/privacy': async (call) => {
     const { core, query } = call;
@@ -114,9 +100,9 @@ export const playHandlers: Handlers<typeof playRoutes> = {
   },
 
   'POST /api/privacy': async (call) => {
-    const { profile, privateListening } = call.body;
+    const { privateListening } = call.body;
     if (privateListening) (await viewerOf(call)).requireAccounts('private listening');
-    const who = profileNamed(profile);
+    const { who } = call;
     const hasAccount = await call.core.people(({ accounts }) =>
       accounts.all().some((one) => one.profile === who.profile),
     );

@@ -1,7 +1,6 @@
 // Routes for queues, which this API calls playback sessions.
 import type { queueRoutes } from '../../../lib/api/queues.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import { isSomeoneElses, OWN_DEVICES_ONLY } from '../auth/device-access.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
@@ -22,7 +21,7 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
   },
 
   'POST /api/playback-sessions': async (call) => {
-    const { body, core } = call;
+    const { body, who, core } = call;
     const { device, queue, index, positionMs, playing } = body;
     if (index >= Math.max(1, queue.length))
       throw new PeerError('BAD_USAGE', 'the index is beyond the end of the queue');
@@ -30,6 +29,6 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
     if (viewer.isGuest && (await isSomeoneElses(core, device, viewer.profile)))
       throw new PeerError('FORBIDDEN', OWN_DEVICES_ONLY);
     const said = { songs: queue, index, positionMs, playing };
-    return written(core.people(({ queues }) => queues.save(profileNamed(body.profile), device, said)));
+    return written(core.people(({ queues }) => queues.save(who, device, said)));
   },
 };

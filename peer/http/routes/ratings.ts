@@ -1,6 +1,5 @@
 // Routes for ratings.
 import type { ratingRoutes } from '../../../lib/api/ratings.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, withSongsOrTags, written } from '../shared.ts';
@@ -18,8 +17,8 @@ export const ratingHandlers: Handlers<typeof ratingRoutes> = {
     return { total: all.length, ratings: await withSongsOrTags(core, page) };
   },
 
-  'POST /api/ratings': ({ body, core }) => {
+  'POST /api/ratings': ({ body, who, core }) => {
     const rated = { what: 'song', id: body.song } as const;
-    return written(core.people(({ ratings }) => ratings.rate(profileNamed(body.profile), rated, body.rating)));
+    return written(core.people(({ ratings }) => ratings.rate(who, rated, body.rating)));
   },
 };

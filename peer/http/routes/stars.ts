@@ -1,7 +1,6 @@
 // Routes for stars.
 import type { starRoutes } from '../../../lib/api/stars.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import type { NamedStar } from '../../user-data/star.ts';
 import { readableProfile } from '../auth/viewers.ts';
@@ -41,8 +40,7 @@ export const starHandlers: Handlers<typeof starRoutes> = {
     }));
   },
 
-  'POST /api/stars': async ({ body, core }) => {
-    const who = profileNamed(body.profile);
+  'POST /api/stars': async ({ body, who, core }) => {
     const things = [
       ...thingsOf('song', body.songs),
       ...thingsOf('album', body.albums),

@@ -5,9 +5,11 @@
 //   password, not even the only owner.
 import type { UserJson, userRoutes } from '../../../lib/api/users.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { shortId } from '../../../lib/ids.ts';
+import { comparable } from '../../../lib/typed-names.ts';
 import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
+import type { NamedProfile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Visitor } from '../auth/access.ts';
 import type { Handlers } from '../route.ts';
@@ -78,14 +80,63 @@ function changeable(core: Core, visitor: Visitor, people: People, nameOrId: stri
   throw forbidden(visitor, people, account);
 }
 
+/** Finds the person whom somebody wants to rename. @throws PeerError FORBIDDEN, NOT_FOUND */
+function renamable(core: Core, visitor: Visitor, people: People, name: string): NamedProfile {
+  const who = people.profiles.named(name);
+  if (!people.profiles.isUsed(who.name)) throw new PeerError('NOT_FOUND', `there is no profile named ${who.name}`);
+  const account = people.accounts.named(who.name);
+  if (account) {
+    if (mayChange(core, visitor, people, account)) return account;
+    const help = visitor.kind === 'machine' ? `; run: ${command()} user rename OLD NEW --as NAME` : '';
+    throw new PeerError('FORBIDDEN', `only ${account.name} and owners can rename this account${help}`);
+  }
+  if (core.open || visitor.kind === 'machine' || isOwner(visitor)) return who;
+  throw forbidden(visitor, people);
+}
+
+/** An older computer would take the new name for another person. @throws PeerError BAD_USAGE */
+async function requireRenameSupport(core: Core): Promise<void> {
+  const { household, members } = await core.session();
+  const older = household.lacking('renames', members.online()).map((peer) => core.nameOf(peer) || shortId(peer));
+  if (older.length === 0) return;
+  throw new PeerError(
+    'BAD_USAGE',
+    `renaming needs spotify-peer 0.4.0 on every computer; update and start ${older.join(', ')}, or remove a computer that is gone with: ${command()} forget NAME`,
+  );
+}
+
 export const userHandlers: Handlers<typeof userRoutes> = {
   'GET /api/profiles': ({ core }) =>
     core.people(({ accounts, profiles }) =>
       profiles.all().map(({ profile, name }) => {
         const isFormer = accounts.hadAccount({ profile }) && accounts.named(name) === undefined;
-        return { id: profile, name, ...(isFormer && { formerAccount: true }) };
+        const formerNames = profiles.namesOf(profile).filter((one) => comparable(one) !== comparable(name));
+        const wanted = profiles.wantedBy(profile);
+        return {
+          id: profile,
+          name,
+          ...(formerNames.length > 0 && { formerNames: [...new Set(formerNames)] }),
+          ...(wanted !== undefined && { wanted }),
+          ...(isFormer && { formerAccount: true }),
+        };
       }),
     ),
+
+  'POST /api/profiles/rename': async ({ body: { from, to }, core, access, request }) => {
+    const visitor = await access.visitorOf(request);
+    return core.people(async (people) => {
+      const { profiles, party } = people;
+      const who = renamable(core, visitor, people, from);
+      if (party.guests().some(({ name }) => profiles.idOf(name) === profiles.idOf(to)))
+        throw new PeerError('EXISTS', 'a guest at the party has this name; choose another');
+      await requireRenameSupport(core);
+      const acknowledged = await profiles.rename(who, to);
+      await people.settled();
+      if (profiles.idOf(to) !== who.profile)
+        throw new PeerError('EXISTS', 'someone else has just taken this name; choose another');
+      return { id: who.profile, name: profiles.nameOf(who.profile), acknowledged };
+    });
+  },
 
   'GET /api/users': async ({ core, access, request }) => {
     if (core.open) return [];
@@ -110,7 +161,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     if (days !== undefined && rank !== 'guest') throw new PeerError('BAD_USAGE', 'only guest accounts can expire');
     return inClosed(core, async (people) => {
       const { accounts, profiles } = people;
-      const named = profileNamed(wanted);
+      const named = profiles.named(wanted);
       const isClaim =
         rank === 'member' &&
         !accounts.hadAccount(named) &&
@@ -118,7 +169,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
       if (!manages(visitor, people) && !(visitor.kind === 'machine' && isClaim)) throw forbidden(visitor, people);
       const endsAt = days === undefined ? undefined : Date.now() + days * DAY_MS;
       const account = await accounts.add({
-        name: named.name,
+        name: wanted,
         rank,
         password: secret,
         endsAt,

@@ -163,7 +163,9 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
   const { method, path } = splitRoute(name);
   const route: Route = routes[name];
   // Input that passes the route's schemas has the types that they declare.
-  const handle = handlers[name] as (call: RouteContext & Record<InputPart | 'request' | 'reply', unknown>) => unknown;
+  const handle = handlers[name] as (
+    call: RouteContext & Record<InputPart | 'who' | 'request' | 'reply', unknown>,
+  ) => unknown;
   const checkParams = route.params && compileInput(route.params, { texts: true });
   const checkQuery = route.query && compileInput(route.query, { texts: true });
   const checkBody = route.body && compileInput(route.body, { texts: false });
@@ -185,9 +187,10 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
       const params = checkParams?.(request.params);
       const query = checkQuery?.(request.query);
       const body = checkBody?.(request.body ?? {});
-      if (typeof body?.profile === 'string') await access.checkProfile(request, body.profile);
+      const who = typeof body?.profile === 'string' ? await core.person(body.profile) : undefined;
+      if (who) await access.checkProfile(request, who);
       if (route.audio === undefined) reply.header('cache-control', 'no-store');
-      const response = await handle({ ...context, params, query, body, request, reply });
+      const response = await handle({ ...context, params, query, body, who, request, reply });
       return reply.sent ? reply : response;
     },
   });

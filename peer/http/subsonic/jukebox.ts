@@ -7,7 +7,6 @@ import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { changeDevice } from '../../playback/change-device.ts';
 import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { queuesFor } from '../auth/device-access.ts';
 import { type Content, Refusal } from './response.ts';
@@ -53,8 +52,8 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
 
 async function change({ peer, who }: Call, { speaker, queue }: Jukebox, wish: QueueUpdate): Promise<void> {
   const owner = queue
-    ? { who: profileNamed(queue.person), device: queue.device }
-    : { who: profileNamed(who.name), device: speaker.id };
+    ? { who: { profile: queue.profile, name: queue.person }, device: queue.device }
+    : { who, device: speaker.id };
   await peer.remote.change(owner, { ...(queue === undefined && { devices: [speaker.id] as DeviceId[] }), ...wish });
 }
 

@@ -6,7 +6,7 @@ import { spellingsOf } from '../../../lib/crypto/app-password.ts';
 import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
 import type { Core } from '../../core/core.ts';
 import type { AppLogin } from '../../user-data/logins.ts';
-import { type NamedProfile, profileNamed } from '../../user-data/base/profile.ts';
+import type { NamedProfile } from '../../user-data/base/profile.ts';
 import { Refusal } from './response.ts';
 import { command } from '../../../lib/command.ts';
 
@@ -43,7 +43,7 @@ export async function logIn(parameters: URLSearchParams, peer: LoginPeer): Promi
   const passwords = await peer.appPasswords();
   const ofNetwork = passwords.length > 0;
   const listener = ofNetwork
-    ? anybodyOf(login.name === undefined ? keyLogin(parameters.get('apiKey') ?? '') : login, passwords)
+    ? await anybodyOf(login.name === undefined ? keyLogin(parameters.get('apiKey') ?? '') : login, passwords, peer)
     : await personOf(login, peer);
   if (listener) return listener;
   await sleep(WRONG_PASSWORD_MS);
@@ -67,16 +67,18 @@ async function personOf(login: Login, peer: LoginPeer): Promise<Listener | undef
 
 /** Whether an app may still do what it could. */
 export const isLoginValid = (peer: LoginPeer, { account, app }: AppLogin): Promise<boolean> =>
-  peer.people((people) => !peer.open && peer.logins.apps(people, account.name).some((one) => one.app === app));
+  peer.people((people) => !peer.open && peer.logins.apps(people, account.profile).some((one) => one.app === app));
 
 /** Takes the password of the network, under any name. */
-function anybodyOf(login: Login, passwords: readonly string[]): Listener | undefined {
+async function anybodyOf(login: Login, passwords: readonly string[], peer: LoginPeer): Promise<Listener | undefined> {
   if (!passwords.some((password) => fitsAnySpelling(login, password))) return undefined;
-  try {
-    return profileNamed(login.name ?? '');
-  } catch (error) {
-    throw new Refusal('wrongLogin', (error as Error).message);
-  }
+  return peer.people(({ profiles }) => {
+    try {
+      return profiles.named(login.name ?? '');
+    } catch (error) {
+      throw new Refusal('wrongLogin', (error as Error).message);
+    }
+  });
 }
 
 function loginIn(parameters: URLSearchParams): Login {

@@ -60,10 +60,16 @@ export async function coverOfPlaylist(call: Call, id: PlaylistId): Promise<strin
   return coverOf(call, playlist, await songIdsOf(call, playlist));
 }
 
+/** Apps recognise their user's playlists by the name that they log in with, which may be a former one. */
+function ownerOf({ parameters, who }: Call, { profile, owner }: Playlist): string {
+  const username = parameters.maybeText('u');
+  return username && profile === who.profile && comparable(username.trim()) !== comparable(owner) ? username : owner;
+}
+
 /** The playlist without its songs. */
 async function headOf(call: Call, viewer: Viewer, playlist: Playlist): Promise<Content> {
   const { peer } = call;
-  const { id, shownName, owner, rules, createdAt, comment } = playlist;
+  const { id, shownName, rules, createdAt, comment } = playlist;
   const isPublic = viewer.visibilityOf(playlist) !== 'private';
   const items = await songData(peer, ({ playlists }) => playlists.items(id));
   const songs = rules === null ? items.map(({ track }) => track) : await songIdsOf(call, playlist);
@@ -76,7 +82,7 @@ async function headOf(call: Call, viewer: Viewer, playlist: Playlist): Promise<C
   return {
     id: toSubsonicPlaylistId(id),
     name: shownName,
-    owner,
+    owner: ownerOf(call, playlist),
     comment: comment || undefined,
     public: isPublic,
     readonly: rules !== null || !viewer.mayEdit(playlist),
@@ -194,7 +200,7 @@ export const playlists: Endpoints = {
   getPlaylists: async (call) => {
     const owner = call.parameters.maybeText('username');
     const viewer = await viewerOf(call);
-    const wanted = viewer.playlists().filter((playlist) => !owner || comparable(playlist.owner) === comparable(owner));
+    const wanted = viewer.playlists(owner ? await call.peer.people(({ profiles }) => profiles.idOf(owner)) : undefined);
     return { playlists: { playlist: await Promise.all(wanted.map((playlist) => headOf(call, viewer, playlist))) } };
   },
   getPlaylist: (call) => whole(call, playlistIdOf(call.parameters.text('id'))),

@@ -1,7 +1,7 @@
 // The addresses under /rest, which music apps call. Reads the parameters, checks the login and finds the endpoint.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import type { RouteContext } from '../route.ts';
 import { Responses, formatOf, Refusal, type SerializedResponse } from './response.ts';
@@ -27,7 +27,7 @@ const PREFLIGHT = {
 } as const;
 
 /** Who asks for what takes no login. */
-const NOBODY: Listener = profileNamed('nobody');
+const NOBODY: Listener = { profile: 'nobody' as Profile, name: 'nobody' };
 
 type Context = Pick<RouteContext, 'core' | 'outsiders' | 'playUrls' | 'running' | 'version'>;
 

@@ -8,7 +8,6 @@ import { hashPassword, verifyPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable, typedName } from '../../../lib/typed-names.ts';
@@ -18,6 +17,7 @@ import { defineKind, defineRegister, type Register } from '../base/kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin } from '../base/merge.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
+import { accountNames, firstAccountName } from './account-names.ts';
 import {
   type AccountId,
   accountKey,
@@ -48,7 +48,7 @@ import {
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;
-  /** Unlike that of any other account. */
+  /** The current name, which is unlike that of any other account. */
   readonly name: string;
   /** The profile that owns the person's playlists and likes. */
   readonly profile: Profile;
@@ -91,14 +91,6 @@ interface Shown {
   readonly removed: Map<AccountId, Lamport>;
 }
 
-/** `Anna-2`. A long name loses its last letters, so that the result is a name too. */
-function numbered(name: string, number: number): string {
-  const letters = [...name];
-  const withNumber = (): string => `${letters.join('')}-${number}`;
-  while (Math.max(withNumber().length, comparable(withNumber()).length) > PROFILE_CHARACTERS_MAX) letters.pop();
-  return withNumber();
-}
-
 class Accounts {
   readonly #writer: Writer;
   readonly #shown: () => Shown;
@@ -116,34 +108,21 @@ class Accounts {
 
   /** Has anybody of this profile an account, or had one that ended or was removed? */
   hadAccount({ profile }: Pick<NamedProfile, 'profile'>): boolean {
-    return [...this.#names().values()].some((name) => comparable(name) === profile);
+    return firstAccountName(this.#shown(), profile) !== undefined;
   }
 
   /** Accounts that have ended too. */
   #everybody(): readonly Account[] {
     const { accounts: all, removed } = this.#shown();
-    return [...this.#names()].flatMap(([id, name]) => {
+    const { directory } = this.#writer;
+    return [...accountNames(this.#shown())].flatMap(([id, firstName]) => {
       if (removed.has(id)) return [];
-      const { name: wanted, rank, createdAt, endsAt, madeOn } = all.get(id) as Made;
-      const { profile } = profileNamed(name);
-      return { id, name, profile, wanted: name === wanted ? undefined : wanted, rank, createdAt, endsAt, madeOn };
+      const { name: requested, rank, createdAt, endsAt, madeOn } = all.get(id) as Made;
+      const { profile } = profileNamed(firstName);
+      const name = directory.laterNamesOf(profile).at(-1) ?? firstName;
+      const wanted = directory.wantedBy(profile) ?? (name === firstName && name !== requested ? requested : undefined);
+      return { id, name, profile, wanted, rank, createdAt, endsAt, madeOn };
     });
-  }
-
-  /** Names of all accounts that ever were, the first one first. An account keeps its name when a namesake is removed:
-   *  another name would lead to the playlists and stars of that person. Only a later account can have the free name. */
-  #names(): ReadonlyMap<AccountId, string> {
-    const { accounts: all, removed } = this.#shown();
-    const takenUntil = new Map<string, Lamport>();
-    const names = new Map<AccountId, string>();
-    const byBirth = [...all].sort(([a, one], [b, other]) => one.born - other.born || (a < b ? -1 : 1));
-    for (const [id, { name, born }] of byBirth) {
-      let free = name;
-      for (let n = 2; (takenUntil.get(comparable(free)) ?? 0) > born; n++) free = numbered(name, n);
-      takenUntil.set(comparable(free), removed.get(id) ?? Infinity);
-      names.set(id, free);
-    }
-    return names;
   }
 
   account(id: AccountId): Account | undefined {
@@ -151,14 +130,17 @@ class Accounts {
   }
 
   named(name: string): Account | undefined {
-    const wanted = comparable(name.trim());
-    return this.all().find((account) => comparable(account.name) === wanted);
+    const holder = this.#writer.directory.holderOf(comparable(name.trim()) as Profile);
+    return this.all().find(({ profile }) => profile === holder);
   }
 
-  /** People who may log in with a name: also whoever wanted it, and is shown with a number since a cut was healed. */
+  /** People who may log in with a name: whoever has it, had it, or lost it to a namesake. Passwords tell them apart. */
   called(name: string): readonly Account[] {
     const typed = comparable(name.trim());
-    return this.all().filter((account) => [account.name, account.wanted ?? ''].map(comparable).includes(typed));
+    return this.all().filter(({ id, profile }) => {
+      const names = [this.#shown().accounts.get(id) as Made, ...this.#writer.directory.claimsOf(profile)];
+      return profile === typed || names.some((one) => comparable(one.name) === typed);
+    });
   }
 
   /** Takes as long for a name that nobody has. */
@@ -180,15 +162,16 @@ class Accounts {
 
   /** @throws PeerError BAD_USAGE, EXISTS */
   async add({ name: typed, rank, password, endsAt = 0 }: NewAccount): Promise<Account> {
-    const { name } = profileNamed(typed);
+    const wanted = profileNamed(typed);
     const hash = await hashPassword(password);
     const id = randomHalfId<AccountId>();
     await this.#writer.inTurn('accounts', async () => {
+      const name = this.#nameToStore(wanted);
       const isTaken = this.named(name) || !this.#knows(await this.#writer.takeName(name, id), { new: id });
       if (isTaken)
         throw new PeerError(
           'EXISTS',
-          `an account named ${name} already exists; choose another name, or remove it first`,
+          `an account named ${wanted.name} already exists; choose another name, or remove it first`,
         );
       const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt };
       return this.#writer.write([
@@ -202,11 +185,24 @@ class Accounts {
     return this.account(id) as Account;
   }
 
+  /** The stored name determines an account's profile in every release, so a renamed person's is their first name.
+   *  @throws PeerError EXISTS for a former name, since the account would get that person's data */
+  #nameToStore(wanted: NamedProfile): string {
+    const { directory } = this.#writer;
+    const { profile, name } = directory.named(wanted.name);
+    if (comparable(name) !== wanted.profile)
+      throw new PeerError(
+        'EXISTS',
+        `${wanted.name} is a former name of ${name}; use ${name} for the same person, or choose another name`,
+      );
+    return profile === wanted.profile ? wanted.name : (directory.firstNameOf(profile) ?? profile);
+  }
+
   /** Accounts of guests that ended, and would keep the name. */
   #endedOf(name: string): readonly AccountId[] {
     const now = this.#writer.wall();
     return this.#everybody()
-      .filter(({ name: other, endsAt }) => endsAt !== 0 && endsAt <= now && comparable(other) === comparable(name))
+      .filter(({ profile, endsAt }) => endsAt !== 0 && endsAt <= now && profile === comparable(name))
       .map(({ id }) => id);
   }
 

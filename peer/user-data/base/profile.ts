@@ -1,4 +1,4 @@
-// Profiles: the people who listen, on a network without passwords. A profile is identified by its name in lower case.
+// Profiles: the people who listen, on a network without passwords. A profile is identified by its first name in lower case.
 // So if two machines that cannot reach each other both create 'Anna', there is one profile afterwards.
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
@@ -18,7 +18,8 @@ export interface NamedProfile {
 const check = checker('BAD_OPERATION');
 const LENGTH = { what: 'a profile name', charactersMax: PROFILE_CHARACTERS_MAX } as const;
 
-/** @throws PeerError BAD_USAGE */
+/** Validates a name, without resolving renames. To find the person that it means, use `profiles.named`.
+ *  @throws PeerError BAD_USAGE */
 export function profileNamed(text: string): NamedProfile {
   const name = typedName(text, LENGTH);
   // the lower-case form is checked again, since a few letters become longer

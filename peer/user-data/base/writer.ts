@@ -5,9 +5,11 @@ import type { PeerId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
+import { comparable } from '../../../lib/typed-names.ts';
 import type { DeletionTime } from '../../../storage/seen-deletions.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
+import type { Directory } from './directory.ts';
 import { encodeProfile, type NamedProfile, PARTY, type Profile, profileKey } from './profile.ts';
 import type { SongRelations } from './song-relations.ts';
 
@@ -43,8 +45,7 @@ export interface WriterOptions {
   readonly deletionTimes?: DeletionTimes;
   /** Resolves when everything that was written so far is shown. */
   readonly settled: () => Promise<void>;
-  /** Names of the profiles, as their owners typed them. */
-  readonly names: () => ReadonlyMap<Profile, string>;
+  readonly directory: Directory;
   readonly isListeningPrivate: (profile: Profile) => boolean;
   /** Asks for the name of a new account. Throws where there are none.
    *  @returns the account that has the name since lately, which may be unknown here. Default: the new one */
@@ -129,8 +130,12 @@ export class Writer {
     return (await this.#options.takeName?.(name, account)) ?? account;
   }
 
+  get directory(): Directory {
+    return this.#options.directory;
+  }
+
   nameOf(profile: Profile): string {
-    return this.#options.names().get(profile) ?? profile;
+    return this.directory.nameOf(profile);
   }
 
   isListeningPrivate(profile: Profile): boolean {
@@ -139,7 +144,9 @@ export class Writer {
 
   /** The change that creates a profile, if nobody has used it yet. The party is nobody. */
   introduce({ profile, name }: NamedProfile): readonly Change[] {
-    return profile === PARTY.profile || this.#options.names().has(profile) ? [] : [{ key: profileKey(profile), value: encodeProfile(name) }];
+    if (profile === PARTY.profile || this.directory.isRegistered(profile)) return [];
+    // A rename can arrive before the profile that it belongs to.
+    return [{ key: profileKey(profile), value: encodeProfile(comparable(name) === profile ? name : profile) }];
   }
 
   /** Refuses unknown song ids, so that a typing error does not reach everybody's playlists.

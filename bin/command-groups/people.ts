@@ -42,6 +42,12 @@ export function declarePeople(program: Command): void {
     .addHelpText('after', '\nTo reset a forgotten password, run this on the computer where the account was created.')
     .addHelpText('after', examples('user password Ben', 'user password Ben --as Ben'))
     .action(async (name, options) => (await commands()).password(name, all(options)));
+  change('rename')
+    .description('Rename an account, keeping its data, password and app passwords')
+    .argument('<old>', 'Current username')
+    .argument('<new>', 'New username')
+    .addHelpText('after', examples('user rename Ana Anna', 'user rename Ben Benjamin --as Ben'))
+    .action(async (from, to, options) => (await commands()).rename(from, to, all(options)));
   change('remove')
     .description('Remove an account and revoke its app passwords, but keep its playlists and likes')
     .argument('<name>', 'Username')

@@ -16,9 +16,10 @@ export function declareYourLibrary(program: Command): void {
     .command('profile')
     .description('Show or change the profile that commands use on this computer')
     .argument('[name...]', 'Profile to use from now on, such as your name in the web app')
+    .option('--rename', 'Rename a profile on all computers, keeping its data; takes the old and the new name')
     .option('--json', 'Output as JSON')
     .addHelpText('after', '\nUntil you choose a profile, commands use your username on this computer.')
-    .addHelpText('after', examples('profile Anna'))
+    .addHelpText('after', examples('profile Anna', 'profile --rename Ana Anna'))
     .action(async (name, options) => (await import('../commands/profile.ts')).profile(name, all(options)));
 
   program

@@ -1,4 +1,5 @@
 // Songs, albums and playlists that this machine keeps, whoever else has them.
+import { findProfile } from '../../lib/profile-names.ts';
 import type { Collection } from '../../lib/api/copies.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -70,7 +71,7 @@ async function pinCollection(words: readonly string[], options: PinOptions, pinn
   const finders = {
     album: async () => (await findOne(client, 'albums', asked)).id,
     playlist: async () => (await findPlaylist(client, asked, profile)).id,
-    likes: async () => comparable(profile),
+    likes: async () => findProfile(await client.api('GET /api/profiles'), profile)?.id ?? comparable(profile),
   };
   const id = await finders[kind]();
   const before = await client.api('GET /api/pins/collections');

@@ -89,7 +89,7 @@ export async function add(name: string, { json, owner, guest, days, ...options }
 /** Runs before the password prompt, where there is still time to cancel. */
 async function warnIfReused(client: Client, name: string): Promise<void> {
   const former = (await client.api('GET /api/profiles')).find(
-    ({ id, formerAccount }) => formerAccount && id === comparable(folded(name)),
+    (one) => one.formerAccount && comparable(one.name) === comparable(folded(name)),
   );
   if (former === undefined) return;
   process.stderr.write(
@@ -108,6 +108,15 @@ export async function password(name: string, options: UserOptions): Promise<void
     options,
     written,
     printable(`Changed the password for ${name}. Anyone who used the old one must log in again.`),
+  );
+}
+
+export async function rename(from: string, to: string, options: UserOptions): Promise<void> {
+  const renamed = await asked(options, (client) => client.api('POST /api/profiles/rename', { body: { from, to } }));
+  tellWritten(
+    options,
+    renamed,
+    printable(`Renamed ${from} to ${renamed.name}. The old name still works in music apps and commands.`),
   );
 }
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
+import { currentNameIn, findProfile } from '../../lib/profile-names.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { PARTY, profileNamed } from '../../peer/user-data/base/profile.ts';
@@ -52,14 +53,18 @@ export async function rememberProfile(typed: string, options: DataOptions): Prom
 export const profileOf = (options: ProfileOptions): string =>
   profileNamed(options.profile ?? rememberedProfile(options) ?? systemName().slice(0, PROFILE_CHARACTERS_MAX)).name;
 
+/** The name that responses use for a person, who may have been renamed. */
+export const currentName = async (client: Client, name: string): Promise<string> =>
+  currentNameIn(await client.api('GET /api/profiles'), name);
+
 /** Points out that a command is about to create a profile for the username, since its user may have one already. */
 export async function hintAtNewProfile(client: Client, options: ProfileOptions): Promise<void> {
   if ((options.profile ?? rememberedProfile(options)) !== undefined) return;
-  const { profile, name } = profileNamed(profileOf(options));
+  const name = profileOf(options);
   // A hint must not make the command fail.
   const all = await client.api('GET /api/profiles').catch(() => []);
   const people = all.filter(({ id }) => id !== PARTY.profile);
-  if (people.length === 0 || people.some(({ id }) => id === profile)) return;
+  if (people.length === 0 || findProfile(people, name)) return;
   const names = people.slice(0, HINTED_MAX).map((person) => person.name);
   const existing = `${names.join(', ')}${people.length > names.length ? ', …' : ''}`;
   const hint = `Using a new profile, ${name}. To switch to an existing one (${existing}), run: ${program} profile NAME`;

@@ -11,6 +11,7 @@ import { titleOf } from '../output/user-data.ts';
 import { fetchOnlineDevices, findDevice, type NamedDevice } from '../resolve/device.ts';
 import { heardSongs, shuffled } from './listen.ts';
 import { type Named, radioSource, type Source } from './queue-source.ts';
+import { currentName } from '../options/profile.ts';
 
 export type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
@@ -34,7 +35,7 @@ async function claimDevice(client: Client, { on, profile, yes }: Destination): P
   const [devices, queues] = await Promise.all([fetchOnlineDevices(client), client.api('GET /api/queues')]);
   const device = findDevice(devices, on);
   const person = queues.find((queue) => queue.playing && queue.devices.includes(device.id))?.person;
-  if (person !== undefined && comparable(person) !== comparable(profile)) {
+  if (person !== undefined && comparable(person) !== comparable(await currentName(client, profile))) {
     const activity = comparable(person) === PARTY.profile ? 'A party is playing' : `${person} is listening`;
     await confirm(printable(`${activity} on ${device.called}. Play your music there instead?`), { yes });
   }
@@ -82,7 +83,7 @@ export async function playRadioOn(client: Client, seed: Named, destination: Dest
 /** Moves a person's most recent queue to a device, where it continues from the same position.
  *  @throws PeerError NOT_FOUND */
 export async function takeTo(client: Client, destination: Destination): Promise<void> {
-  const { profile } = destination;
+  const profile = await currentName(client, destination.profile);
   const queues = await client.api('GET /api/queues');
   const own = queues.filter(({ person, song }) => comparable(person) === comparable(profile) && song !== null);
   const queue = own.find(({ playing }) => playing) ?? own[0];

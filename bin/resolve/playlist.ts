@@ -9,6 +9,7 @@ import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
 import { splitPlaylistName } from './playlist-name.ts';
+import { currentName } from '../options/profile.ts';
 
 const ID_START = /^[0-9a-f]{4,32}$/i;
 const ITEM_ID = /^[0-9a-f]{16}$/;
@@ -26,7 +27,7 @@ export async function findPlaylist(
   profile: string,
   access: Access = 'read',
 ): Promise<PlaylistJson> {
-  return choosePlaylist(await readPlaylists(client, profile), asked, profile, access);
+  return choosePlaylist(await readPlaylists(client, profile), asked, access);
 }
 
 /** Finds the playlist that the first words name. The other words are for songs to add to it.
@@ -38,28 +39,30 @@ export async function findPlaylistAndWords(
 ): Promise<{ readonly playlist: PlaylistJson; readonly words: readonly string[] }> {
   const playlists = await readPlaylists(client, profile);
   const isTerminal = Boolean(process.stdin.isTTY && process.stderr.isTTY);
-  const isMine = (name: string): boolean => fittingPlaylists(playlists.all, name, profile).length > 0;
+  const isMine = (name: string): boolean => fittingPlaylists(playlists.all, name, playlists.profile).length > 0;
   const isSomebodys = (name: string): boolean => playlists.shared.some((playlist) => isNamed(playlist, name));
   const { name, words } = splitPlaylistName(typed, { isPlaylist: isMine, isTerminal }) ??
     splitPlaylistName(typed, { isPlaylist: isSomebodys, isTerminal }) ?? { name: typed[0] ?? '', words: [] };
-  return { playlist: choosePlaylist(playlists, name, profile, 'edit'), words };
+  return { playlist: choosePlaylist(playlists, name, 'edit'), words };
 }
 
 interface Playlists {
+  /** The current name of the person who is asking. */
+  readonly profile: string;
   readonly all: readonly PlaylistJson[];
   /** Other people's playlists that the profile may see. */
   readonly shared: readonly PlaylistJson[];
 }
 
 /** The computer's token sees every playlist, so the command has to leave out the private ones itself. */
-async function readPlaylists(client: Client, profile: string): Promise<Playlists> {
-  const all = await client.api('GET /api/playlists');
+async function readPlaylists(client: Client, name: string): Promise<Playlists> {
+  const [all, profile] = await Promise.all([client.api('GET /api/playlists'), currentName(client, name)]);
   const others = all.filter(
     ({ owner, visibility }) => comparable(owner) !== comparable(profile) && visibility !== 'private',
   );
   // With accounts, a smart playlist may be based on private listening or on a private playlist.
   const hidesSmart = others.some(({ rules }) => rules) && (await hasAccounts(client));
-  return { all, shared: hidesSmart ? others.filter(({ rules }) => !rules) : others };
+  return { profile, all, shared: hidesSmart ? others.filter(({ rules }) => !rules) : others };
 }
 
 const hasAccounts = async (client: Client): Promise<boolean> => (await client.api('GET /api/users')).length > 0;
@@ -67,7 +70,7 @@ const hasAccounts = async (client: Client): Promise<boolean> => (await client.ap
 const allows = ({ visibility }: PlaylistJson, access: Access): boolean =>
   access === 'read' || (access === 'edit' && visibility !== 'visible');
 
-function choosePlaylist({ all, shared }: Playlists, asked: string, profile: string, access: Access): PlaylistJson {
+function choosePlaylist({ profile, all, shared }: Playlists, asked: string, access: Access): PlaylistJson {
   typedName(asked, { what: 'a playlist name', charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
   const fitting = fittingPlaylists(all, asked, profile);
   const [playlist, another] = fitting;

@@ -2,10 +2,11 @@
 // record says which of its likes, plays and playlists belong to the person who then enters a name.
 import { signal } from '@preact/signals';
 import type { Input, RouteName } from '../../lib/api/request.ts';
+import { UNNAMED_PROFILE } from '../../lib/typed-names.ts';
 import { store, stored, storedJson } from './stored.ts';
 
 /** The profile of a listener who hasn't entered a name. It is the same in every language. */
-export const NOBODY = 'Guest';
+export const NOBODY = UNNAMED_PROFILE;
 
 const STORED = 'guest-activity';
 /** Keeps the record to a few hundred kilobytes. Older actions stay with Guest. */

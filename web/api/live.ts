@@ -5,7 +5,7 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { LISTENING_TOPICS } from '../../lib/user-data-kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { fetchWithFailover } from './machines.ts';
-import { hasAccess, openSession, profile } from './session.ts';
+import { hasAccess, openSession, permanentName } from './session.ts';
 import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
 import { device, deviceType, isPlayerTab, playerTabChosen } from './this-device.ts';
 
@@ -43,7 +43,7 @@ export function changesOfPlaylist(id: string): Signal<number> {
 
 function countChange({ kind, profile: whose, playlist }: UserDataChange): void {
   changes[kind].value += 1;
-  const isOwn = whose === undefined || whose === comparable(folded(profile.peek()));
+  const isOwn = whose === undefined || whose === comparable(folded(permanentName.peek()));
   const ownTopic = OWN.get(kind);
   if (isOwn && ownTopic) changes[ownTopic].value += 1;
   if (kind !== 'playlists' && kind !== 'smartSongs') return;
@@ -116,7 +116,7 @@ function followOtherTabs(): void {
 const wantedStream = computed(() => {
   if (!shouldHold.value || !hasAccess.value) return undefined;
   const query: QueryOf<'GET /api/events'> = isPlayerTab.value
-    ? { device, type: deviceType, profile: profile.value }
+    ? { device, type: deviceType, profile: permanentName.value }
     : {};
   return urlOf('GET /api/events', { query });
 });

@@ -1,6 +1,9 @@
 // The listener of this browser, and the rights that come with the login.
 import { computed, signal } from '@preact/signals';
+import { currentNameIn, findProfile, permanentNameIn } from '../../lib/profile-names.ts';
 import type { Output } from '../../lib/api/request.ts';
+import type { ProfileJson } from '../../lib/api/users.ts';
+import { comparable, folded } from '../../lib/typed-names.ts';
 import { api } from './client.ts';
 import { claimGuestActivity, NOBODY } from './guest-activity.ts';
 import { learnMachines, accessToken } from './machines.ts';
@@ -21,8 +24,19 @@ addEventListener('storage', ({ key, newValue }) => key === STORED && (chosen.val
 /** Whether this browser had no name when the page opened. */
 export const isNewBrowser = chosen.peek() === null;
 
-/** Name under which this page stars, plays and makes playlists. */
-export const profile = computed(() => session.value?.user?.name ?? chosen.value ?? NOBODY);
+/** Everyone in this network. Empty until the list has loaded. */
+export const profiles = signal<readonly ProfileJson[]>([]);
+
+/** The listener's name that a rename doesn't change. Store settings under this one. */
+export const permanentName = computed(() =>
+  permanentNameIn(profiles.value, session.value?.user?.name ?? chosen.value ?? NOBODY),
+);
+
+/** The listener's current name. */
+export const profile = computed(() => currentNameIn(profiles.value, permanentName.value));
+
+/** The id of the person who has or had this name. */
+export const profileIdOf = (name: string): string => findProfile(profiles.value, name)?.id ?? comparable(folded(name));
 
 /** Whether this person has a name yet. */
 export const hasName = computed(() => session.value?.user != null || chosen.value !== null);
@@ -47,8 +61,19 @@ export async function waitForAccess(): Promise<void> {
 /** Takes a name, on an open network. The first name also gets what this browser saved as Guest. */
 export function setProfile(name: string): void {
   if (chosen.peek() === null) claimGuestActivity(name);
-  store(STORED, name);
-  chosen.value = name;
+  remember(name);
+}
+
+function remember(name: string): void {
+  const permanent = permanentNameIn(profiles.peek(), name);
+  store(STORED, permanent);
+  chosen.value = permanent;
+}
+
+export function setProfiles(all: readonly ProfileJson[]): void {
+  profiles.value = all;
+  const name = chosen.peek();
+  if (name !== null && permanentNameIn(all, name) !== name) remember(name);
 }
 
 const INDEXING_POLL_MS = 500;

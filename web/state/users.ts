@@ -1,7 +1,7 @@
 // People of a closed network, and what this browser may do with them.
 import type { UserJson } from '../../lib/api/users.ts';
 import { useQuery } from '../api/use-query.ts';
-import { session } from '../api/session.ts';
+import { profileIdOf, session } from '../api/session.ts';
 
 export interface Users {
   /** Undefined before the first answer. */
@@ -18,7 +18,7 @@ export function useUsers(): Users {
   const hasOwner = all?.some(({ rank }) => rank === 'owner') ?? true;
   return {
     all,
-    me: all?.find(({ name }) => name === user?.name),
+    me: all?.find(({ name }) => user && profileIdOf(name) === profileIdOf(user.name)),
     isManager: owner && (user?.rank === 'owner' || !hasOwner),
     error,
   };

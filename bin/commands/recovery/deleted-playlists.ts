@@ -4,7 +4,7 @@ import { shortId } from '../../../lib/ids.ts';
 import { comparable, folded } from '../../../lib/typed-names.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { currentName, profileOf, type ProfileOptions } from '../../options/profile.ts';
 import { type Column, lookOf, table } from '../../output/table.ts';
 import { formatAge, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
@@ -37,8 +37,8 @@ export async function list(options: ProfileOptions): Promise<void> {
 
 /** Restores a playlist. If several have the name, it prefers the profile's own, then the one deleted last. */
 export async function restore(words: readonly string[], options: ProfileOptions): Promise<void> {
-  const [asked, profile] = [words.join(' '), comparable(profileOf(options))];
   const client = await Client.any(dataFolder(options));
+  const [asked, profile] = [words.join(' '), comparable(await currentName(client, profileOf(options)))];
   const found = (await client.api('GET /api/playlists/deleted')).filter(
     ({ id, name }) =>
       comparable(name) === comparable(folded(asked)) || (asked.length >= 4 && id.startsWith(asked.toLowerCase())),

@@ -74,6 +74,7 @@ export const log = {
   forgot: '{who} removed {machine} from the house',
   forgotNoMore: '{who} restored {machine}',
 
+  tookName: '{who} took the name {name}',
   isNew: '{who} joined',
   ranks: {
     guest: '{who} was given guest access',

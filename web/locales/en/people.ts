@@ -7,12 +7,20 @@ export const people = {
   youMore: 'Your playlists, likes and listening history are saved under this name.',
   nameIs: (name: string): string => `Switched to ${name}`,
   more: 'Each person has one account, which works on every computer in the house.',
+  rename: 'Rename',
+  renameTitle: (name: string): string => `Rename ${name}`,
+  renameOrNew: (name: string): string => `Rename ${name}, or start a new profile?`,
+  renameMore: 'Renaming keeps playlists, likes and listening history. Music apps can still log in with the old name.',
+  newName: 'New name',
+  newProfile: 'Start a new profile',
+  renamed: (from: string, to: string): string => `Renamed ${from} to ${to}`,
+  nameLost: (name: string): string => `Someone else took the name ${name} too, so you have your earlier name again.`,
   thatsYou: '(you)',
   logOut: 'Log out',
   ranks: { owner: 'Owner', member: 'Member', guest: 'Guest' },
   until: (day: string): string => `until ${day}`,
   wanted: (name: string): string =>
-    `Can also log in as ${name}. Two accounts were created with that name while the computers couldn’t reach each other.`,
+    `Can also log in as ${name}. Two people took that name while the computers couldn’t reach each other.`,
   apps: (count: number): string =>
     count === 0 ? 'No music apps' : plural(count, { one: '1 music app', other: `${number(count)} music apps` }),
   former: (count: number): string =>

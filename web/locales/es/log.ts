@@ -73,6 +73,7 @@ export const log: Texts['log'] = {
   forgot: '{who} quitó {machine} de la casa',
   forgotNoMore: '{who} restauró {machine}',
 
+  tookName: '{who} eligió el nombre {name}',
   isNew: '{who} se unió',
   ranks: {
     guest: '{who} recibió acceso de invitado',

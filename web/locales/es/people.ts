@@ -7,12 +7,21 @@ export const people: Texts['people'] = {
   youMore: 'Tus listas, tus «Me gusta» y tu historial se guardan con este nombre.',
   nameIs: (name) => `Ahora usas el perfil ${name}`,
   more: 'Cada persona tiene una cuenta, válida en todos los ordenadores de la casa.',
+  rename: 'Cambiar nombre',
+  renameTitle: (name) => `Cambiar el nombre de ${name}`,
+  renameOrNew: (name) => `¿Cambiar el nombre de ${name} o crear un perfil nuevo?`,
+  renameMore:
+    'Al cambiar el nombre se conservan las listas, los «Me gusta» y el historial. Las apps de música pueden seguir usando el nombre anterior.',
+  newName: 'Nombre nuevo',
+  newProfile: 'Crear un perfil nuevo',
+  renamed: (from, to) => `${from} ahora se llama ${to}`,
+  nameLost: (name) => `Otra persona también eligió el nombre ${name}, así que vuelves a tener tu nombre anterior.`,
   thatsYou: '(tú)',
   logOut: 'Cerrar sesión',
   ranks: { owner: 'Propietario', member: 'Miembro', guest: 'Invitado' },
   until: (day) => `hasta el ${day}`,
   wanted: (name) =>
-    `También puede iniciar sesión como ${name}. Se crearon dos cuentas con ese nombre mientras los ordenadores no podían comunicarse.`,
+    `También puede iniciar sesión como ${name}. Dos personas eligieron ese nombre mientras los ordenadores no podían comunicarse.`,
   apps: (count) =>
     count === 0 ? 'Sin aplicaciones' : plural(count, { one: '1 aplicación', other: `${number(count)} aplicaciones` }),
   former: (count) => plural(count, { one: '1 perfil sin cuenta', other: `${number(count)} perfiles sin cuenta` }),

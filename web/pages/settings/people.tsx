@@ -1,9 +1,8 @@
 // People of a closed network. Owners see and manage everybody, and all others themselves.
 import { useSignal } from '@preact/signals';
 import type { UserJson } from '../../../lib/api/users.ts';
-import { useQuery } from '../../api/use-query.ts';
 import { api } from '../../api/client.ts';
-import { isGuest, logOut, NOBODY, session } from '../../api/session.ts';
+import { isGuest, logOut, NOBODY, profiles, session } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
@@ -16,6 +15,7 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { useUsers } from '../../state/users.ts';
+import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
 
 const LogOut = ({ text }: { readonly text: string }) => (
   <Button icon="door" onClick={() => void logOut().catch(showError)}>
@@ -37,6 +37,7 @@ const Me = ({ user }: { readonly user: UserJson }) => (
       {user.wanted !== undefined && <span class="soft small">{words.wanted(user.wanted)}</span>}
     </span>
     <span class="line wrap">
+      {!isGuest.value && <Button onClick={() => openRename({ from: user.name })}>{words.rename}</Button>}
       {!isGuest.value && <Button onClick={() => openPassword(user, true)}>{words.password}</Button>}
       <LogOut text={words.logOut} />
     </span>
@@ -85,6 +86,7 @@ function Other({ user, isManager }: { readonly user: UserJson; readonly isManage
             <Button icon="key" onClick={() => openPassword(user, false)}>
               {words.newPassword}
             </Button>
+            <Button onClick={() => openRename({ from: name })}>{words.rename}</Button>
             <Button onClick={() => openNewApp(user)}>{words.appPassword}</Button>
             {isManager && (
               <Button class="bad" onClick={() => askToRemove(user)}>
@@ -102,9 +104,8 @@ const comparable = (name: string): string => name.normalize('NFKC').toLowerCase(
 
 /** Names without an account: from before the network became private, or of people who were removed. */
 function Former({ all }: { readonly all: readonly UserJson[] }) {
-  const profiles = useQuery('GET /api/profiles', {}, ['profiles', 'accounts']);
   const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));
-  const others = (profiles.value.value ?? []).filter(({ name }) => !known.has(comparable(name)));
+  const others = profiles.value.filter(({ name }) => !known.has(comparable(name)));
   if (others.length === 0) return null;
   return (
     <details>

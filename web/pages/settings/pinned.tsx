@@ -1,7 +1,6 @@
 // The albums and playlists that are kept on the computer that serves this page.
 import type { VNode } from 'preact';
-import { comparable } from '../../../lib/typed-names.ts';
-import { profile } from '../../api/session.ts';
+import { profile, profileIdOf } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { setPinned, usePins } from '../../state/library/pins.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
@@ -11,7 +10,7 @@ export function Pinned(): VNode | null {
   const pins = usePins();
   const { attempt, fault } = useAttempt();
   if (pins === undefined) return null;
-  const likes = { kind: 'likes', id: comparable(profile.value) } as const;
+  const likes = { kind: 'likes', id: profileIdOf(profile.value) } as const;
   return (
     <>
       <h3>{words.pinned}</h3>

@@ -1,17 +1,26 @@
 // The name of this browser on an open network, where nobody logs in.
-import { setProfile, profile } from '../../api/session.ts';
+import { findProfile } from '../../../lib/profile-names.ts';
+import { NOBODY, profile, profiles, setProfile } from '../../api/session.ts';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { Person } from '../../components/person.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { people as words } from '../../locales/later-texts.ts';
+import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
 
-/** Picks an existing profile, or enters a new name. */
+/** Picks an existing profile, renames this one, or starts a new one. */
 export function You() {
   const take = (name: string): void => {
     setProfile(name);
-    showToast(words.nameIs(name));
+    showToast(words.nameIs(profile.peek()));
+  };
+  const me = profile.value === NOBODY ? undefined : findProfile(profiles.value, profile.value);
+  const enter = (name: string): void => {
+    const named = findProfile(profiles.value, name);
+    if (me === undefined || (named !== undefined && named !== me)) take(name);
+    else if (name !== me.name)
+      openRename({ from: me.name, to: name, ...(named === undefined && { onNewProfile: take }) });
   };
   return (
     <Section id="people" title={words.you} about={words.youMore}>
@@ -19,9 +28,10 @@ export function You() {
         <Person name={profile.value} isBig />
         <div class="line wrap">
           <ProfileChips onChoose={take} />
-          <NameField key={profile.value} onName={take} />
+          <NameField key={profile.value} onName={enter} />
         </div>
       </div>
+      {me?.wanted !== undefined && <p class="soft small">{words.nameLost(me.wanted)}</p>}
     </Section>
   );
 }

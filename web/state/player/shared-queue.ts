@@ -1,20 +1,20 @@
 // The queue that this page shows, and the devices that play it. queue-sync.ts keeps them up to date.
 import { computed, signal } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import { profile } from '../../api/session.ts';
+import { permanentName, profile, profileIdOf } from '../../api/session.ts';
 import { device, isPlayerTab } from '../../api/this-device.ts';
 
 /** A person and the device that started the queue. Together they identify it. */
 export type Owner = Pick<QueueJson, 'id' | 'person'>;
 
-export const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
+export const isSameName = (a: string, b: string): boolean => profileIdOf(a) === profileIdOf(b);
 export const isSame = (a: Owner, b: Owner): boolean => a.id === b.id && isSameName(a.person, b.person);
 export const isMine = ({ person }: Owner): boolean => isSameName(person, profile.peek());
 
 /** All queues, the most recent first. */
 export const queues = signal<readonly QueueJson[]>([]);
 
-export const ownQueue = computed<Owner>(() => ({ person: profile.value, id: device }));
+export const ownQueue = computed<Owner>(() => ({ person: permanentName.value, id: device }));
 export const selectedQueue = signal<Owner | null>(null);
 /** The queue that this page shows. It stays the same if the listener enters a name while it plays. */
 export const shown = computed(() => selectedQueue.value ?? ownQueue.value);

@@ -6,8 +6,7 @@ import { comparable, folded } from '../../../lib/typed-names.ts';
 import { api } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { rememberName } from '../../api/recent-names.ts';
-import { hasName, logIn, openSession, profile, session } from '../../api/session.ts';
-import { useQuery } from '../../api/use-query.ts';
+import { hasName, logIn, openSession, profile, profiles, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
@@ -54,8 +53,9 @@ async function renew({ id, name }: UserJson, password: string): Promise<void> {
 
 function NameInput({ value }: { readonly value: string }) {
   const typed = useSignal(value);
-  const profiles = useQuery('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
-  const former = profiles.find(({ id, formerAccount }) => formerAccount && id === comparable(folded(typed.value)));
+  const former = profiles.value.find(
+    ({ name, formerAccount }) => formerAccount && comparable(name) === comparable(folded(typed.value)),
+  );
   return (
     <>
       <label class="setting-field">

@@ -1,11 +1,9 @@
 // A button for each person on an open network.
 import type { VNode } from 'preact';
-import { hasName, NOBODY, profile } from '../../api/session.ts';
-import { useQuery } from '../../api/use-query.ts';
+import { hasName, NOBODY, profile, profiles } from '../../api/session.ts';
 
 export function ProfileChips({ onChoose }: { readonly onChoose: (name: string) => void }): VNode {
-  const all = useQuery('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
-  const people = all.filter(({ name }) => name !== NOBODY);
+  const people = profiles.value.filter(({ name }) => name !== NOBODY);
   return (
     <>
       {people.map(({ name }) => (

@@ -1,0 +1,28 @@
+// Texts about whose data a backup holds, and what a restore left out. They are part of the `recovery` group.
+import { RESTORE_SKIPS, type SkipReason } from '../../../lib/restore-skips.ts';
+import { number } from './intl.ts';
+
+export const backupTexts = {
+  downloadOwn: 'Download your data',
+  downloadOwnMore:
+    'Your playlists, likes and listening history, including private ones, in a file that you can restore in another home. It isn’t encrypted.',
+  noOwnData: 'Nothing has been saved under this name yet, or this computer needs an update.',
+
+  whoseTitle: 'Whose data is this?',
+  whoseMore: (name: string): string =>
+    `This backup holds the data of ${name}, which could be mixed up with that of someone here who has or had the same name. Enter that name if it’s the same person, or else a new one.`,
+  whoseLabel: 'Restore to profile',
+  accountsTitle: 'Are these the same people?',
+  accountsMore: (names: string): string =>
+    `These accounts will get the private playlists or listening of the people with the same names in the backup: ${names}. This can’t be undone.`,
+  privateAccounts: (names: string): string => `Accounts that got private data because their names match: ${names}.`,
+  restoredTo: (name: string, profile: string): string => `The data of ${name} is in the profile ${profile}.`,
+
+  nothingAdded: 'Nothing was added from that backup.',
+  addedOther: (count: number): string => `Names, covers and other details: ${number(count)}`,
+  skipped: 'Not restored:',
+  skipReasons: {
+    ...RESTORE_SKIPS,
+    playlistFull: 'Songs that don’t fit into a full playlist',
+  } as Record<SkipReason, string>,
+};

@@ -15,6 +15,7 @@ import { IndexingBanner } from './widgets/layout/indexing-banner.tsx';
 import { MovedBanner } from './widgets/layout/moved-banner.tsx';
 import { NetworkBanner } from './widgets/layout/network-banner.tsx';
 import { StorageBanner } from './widgets/layout/storage-banner.tsx';
+import { UnrestrictedBanner } from './widgets/layout/unrestricted-banner.tsx';
 import { PlayerBar } from './widgets/player/player-bar.tsx';
 import { QueuePanel } from './widgets/player/queue-panel.tsx';
 import { WhosListening } from './widgets/profiles/whos-listening.tsx';
@@ -92,6 +93,7 @@ function Page() {
       <ExpiredLink />
       <MovedBanner />
       <NetworkBanner />
+      <UnrestrictedBanner />
       <StorageBanner />
       <IndexingBanner />
       <WhosListening />

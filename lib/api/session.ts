@@ -2,7 +2,7 @@
 import { PROFILE_CHARACTERS_MAX } from '../limits.ts';
 import { count, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { extend, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { choice, extend, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
 import { RANKS } from './users.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
@@ -68,6 +68,10 @@ export const sessionRoutes = {
   'POST /api/logout': {
     summary: 'Log this browser out on all computers',
     audience: 'anybody',
+    query: input(
+      {},
+      { only: { ...choice(['computer']), description: "End only the computer's own login, and keep the account" } },
+    ),
     response: OkSchema,
   },
   'GET /api/session': {

@@ -1,9 +1,10 @@
 // A hook that fetches a route, caches the response, and refetches it when it may have changed.
-import { effect, type ReadonlySignal, useSignal, useSignalEffect } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, useSignal, useSignalEffect } from '@preact/signals';
 import { type Input, type JsonRoute, type Output, prepare } from '../../lib/api/request.ts';
 import { type GetRoute, send } from './client.ts';
 import { changes, reconnections, type Topic } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
+import { session } from './session.ts';
 
 export interface QueryResult<T> {
   /** The latest response, which stays during a refetch; undefined before the first. */
@@ -15,6 +16,9 @@ export interface QueryResult<T> {
 /** Cached responses, shown at once when the user goes back. */
 const kept = new Map<string, unknown>();
 const KEPT_MAX = 200;
+
+// Responses can hold private data, which the next person to log in must not see, even for a moment.
+computed(() => session.value?.user?.name ?? session.value?.machine).subscribe(() => kept.clear());
 
 function keep(path: string, value: unknown): void {
   kept.delete(path);

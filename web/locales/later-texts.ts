@@ -21,6 +21,7 @@ export const {
   liked,
   lists,
   log,
+  logins,
   network,
   networkTrouble,
   notices,

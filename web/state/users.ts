@@ -19,7 +19,7 @@ export function useUsers(): Users {
   return {
     all,
     me: all?.find(({ name }) => user && profileIdOf(name) === profileIdOf(user.name)),
-    isManager: owner && (user?.rank === 'owner' || !hasOwner),
+    isManager: user ? user.rank === 'owner' : owner && !hasOwner,
     error,
   };
 }

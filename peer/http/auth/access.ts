@@ -3,7 +3,7 @@
 // machine the login of its person. Requests from the machine itself are checked too: any web page can make a browser
 // call this server, from its own origin or under a name that it pointed here (DNS rebinding). So Host and Origin are
 // checked for everybody.
-import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import type { Audience } from '../../../lib/api/route.ts';
@@ -14,7 +14,6 @@ import {
   HTTP_ADDRESSES_MAX,
   HTTP_CHANGES_BURST,
   HTTP_CHANGES_PER_SECOND,
-  HTTP_SESSION_LIFE_MS,
   LOGIN_LINK_LIFE_MS,
   LOGIN_LINKS_MAX,
 } from '../../../lib/limits.ts';
@@ -23,7 +22,7 @@ import { comparable } from '../../../lib/typed-names.ts';
 import type { Rank } from '../../user-data/accounts/account-records.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
-import { readCookie, setCookieHeader } from './cookies.ts';
+import { ComputerLogin, type ComputerLoginOptions, sameSecret } from './computer-login.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';
 import { command } from '../../../lib/command.ts';
@@ -48,34 +47,22 @@ const hasRank = ({ rank }: Account, least: Rank): boolean => RANKS.indexOf(rank)
 const BEARER = /^Bearer +(\S+)$/i;
 const SAFE_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
 
-/** Compares two secrets in constant time, whatever their lengths. */
-const same = (a: string, b: string): boolean =>
-  timingSafeEqual(createHash('sha256').update(a).digest(), createHash('sha256').update(b).digest());
-
-export interface AccessOptions {
-  readonly token: string;
-  readonly clock: Clock;
-  readonly persons: PersonLogins;
-  readonly origins: Origins;
-}
-
 export class Access {
+  readonly computer: ComputerLogin;
   readonly #token: string;
   readonly #clock: Clock;
   readonly #persons: PersonLogins;
   readonly #origins: Origins;
-  readonly #cookieName: string;
   /** Unused links: whose login each hands on, or MACHINE. */
   readonly #links: LRUCache<string, string>;
   readonly #changes = new LRUCache<string, { tokens: number; at: Millis }>({ max: HTTP_ADDRESSES_MAX });
 
-  constructor({ token, clock, persons, origins }: AccessOptions) {
+  constructor({ token, clock, persons, origins }: ComputerLoginOptions) {
     this.#token = token;
     this.#clock = clock;
     this.#persons = persons;
     this.#origins = origins;
-    // Cookies are shared by all ports of a host. Several peers on one machine must not log each other out.
-    this.#cookieName = `spotify-peer-${this.#sign('cookie').slice(0, 8)}`;
+    this.computer = new ComputerLogin({ token, clock, persons, origins });
     this.#links = new LRUCache({ max: LOGIN_LINKS_MAX, ttl: LOGIN_LINK_LIFE_MS, perf: clock, ttlResolution: 0 });
   }
 
@@ -92,29 +79,25 @@ export class Access {
     if (page === 'foreign') throw new PeerError('FORBIDDEN', 'cross-site requests cannot make changes; a reverse proxy must pass on the Host header');
     if (page !== 'none' || this.#bearer(request) !== undefined) return;
     // Browsers send the origin with every POST. A client that sends none is a program, and has no cookie to be abused.
-    if ((this.#cookie(request) ?? this.#persons.loginIn(request)) === undefined) return;
+    if (!this.computer.isSent(request) && this.#persons.loginIn(request) === undefined) return;
     throw new PeerError('FORBIDDEN', 'changes made with a login cookie require an Origin header');
   }
 
-  /** A person's login comes before that of the machine, which the browser may have had earlier. */
+  /** A browser with both logins is the person, so it sees only what the account may see. */
   async visitorOf(request: FastifyRequest): Promise<Visitor> {
     const cookie = this.#origins.isElsewhere(request) ? undefined : this.#persons.loginIn(request);
     const login = this.#bearer(request) ?? cookie;
     const account = await this.#persons.accountOf(login);
     if (account && login) return { kind: 'person', account, login };
-    if (this.isMachine(request)) return { kind: 'machine' };
+    if (await this.managesComputer(request)) return { kind: 'machine' };
     const name = await this.#persons.guestOf(login);
     return name !== undefined && login ? { kind: 'guest', name, login } : STRANGER;
   }
 
-  /** Whether the request carries this computer's token or login. */
-  isMachine(request: FastifyRequest): boolean {
+  /** Whether the request carries this computer's token or login, with or without an account. */
+  async managesComputer(request: FastifyRequest): Promise<boolean> {
     const bearer = this.#bearer(request);
-    if (bearer !== undefined) return same(bearer, this.#token);
-    const cookie = this.#origins.isElsewhere(request) ? undefined : this.#cookie(request);
-    if (cookie === undefined) return false;
-    const [expires, signature] = cookie.split('.') as [string, string | undefined];
-    return signature !== undefined && same(signature, this.#sign(`session ${expires}`)) && Number(expires) > this.#clock.wall();
+    return bearer === undefined ? this.computer.isValid(request) : sameSecret(bearer, this.#token);
   }
 
   /** Throws FORBIDDEN. */
@@ -123,7 +106,7 @@ export class Access {
     { audience, open }: { readonly audience: Audience; readonly open: boolean },
   ): Promise<Visitor> {
     if (audience === 'machine') {
-      if (this.isMachine(request)) return { kind: 'machine' };
+      if (await this.managesComputer(request)) return this.visitorOf(request);
       throw new PeerError('FORBIDDEN', `only this computer's own login can do this: run \`${command()} login\` on it`);
     }
     if (audience === 'anybody' || (audience !== 'owner' && open)) return STRANGER;
@@ -131,6 +114,7 @@ export class Access {
     if (visitor.kind === 'machine' || (visitor.kind === 'guest' && audience === 'party')) return visitor;
     if (visitor.kind === 'person') {
       if (hasRank(visitor.account, RANK[audience])) return visitor;
+      if (audience === 'owner' && (await this.managesComputer(request))) return visitor;
       throw new PeerError('FORBIDDEN', audience === 'owner' ? 'only owners can do this' : GUESTS_LISTEN);
     }
     throw new PeerError(
@@ -168,33 +152,22 @@ export class Access {
     return { url: `/login?token=${key}`, expiresMs: LOGIN_LINK_LIFE_MS };
   }
 
-  /** Logs a browser in; the link does not work again. @returns the cookies, one of which ends the login before. Throws
-   *  FORBIDDEN. */
-  login(key: string): string[] {
+  /** Logs a browser in; the link does not work again. @returns its cookies, and the page to open. Throws FORBIDDEN. */
+  async login(request: FastifyRequest, key: string): Promise<{ readonly cookies: string[]; readonly page: string }> {
     const login = this.#links.get(key);
     if (login === undefined) throw new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${command()} login\` for a new one`);
     this.#links.delete(key);
-    if (login !== MACHINE) return [this.#persons.cookieOf(login), this.forget()];
-    const expires = String(Math.floor(this.#clock.wall() + HTTP_SESSION_LIFE_MS));
-    const value = `${expires}.${this.#sign(`session ${expires}`)}`;
-    return [setCookieHeader(this.#cookieName, value, HTTP_SESSION_LIFE_MS), this.#persons.forget()];
-  }
-
-  /** The cookie that ends the machine's login in a browser. */
-  forget(): string {
-    return setCookieHeader(this.#cookieName, '', 0);
-  }
-
-  /** Signs a text with the token. So sessions survive a restart, and a cookie does not reveal the token. */
-  #sign(text: string): string {
-    return createHmac('sha256', this.#token).update(`spotify-peer http ${text}`).digest('hex');
+    if (login !== MACHINE) {
+      const account = await this.#persons.accountOf(login);
+      return { cookies: [this.#persons.cookieOf(login), this.computer.passTo(request, account)], page: '/' };
+    }
+    const isNew = !(await this.computer.isValid(request));
+    const { cookies, account } = await this.computer.start(request);
+    // Whoever opens the link may not have noticed that a child or a guest is logged in.
+    return { cookies, page: isNew && account && account.rank !== 'owner' ? '/settings#logins' : '/' };
   }
 
   #bearer(request: FastifyRequest): string | undefined {
     return BEARER.exec(request.headers.authorization ?? '')?.[1];
-  }
-
-  #cookie(request: FastifyRequest): string | undefined {
-    return readCookie(request, this.#cookieName);
   }
 }

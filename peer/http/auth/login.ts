@@ -19,9 +19,14 @@ export class PersonLogins {
     this.#peer = peer;
   }
 
+  /** Each network key has its own cookie. */
+  get cookieName(): string {
+    return this.#peer.logins.cookieName;
+  }
+
   /** The login that a browser sends, whether it counts or not. */
   loginIn(request: FastifyRequest): string | undefined {
-    return readCookie(request, this.#peer.logins.cookieName);
+    return readCookie(request, this.cookieName);
   }
 
   /** Whose login this is, as long as it counts. */
@@ -74,11 +79,11 @@ export class PersonLogins {
   }
 
   cookieOf(login: string): string {
-    return setCookieHeader(this.#peer.logins.cookieName, login, LOGIN_LIFE_MS);
+    return setCookieHeader(this.cookieName, login, LOGIN_LIFE_MS);
   }
 
   /** The cookie that ends a login in a browser, and nowhere else. */
   forget(): string {
-    return setCookieHeader(this.#peer.logins.cookieName, '', 0);
+    return setCookieHeader(this.cookieName, '', 0);
   }
 }

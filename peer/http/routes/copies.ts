@@ -17,7 +17,7 @@ function visibleTo(viewer: Viewer, pins: readonly PinnedCollectionJson[]): Pinne
 export const copyHandlers: Handlers<typeof copyRoutes> = {
   'GET /api/safe': async ({ query, core, access, request }) => {
     const safe = await (await core.session()).copiesApi.safe(query.peer);
-    return access.isMachine(request) ? safe : withoutFolderNames(safe);
+    return (await access.managesComputer(request)) ? safe : withoutFolderNames(safe);
   },
 
   'GET /api/pins': async ({ core }) => (await core.session()).copiesApi.pins(),

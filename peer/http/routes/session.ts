@@ -9,10 +9,11 @@ import { EXPIRED_LINK } from '../../../lib/http-address.ts';
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
 
 export const sessionHandlers: Handlers<typeof sessionRoutes> = {
-  'GET /login': ({ query, access, request, reply }) => {
+  'GET /login': async ({ query, access, request, reply }) => {
     access.countChange(request);
     try {
-      return reply.header('set-cookie', access.login(query.token)).redirect('/', 303);
+      const { cookies, page } = await access.login(request, query.token);
+      return reply.header('set-cookie', cookies).redirect(page, 303);
     } catch (error) {
       // A browser would show the error as raw JSON, so the web app explains it instead.
       if (request.headers.accept?.includes('text/html')) return reply.redirect(`/${EXPIRED_LINK}`, 303);
@@ -22,21 +23,27 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
 
   'POST /api/login': async ({ body, access, persons, request, reply }) => {
     const { login, account } = await persons.logIn(request, body.name, body.password);
-    reply.header('set-cookie', [persons.cookieOf(login), access.forget()]);
-    return { open: false, owner: account.rank === 'owner', user: userOf(account), pass: login };
+    reply.header('set-cookie', [persons.cookieOf(login), access.computer.passTo(request, account)]);
+    const machine = access.computer.passesTo(request, account);
+    const owner = machine || account.rank === 'owner';
+    return { open: false, owner, user: userOf(account), pass: login, ...(machine && { machine }) };
   },
 
-  'POST /api/logout': async ({ access, persons, request, reply }) => {
+  'POST /api/logout': async ({ query, access, persons, request, reply }) => {
+    reply.header('set-cookie', access.computer.forget());
+    if (query.only === 'computer') return { ok: true };
     const visitor = await access.visitorOf(request);
     const login = visitor.kind === 'person' ? visitor.login : undefined;
-    reply.header('set-cookie', [await persons.logOut(login), access.forget()]);
+    reply.header('set-cookie', await persons.logOut(login));
     return { ok: true };
   },
 
-  'GET /api/session': async ({ core, access, outsiders, request }) => {
+  'GET /api/session': async ({ core, access, outsiders, request, reply }) => {
     const visitor = await access.visitorOf(request);
     const account = visitor.kind === 'person' ? visitor.account : undefined;
-    const owner = visitor.kind === 'machine' || account?.rank === 'owner';
+    const machine = await access.managesComputer(request);
+    reply.header('set-cookie', await access.computer.reconcile(request));
+    const owner = machine || account?.rank === 'owner';
     const refused = visitor.kind === 'machine' ? undefined : await outsiders.refusalOf(request);
     const session = await core.session().catch(() => undefined); // this route also answers while none can start
     const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
@@ -46,7 +53,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       owner,
       user,
       ...(command() !== DEFAULT_COMMAND && { command: command() }),
-      ...(access.isMachine(request) && { machine: true }),
+      ...(machine && { machine }),
       ...(refused && { refused }),
       ...(indexingPercent !== null && { indexingPercent }),
     };

@@ -20,7 +20,7 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
   'GET /api/status': async ({ core, access, request }) => {
     await (await core.session()).reachability.refresh();
     const status = await core.status();
-    if (!status.copies || access.isMachine(request)) return status;
+    if (!status.copies || (await access.managesComputer(request))) return status;
     return { ...status, copies: withoutFolderNames(status.copies) };
   },
 

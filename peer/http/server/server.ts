@@ -169,6 +169,7 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
   const checkParams = route.params && compileInput(route.params, { texts: true });
   const checkQuery = route.query && compileInput(route.query, { texts: true });
   const checkBody = route.body && compileInput(route.body, { texts: false });
+  const maySwitchNetwork = name.startsWith('POST /api/network/');
   app.route({
     method,
     url: path,
@@ -176,7 +177,8 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
     ...(route.bodyBytesMax !== undefined && { bodyLimit: route.bodyBytesMax }),
     // Access is checked before the body is read, so that a client without access cannot send one.
     onRequest: async (request, reply) => {
-      if (route.audience !== 'anybody' && !access.isMachine(request)) await outsiders.check(request, reply);
+      if (route.audience !== 'anybody' && !(await access.managesComputer(request)))
+        await outsiders.check(request, reply);
       const visitor = await access.check(request, { audience: route.audience, open: core.open });
       // Music and events end with the login. A change gets its answer even if it ends the login, as a new password
       // does.
@@ -190,7 +192,9 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
       const who = typeof body?.profile === 'string' ? await core.person(body.profile) : undefined;
       if (who) await access.checkProfile(request, who);
       if (route.audio === undefined) reply.header('cache-control', 'no-store');
+      const keptLogin = maySwitchNetwork ? await access.computer.keepAcrossSwitch(request) : undefined;
       const response = await handle({ ...context, params, query, body, who, request, reply });
+      if (keptLogin) reply.header('set-cookie', await keptLogin());
       return reply.sent ? reply : response;
     },
   });

@@ -29,7 +29,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.locator('.what-if').getByText('5 songs can’t be copied').waitFor();
   await page.locator('.cellar').getByText('On hall, raise the limit for copies').waitFor();
   await page.goto(`${attic.peer.httpUrl}/recovery`);
-  await page.getByText('log in on the computer that you want to restore to').waitFor();
+  await page.getByText('backup of everyone’s data, you need the computer login').waitFor();
   t.equal(await page.getByRole('link', { name: 'Download backup' }).count(), 0);
 
   await logIn(page, hall, '/settings');

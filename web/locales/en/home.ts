@@ -36,5 +36,9 @@ export const login = {
   before: 'These accounts have been used on this device. Your password works on every computer in the house.',
   new: 'Your password works on every computer in the house.',
   forgotten: 'Forgot it? An owner can reset it in Settings.',
-  noAccount: 'No account yet? Run this command on the computer you’re connected to, and open the link it prints:',
+  noAccount: 'No account yet? Ask an owner to add you.',
+  isYours: 'Setting up this computer?',
+  useLink: 'Run this command on it, and open the link it prints:',
+  unrestricted: 'This browser has only the computer login, so it shows everyone’s private playlists and listening.',
+  useAccount: 'Use your account',
 };

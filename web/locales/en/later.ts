@@ -5,6 +5,7 @@ export * from './imports.ts';
 export * from './library.ts';
 export * from './listening.ts';
 export * from './log.ts';
+export * from './logins.ts';
 export * from './network.ts';
 export * from './notices.ts';
 export * from './people.ts';

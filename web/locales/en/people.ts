@@ -55,7 +55,6 @@ export const people = {
   firstMore: 'You’ll be the owner, so you can add everyone else.',
   comeIn: 'Create account',
   notOwner: 'You’re logged in with this computer’s login link. To add or remove people, log in as an owner.',
-  logIn: 'Log in with an account',
   may: 'What each account type can do',
   mayOwner: 'can also manage people and computers',
   mayMember: 'can listen, like and edit',

@@ -9,8 +9,6 @@ export const recovery = {
   title: 'Recovery',
   about: 'Restore deleted songs or a lost computer, and back up your playlists, likes and listening history.',
   open: 'Open Recovery',
-  needsLogin: (computer: string): string =>
-    `To restore files or use backups, log in on the computer that you want to restore to. On ${computer}, run:`,
 
   copyOnly: 'Songs that exist only as copies',
   copyOnlyMore: 'These songs are kept, but only spotify-peer can read them. Restore them to get ordinary files.',

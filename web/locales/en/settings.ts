@@ -31,9 +31,6 @@ export const settings = {
   showKeys: 'Show shortcuts',
   never: 'Hidden songs',
   playAgain: 'Unhide',
-  manage: 'Manage this computer',
-  manageMore:
-    'To change its folders, name, speaker, copies or network, open spotify-peer from that computer’s app menu. If it isn’t listed, run this there and open the link it prints:',
 };
 
 export const apps = {

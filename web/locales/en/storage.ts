@@ -102,6 +102,4 @@ export const folders = {
   removeTitle: 'Remove this folder?',
   removeMore: (folder: string): string =>
     `Songs that are only in ${folder} will leave the library for everyone. Your files won’t be deleted. For up to 30 days, everyone can still see the titles under Recovery, and other computers keep their copies. To delete those sooner, empty the trash there.`,
-  logIn: (computer: string): string =>
-    `To choose folders, open spotify-peer from the app menu on ${computer}. If it isn’t listed, run this there and open the link it prints:`,
 };

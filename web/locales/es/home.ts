@@ -36,6 +36,10 @@ export const login: Texts['login'] = {
   before: 'Estas cuentas ya se han usado en este dispositivo. Tu contraseña sirve en todos los ordenadores de la casa.',
   new: 'Tu contraseña sirve en todos los ordenadores de la casa.',
   forgotten: '¿La has olvidado? Un propietario puede restablecerla en Ajustes.',
-  noAccount:
-    '¿Aún no tienes cuenta? Ejecuta este comando en el ordenador al que te has conectado y abre el enlace que aparece:',
+  noAccount: '¿Aún no tienes cuenta? Pide a un propietario que te añada.',
+  isYours: '¿Estás configurando este ordenador?',
+  useLink: 'Ejecuta este comando en él y abre el enlace que aparece:',
+  unrestricted:
+    'Este navegador solo tiene la sesión del ordenador, así que muestra las listas y la actividad privadas de todos.',
+  useAccount: 'Usa tu cuenta',
 };

@@ -56,7 +56,6 @@ export const people: Texts['people'] = {
   comeIn: 'Crear cuenta',
   notOwner:
     'Has entrado con el enlace de acceso de este ordenador. Para añadir o eliminar personas, inicia sesión como propietario.',
-  logIn: 'Iniciar sesión con una cuenta',
   may: 'Qué puede hacer cada tipo de cuenta',
   mayOwner: 'también gestiona personas y ordenadores',
   mayMember: 'puede escuchar, marcar y editar',

@@ -9,8 +9,6 @@ export const recovery: Texts['recovery'] = {
   about:
     'Restaura canciones eliminadas o un ordenador perdido, y guarda una copia de tus listas, me gusta e historial.',
   open: 'Abrir Recuperación',
-  needsLogin: (computer) =>
-    `Para restaurar archivos o usar copias de seguridad, inicia sesión en el ordenador en el que quieras restaurar. En ${computer}, ejecuta:`,
 
   copyOnly: 'Canciones que solo existen como copias',
   copyOnlyMore:

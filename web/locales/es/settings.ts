@@ -31,9 +31,6 @@ export const settings: Texts['settings'] = {
   showKeys: 'Ver atajos',
   never: 'Canciones ocultas',
   playAgain: 'Dejar de ocultar',
-  manage: 'Administrar este ordenador',
-  manageMore:
-    'Para cambiar sus carpetas, nombre, altavoz, copias o red, abre spotify-peer desde el menú de aplicaciones de ese ordenador. Si no está, ejecuta allí este comando y abre el enlace que aparece:',
 };
 
 export const apps: Texts['apps'] = {

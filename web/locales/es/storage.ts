@@ -100,6 +100,4 @@ export const folders: Texts['folders'] = {
   removeTitle: '¿Quitar esta carpeta?',
   removeMore: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en Recuperación y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía allí la papelera.`,
-  logIn: (computer) =>
-    `Para elegir carpetas, abre spotify-peer desde el menú de aplicaciones de ${computer}. Si no está, ejecuta allí este comando y abre el enlace que aparece:`,
 };

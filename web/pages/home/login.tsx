@@ -107,9 +107,13 @@ export function Login() {
         <p class="soft small">
           {names.length > 0 ? words.before : words.new} {words.forgotten}
         </p>
-        <p class="soft small">
-          {words.noAccount} <code>{command()} login</code>
-        </p>
+        <p class="soft small">{words.noAccount}</p>
+        <details class="soft small">
+          <summary>{words.isYours}</summary>
+          <p>
+            {words.useLink} <code>{command()} login</code>
+          </p>
+        </details>
       </div>
     </main>
   );

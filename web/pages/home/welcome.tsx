@@ -15,9 +15,10 @@ import { playWhenLoaded } from '../../state/player/player.ts';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
-import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
+import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import './welcome.css';
 import { addDevices as devices, welcome as words } from '../../locales/later-texts.ts';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 /** A dark house. The lit windows are the computers that are on. */
 const DarkHouse = ({ lit }: { readonly lit: number }): VNode => (
@@ -58,11 +59,11 @@ function PrivateNetwork(): VNode | null {
       <p>
         <strong>{words.privateFound(nearby.map(({ name }) => name).join(', '))}</strong> {words.privateMore}
       </p>
-      {session.value?.owner && (
+      <LoginGate needs="owner" to="network" isExpanded>
         <Button icon="key" class="main" onClick={openJoin}>
           {words.enterCode}
         </Button>
-      )}
+      </LoginGate>
     </div>
   );
 }
@@ -110,7 +111,9 @@ export function Welcome(): VNode {
             <span class="soft">
               {words.folderMore} {session.value?.open && words.isOpen}
             </span>
-            {session.value?.machine ? <FolderList /> : <HowToLogIn />}
+            <LoginGate needs="machine" to="folders" isExpanded>
+              <FolderList />
+            </LoginGate>
             <ScanProgress />
             <NoSongs />
           </li>

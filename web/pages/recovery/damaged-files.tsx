@@ -13,6 +13,7 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { damage as words } from '../../locales/later-texts.ts';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const POLL_MS = 500;
 const PROBLEMS_SHOWN = 20;
@@ -92,7 +93,7 @@ function Controls({ damaged }: { readonly damaged: number }): VNode {
   );
 }
 
-export function DamagedFiles({ hasLogin }: { readonly hasLogin: boolean }): VNode | null {
+export function DamagedFiles(): VNode | null {
   const { peer, verification } = status.value ?? {};
   if (!peer || !verification) return null;
   const { verifiedAtMs, damaged, damagedSongs } = verification;
@@ -112,7 +113,9 @@ export function DamagedFiles({ hasLogin }: { readonly hasLogin: boolean }): VNod
           </ul>
         </>
       )}
-      {hasLogin && <Controls damaged={damaged} />}
+      <LoginGate needs="machine" to="verify">
+        <Controls damaged={damaged} />
+      </LoginGate>
       {damaged > 0 && (
         <p class="soft small">
           {words.deliberate}

@@ -12,6 +12,7 @@ import { date } from '../../locales/format.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { askWhereToRestore } from './restore.tsx';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
 
@@ -74,6 +75,7 @@ export function DeletedSongs(): VNode {
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
       {trash !== undefined && trash.total > 0 && (
         <>
+          <LoginGate needs="machine" to="restore" isExpanded />
           <div class="line wrap">
             {session.value?.machine && trash.withCopy > 0 && (
               <Button class="main" onClick={() => askWhereToRestore(common.songs(trash.withCopy), {})}>

@@ -1,7 +1,6 @@
 // The Recovery page: recently deleted songs, damaged files, lost computers and backups.
 import type { VNode } from 'preact';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
-import { command } from '../../../lib/command.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -15,6 +14,7 @@ import { DamagedFiles } from './damaged-files.tsx';
 import { DeletedSongs } from './deleted-songs.tsx';
 import './recovery.css';
 import { askWhereToRestore, RestoreProgress } from './restore.tsx';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 function Computers({ computers }: { readonly computers: readonly ComputerJson[] }): VNode {
   return (
@@ -37,7 +37,7 @@ function Computers({ computers }: { readonly computers: readonly ComputerJson[] 
   );
 }
 
-function CopyOnlySongs({ hasLogin }: { readonly hasLogin: boolean }): VNode | null {
+function CopyOnlySongs(): VNode | null {
   const { songs = 0, leftBehind = 0 } = status.value?.copyOnly ?? {};
   if (songs + leftBehind === 0) return null;
   const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true });
@@ -45,11 +45,11 @@ function CopyOnlySongs({ hasLogin }: { readonly hasLogin: boolean }): VNode | nu
     <Section id="copy-only" title={words.copyOnly} about={words.copyOnlyMore}>
       {songs > 0 && <p>{words.fromDeparted(songs)}</p>}
       {leftBehind > 0 && <p>{words.leftBehind(leftBehind)}</p>}
-      {hasLogin && (
+      <LoginGate needs="machine" to="restore">
         <div class="line">
           <Button onClick={restore}>{words.restoreAsFiles}</Button>
         </div>
-      )}
+      </LoginGate>
     </Section>
   );
 }
@@ -60,37 +60,37 @@ function LostComputers(): VNode {
   const offline = all?.filter((computer) => !computer.online);
   return (
     <Section id="computers" title={words.computers} about={words.computersMore}>
-      {offline?.length === 0 ? <p>{words.noComputers}</p> : <Computers computers={offline ?? []} />}
-      {online.length > 0 && (
-        <details>
-          <summary>{words.failedDisk}</summary>
-          <Computers computers={online} />
-        </details>
-      )}
+      <LoginGate needs="machine" to="restore">
+        {offline?.length === 0 ? <p>{words.noComputers}</p> : <Computers computers={offline ?? []} />}
+        {online.length > 0 && (
+          <details>
+            <summary>{words.failedDisk}</summary>
+            <Computers computers={online} />
+          </details>
+        )}
+      </LoginGate>
     </Section>
   );
 }
 
 export function Recovery(): VNode {
-  const hasLogin = session.value?.machine === true;
   return (
     <>
       <h1>{words.title}</h1>
       <div class="settings recovery">
         <div>
-          {hasLogin ? (
-            <RestoreProgress />
-          ) : (
-            <section class="setting-note">
-              <p>{words.needsLogin(status.value?.peer.name ?? '')}</p>
-              <code>{command()} login</code>
-            </section>
-          )}
-          <CopyOnlySongs hasLogin={hasLogin} />
+          {session.value?.machine && <RestoreProgress />}
+          <CopyOnlySongs />
           <DeletedSongs />
-          <DamagedFiles hasLogin={hasLogin} />
-          {hasLogin && <LostComputers />}
-          {hasLogin && <Backups />}
+          <DamagedFiles />
+          <LostComputers />
+          {session.value?.machine ? (
+            <Backups />
+          ) : (
+            <Section id="backups" title={words.backups}>
+              <LoginGate needs="machine" to="backups" />
+            </Section>
+          )}
         </div>
       </div>
     </>

@@ -12,6 +12,7 @@ import { Section } from '../../components/forms/section.tsx';
 import { Pinned } from './pinned.tsx';
 import { pendingCopies, Protection } from '../../widgets/shortfall.tsx';
 import { Storage } from './storage.tsx';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const COPIES_MAX = 8;
 
@@ -67,7 +68,9 @@ export function Copies() {
           {copies.missing > 0 && <p class="setting-fault">{words.missing(copies.missing)}</p>}
         </>
       )}
-      {session.value?.owner && <Storage />}
+      <LoginGate needs="owner" to="copies">
+        <Storage />
+      </LoginGate>
       <Pinned />
     </Section>
   );

@@ -9,11 +9,12 @@ import { number } from '../../locales/format.ts';
 import { apiHere } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast } from '../../components/toast.tsx';
-import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
+import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { command } from '../../../lib/command.ts';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const SHOWN_MAX = 100;
 
@@ -79,18 +80,15 @@ export function Folders(): VNode | null {
     <Section id="folders" title={words.title} about={words.more(peer.name)}>
       <p>{words.shared(ownSongs)}</p>
       <ScanProgress />
-      {machine && (
+      <LoginGate needs="machine" to="folders">
         <FolderList>
           <Rescan />
         </FolderList>
-      )}
+      </LoginGate>
       {owner && !machine && (
-        <>
-          <div class="line wrap">
-            <Rescan />
-          </div>
-          <HowToLogIn />
-        </>
+        <div class="line wrap">
+          <Rescan />
+        </div>
       )}
       {sounds !== undefined && <Sounds sounds={sounds} songs={catalog.songs} />}
       {owner &&

@@ -22,6 +22,7 @@ import {
 } from '../../widgets/accounts/network-sheets.tsx';
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
 import { Section } from '../../components/forms/section.tsx';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 /** Lists what the latest network change left behind. */
 function Changed({ how, network }: Change) {
@@ -120,6 +121,8 @@ function summary(): string {
 
 export const Network = () => (
   <Section id="network" title={words.title} about={summary()}>
-    {session.value?.owner && <Manage />}
+    <LoginGate needs="owner" to="network" isExpanded>
+      <Manage />
+    </LoginGate>
   </Section>
 );

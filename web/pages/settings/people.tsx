@@ -17,12 +17,6 @@ import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets
 import { useUsers } from '../../state/users.ts';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
 
-const LogOut = ({ text }: { readonly text: string }) => (
-  <Button icon="door" onClick={() => void logOut().catch(showError)}>
-    {text}
-  </Button>
-);
-
 const rankOf = ({ rank, endsAtMs }: UserJson): string =>
   `${words.ranks[rank]}${endsAtMs === null ? '' : ` ${words.until(date(endsAtMs))}`}`;
 
@@ -39,7 +33,9 @@ const Me = ({ user }: { readonly user: UserJson }) => (
     <span class="line wrap">
       {!isGuest.value && <Button onClick={() => openRename({ from: user.name })}>{words.rename}</Button>}
       {!isGuest.value && <Button onClick={() => openPassword(user, true)}>{words.password}</Button>}
-      <LogOut text={words.logOut} />
+      <Button icon="door" onClick={() => void logOut().catch(showError)}>
+        {words.logOut}
+      </Button>
     </span>
   </li>
 );
@@ -139,13 +135,7 @@ const Enter = ({ isEmpty, isManager }: { readonly isEmpty: boolean; readonly isM
         </Button>
       </>
     );
-  if (!isManager)
-    return (
-      <>
-        <p>{words.notOwner}</p>
-        <LogOut text={words.logIn} />
-      </>
-    );
+  if (!isManager) return <p>{words.notOwner}</p>;
   return (
     <div class="line wrap">
       <Button icon="plus" onClick={() => openAdd()}>
@@ -160,7 +150,8 @@ const Enter = ({ isEmpty, isManager }: { readonly isEmpty: boolean; readonly isM
 
 export function People() {
   const { all, me, isManager, error } = useUsers();
-  const isOwner = session.value?.owner === true;
+  // With both logins, the account decides who is shown.
+  const isOwner = session.value?.user ? isManager : session.value?.owner === true;
   if (all === undefined) return error === undefined ? null : <LoadError error={error} />;
   return (
     <Section id="people" title={isOwner ? words.title : words.you} about={isOwner ? words.more : words.youMore}>

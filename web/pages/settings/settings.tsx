@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import { isGuest, session } from '../../api/session.ts';
 import { NetworkSpeakers } from './network-speakers.tsx';
 import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
-import { addDevices as devices, imports, notices, recovery, settings as words } from '../../locales/later-texts.ts';
+import { addDevices as devices, computer, imports, notices, recovery } from '../../locales/later-texts.ts';
 import { common, historySettings as history } from '../../locales/texts.ts';
 import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
 import { Apps } from './apps.tsx';
@@ -21,19 +21,15 @@ import { Playback } from './playback.tsx';
 import { PrivateListening } from '../../widgets/accounts/privacy.tsx';
 import '../../components/forms/forms.css';
 import { You } from './you.tsx';
-import { command } from '../../../lib/command.ts';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { ThisComputer } from './this-computer.tsx';
-
-/** Tells how to get the rights of an owner. */
-const HowToManage = () => (
-  <Section id="manage" title={words.manage} about={words.manageMore}>
-    <code>{command()} login</code>
-  </Section>
-);
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
+import { useLinkedSection } from './linked-section.ts';
+import { Logins } from './logins.tsx';
 
 export function Settings() {
   const parts = useRef<HTMLDivElement>(null);
+  useLinkedSection(parts);
   return (
     <>
       <h1>{common.settingsPage}</h1>
@@ -41,30 +37,39 @@ export function Settings() {
         <SectionNav box={() => parts.current} />
         <div ref={parts}>
           {session.value?.open ? <You /> : <People />}
+          <Logins />
           <Section id="history" title={history.title} about={history.about}>
             <HistoryChoice />
             <PrivateListening />
           </Section>
           <NeverPlayed />
-          {!isGuest.value && (
+          {!isGuest.value && <Apps />}
+          {(!isGuest.value || session.value?.machine) && (
             <>
-              <Apps />
               <Section id="add" title={devices.title}>
                 <AddPhone />
                 <h3>{devices.computer}</h3>
                 <AddComputer />
               </Section>
-              {session.value?.owner ? <ThisComputer /> : <HowToManage />}
-              <NetworkSpeakers />
+              {session.value?.owner ? (
+                <ThisComputer />
+              ) : (
+                <Section id="computer" title={computer.title}>
+                  <LoginGate needs="owner" to="computer" />
+                </Section>
+              )}
+              {!isGuest.value && <NetworkSpeakers />}
               <Folders />
               <Copies />
-              <Section id="import" title={imports.title} about={imports.about}>
-                <p>
-                  <a class="button" href="/import">
-                    {imports.open}
-                  </a>
-                </p>
-              </Section>
+              {!isGuest.value && (
+                <Section id="import" title={imports.title} about={imports.about}>
+                  <p>
+                    <a class="button" href="/import">
+                      {imports.open}
+                    </a>
+                  </p>
+                </Section>
+              )}
               <Section id="recovery" title={recovery.title} about={recovery.about}>
                 <p>
                   <a class="button" href="/recovery">

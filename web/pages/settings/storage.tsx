@@ -13,6 +13,7 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from './limit-form.tsx';
 import { Offsite } from './offsite.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const GIGABYTE = 1e9;
 
@@ -99,6 +100,7 @@ export function Storage(): VNode | null {
         </span>
         {session.value?.machine && <Button onClick={() => openSheet(<LocationSheet />)}>{words.change}</Button>}
       </div>
+      <LoginGate needs="machine" to="moveCopies" />
     </>
   );
 }

@@ -6,13 +6,14 @@ import { status } from '../../api/status.ts';
 import { access as words } from '../../locales/texts.ts';
 import { useLocation } from 'preact-iso';
 import { isFirstRun } from '../../state/first-run.ts';
+import { SettingsLink } from './settings-link.tsx';
 
 const namesOf = (computers: readonly { readonly name: string }[]): string =>
   computers.map(({ name }) => name).join(', ');
 
 const Banner = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }): VNode => (
   <div class="network-banner" role="status">
-    <strong>{title}</strong> {children} <a href="/settings#network">{words.settings}</a>
+    <strong>{title}</strong> {children} <SettingsLink section="network" text={words.settings} />
   </div>
 );
 

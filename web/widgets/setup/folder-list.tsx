@@ -1,7 +1,6 @@
 // The music folders of the computer that serves this page, with buttons to add and remove them.
 import type { ComponentChildren, VNode } from 'preact';
 import type { FolderJson } from '../../../lib/api/computer.ts';
-import { command } from '../../../lib/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -53,12 +52,6 @@ export function FolderList({ children }: { readonly children?: ComponentChildren
     </>
   );
 }
-
-export const HowToLogIn = (): VNode => (
-  <p class="soft">
-    {words.logIn(status.value?.peer.name ?? '')} <code>{command()} login</code>
-  </p>
-);
 
 export function ScanProgress(): VNode | null {
   const { scan, scanning } = status.value?.catalog ?? {};

@@ -1,0 +1,133 @@
+// The cookie that gives a browser this computer's own login.
+//
+// By itself, that login sees everyone's private data. Once the browser also has an account, the cookie is bound to that
+// account and only works while it is logged in. The end of an account's login therefore never widens what a browser can
+// see, and the next person to use the browser inherits nothing.
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
+import type { FastifyRequest } from 'fastify';
+import { HTTP_SESSION_LIFE_MS } from '../../../lib/limits.ts';
+import type { Clock, WallClock } from '../../../lib/time.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
+import { readCookie, setCookieHeader } from './cookies.ts';
+import type { PersonLogins } from './login.ts';
+import type { Origins } from './origins.ts';
+
+interface Grant {
+  readonly expiresAt: WallClock;
+  /** The id of the account that the login is bound to. */
+  readonly boundTo: string | undefined;
+}
+
+export interface ComputerLoginOptions {
+  readonly token: string;
+  readonly clock: Clock;
+  readonly persons: PersonLogins;
+  readonly origins: Origins;
+}
+
+/** Compares two secrets in constant time, whatever their lengths. */
+export const sameSecret = (a: string, b: string): boolean =>
+  timingSafeEqual(createHash('sha256').update(a).digest(), createHash('sha256').update(b).digest());
+
+/** Only an owner takes over an unbound login. Anyone else has to open a login link while they are logged in. */
+const mayUse = ({ boundTo }: Grant, account: Account | undefined): account is Account =>
+  boundTo === undefined ? account?.rank === 'owner' : account?.id === boundTo;
+
+/** Methods that return strings return `Set-Cookie` headers. */
+export class ComputerLogin {
+  readonly #options: ComputerLoginOptions;
+  readonly #cookieName: string;
+
+  constructor(options: ComputerLoginOptions) {
+    this.#options = options;
+    // Cookies are shared by all ports of a host, and several peers on one computer must not log each other out.
+    this.#cookieName = `spotify-peer-${this.#sign('cookie').slice(0, 8)}`;
+  }
+
+  /** Whether the browser sent the cookie, valid or not. */
+  isSent(request: FastifyRequest): boolean {
+    return readCookie(request, this.#cookieName) !== undefined;
+  }
+
+  async isValid(request: FastifyRequest): Promise<boolean> {
+    const grant = this.#read(request);
+    if (grant === undefined) return false;
+    if (this.#options.persons.loginIn(request) === undefined) return grant.boundTo === undefined;
+    return mayUse(grant, await this.#accountIn(request));
+  }
+
+  /** Logs a browser in, and keeps its account. */
+  async start(request: FastifyRequest): Promise<{ readonly cookies: string[]; readonly account: Account | undefined }> {
+    const { clock, persons } = this.#options;
+    const account = await this.#accountIn(request);
+    const cookie = this.#write({ expiresAt: Math.floor(clock.wall() + HTTP_SESSION_LIFE_MS), boundTo: account?.id });
+    return { account, cookies: account ? [cookie] : [cookie, persons.forget()] };
+  }
+
+  /** Whether the browser keeps the login when this account logs in. */
+  passesTo(request: FastifyRequest, account: Account): boolean {
+    const grant = this.#read(request);
+    return grant !== undefined && mayUse(grant, account);
+  }
+
+  /** Binds the login to someone who is logging in, or ends it if they may not have it. */
+  passTo(request: FastifyRequest, account: Account | undefined): string {
+    const grant = this.#read(request);
+    return grant && mayUse(grant, account) ? this.#write({ ...grant, boundTo: account.id }) : this.forget();
+  }
+
+  /** Applies `passTo` to someone who logged in on another computer under the same host name, such as the gateway's. */
+  async reconcile(request: FastifyRequest): Promise<string[]> {
+    const grant = this.#read(request);
+    if (!grant || grant.boundTo !== undefined || this.#options.persons.loginIn(request) === undefined) return [];
+    return [this.passTo(request, await this.#accountIn(request))];
+  }
+
+  /**
+   * An account's login ends with its network, but whoever switches networks has to be able to go on or go back.
+   * Call this before the switch, and the returned function after it.
+   */
+  async keepAcrossSwitch(request: FastifyRequest): Promise<() => Promise<string[]>> {
+    const { persons } = this.#options;
+    const grant = (await this.isValid(request)) ? this.#read(request) : undefined;
+    const before = persons.cookieName;
+    return async () => {
+      if (grant === undefined || persons.cookieName === before) return [];
+      const cookie = this.#write({ ...grant, boundTo: undefined });
+      return (await this.#accountIn(request)) ? [cookie] : [cookie, persons.forget()];
+    };
+  }
+
+  forget(): string {
+    return setCookieHeader(this.#cookieName, '', 0);
+  }
+
+  #accountIn(request: FastifyRequest): Promise<Account | undefined> {
+    const { persons } = this.#options;
+    // A login link has to work even while the database can't be opened.
+    return persons.accountOf(persons.loginIn(request)).catch(() => undefined);
+  }
+
+  #read(request: FastifyRequest): Grant | undefined {
+    const { clock, origins } = this.#options;
+    const cookie = origins.isElsewhere(request) ? undefined : readCookie(request, this.#cookieName);
+    if (cookie === undefined) return undefined;
+    const [expires, , boundTo] = cookie.split('.');
+    const grant = { expiresAt: Number(expires), boundTo };
+    return sameSecret(cookie, this.#encode(grant)) && grant.expiresAt > clock.wall() ? grant : undefined;
+  }
+
+  #write(grant: Grant): string {
+    return setCookieHeader(this.#cookieName, this.#encode(grant), grant.expiresAt - this.#options.clock.wall());
+  }
+
+  #encode({ expiresAt, boundTo }: Grant): string {
+    const suffix = boundTo === undefined ? '' : `.${boundTo}`;
+    return `${expiresAt}.${this.#sign(`session ${expiresAt}${suffix}`)}${suffix}`;
+  }
+
+  /** Signing with the token lets logins survive a restart, without revealing the token. */
+  #sign(text: string): string {
+    return createHmac('sha256', this.#options.token).update(`spotify-peer http ${text}`).digest('hex');
+  }
+}

@@ -1,0 +1,154 @@
+// A browser that has both an account and the computer's own login.
+import { createHmac } from 'node:crypto';
+import t from 'tap';
+import { HTTP_SESSION_LIFE_MS } from '../../../lib/limits.ts';
+import { openHttp } from '../../../peer/http/server/server.ts';
+import type { Peer } from '../../../peer/peer.ts';
+import { Browser } from '../../fixtures/browser.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
+import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+
+const FAMILY = { Anna: 'owner', Olaf: 'owner', Ben: 'member', Gil: 'guest' } as const;
+
+/** @returns the page that the link leads to */
+async function openLink(browser: Browser, link: string): Promise<string | null> {
+  const { pathname, search } = new URL(link);
+  return (await browser.send(pathname + search)).headers.get('location');
+}
+
+/** A browser that opens a login link, after logging in to an account if one is named. */
+async function linked(peer: Peer, name?: string): Promise<Browser> {
+  const browser = name === undefined ? new Browser(peer.httpUrl) : await browserOf(peer, name);
+  await openLink(browser, peer.loginLink());
+  return browser;
+}
+
+/** The logins that the session reports, which must agree with what the browser may do. */
+async function loginsOf(browser: Browser): Promise<string> {
+  const getsBackup = (await browser.ask('/api/backup')).status === 200;
+  const { user, machine = false } = (await browser.ask('/api/session')).json;
+  if (machine !== getsBackup) return 'inconsistent';
+  return [user?.name, machine && 'computer'].filter(Boolean).join(' and ') || 'none';
+}
+
+t.test('the first owner keeps the computer login, also after a new link and a restart', async (t) => {
+  const where = await home(t);
+  const peer = await startPeerOf(t, where);
+  const browser = await linked(peer);
+  await browser.ask('/api/network/close', {});
+  await browser.ask('/api/users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
+  t.equal((await browser.ask('/api/login', { name: 'Anna', password: PASSWORD })).json.machine, true);
+  t.equal(await loginsOf(browser), 'Anna and computer');
+  t.equal(await openLink(browser, peer.loginLink()), '/');
+  t.equal((await browser.ask('/api/users/add', { name: 'Ben', password: PASSWORD })).status, 200);
+  await peer.stop();
+  t.equal(await loginsOf(browser.at((await startPeerOf(t, where)).httpUrl)), 'Anna and computer');
+});
+
+t.test('with both logins, a browser manages the computer but sees and acts only as the account', async (t) => {
+  const peer = await closedPeer(t, FAMILY);
+  await asMachine(peer, '/api/playlists', { profile: 'Olaf', name: 'Diary', visibility: 'private' });
+  t.equal((await (await linked(peer)).ask('/api/playlists')).json.length, 1);
+  const ben = await browserOf(peer, 'Ben');
+  t.equal(await openLink(ben, peer.loginLink()), '/settings#logins', 'a member does not get it unnoticed');
+  t.equal(await openLink(ben, peer.loginLink()), '/');
+  for (const browser of [ben, await linked(peer, 'Anna')]) {
+    t.strictSame((await browser.ask('/api/playlists')).json, []);
+    t.equal((await browser.ask('/api/playlists', { profile: 'Olaf', name: 'His' })).status, 403);
+    t.equal((await browser.ask('/api/computer')).status, 200);
+    const phone = new Browser(peer.httpUrl);
+    await phone.send((await browser.ask('/api/login-link', {})).json.url);
+    t.match(await loginsOf(phone), /^(Anna|Ben)$/, 'its own links pass on only the account');
+  }
+  t.equal((await ben.ask('/api/users/password', { user: 'Anna', password: PASSWORD })).status, 403);
+});
+
+t.test('the next person to log in does not inherit the computer login', async (t) => {
+  const peer = await closedPeer(t, FAMILY);
+  for (const [first, next] of [
+    [undefined, 'Ben'],
+    [undefined, 'Gil'],
+    ['Anna', 'Ben'],
+    ['Anna', 'Olaf'],
+  ] as const) {
+    const browser = await linked(peer, first);
+    await browser.logIn(next, PASSWORD);
+    t.equal(await loginsOf(browser), next);
+  }
+  const browser = await linked(peer, 'Anna');
+  await browser.logIn('Ben', 'a wrong password');
+  t.equal(await loginsOf(browser), 'Anna and computer', 'a failed attempt changes nothing');
+  await browser.send((await (await browserOf(peer, 'Ben')).ask('/api/login-link/own', {})).json.url);
+  t.equal(await loginsOf(browser), 'Ben', 'nor does someone who arrives from another computer');
+});
+
+t.test('the computer login stops working when the login of its account ends', async (t) => {
+  const peer = await closedPeer(t, FAMILY);
+  const anna = await linked(peer, 'Anna');
+  t.equal(await loginsOf(anna.without(peer.core.logins.cookieName)), 'none', 'expired');
+  await asMachine(peer, '/api/users/password', { user: 'Anna', password: 'eight blue boats' });
+  t.equal(await loginsOf(anna), 'none', 'revoked');
+  t.equal((await anna.ask('/api/playlists')).status, 403);
+  await anna.logIn('Anna', 'eight blue boats');
+  t.equal(await loginsOf(anna), 'Anna and computer', 'it returns with the same account');
+
+  const ben = await linked(peer, 'Ben');
+  await anna.ask('/api/users/remove', { user: 'Ben' });
+  t.equal(await loginsOf(ben), 'none', 'removed');
+  await openLink(ben, peer.loginLink());
+  t.equal(await loginsOf(ben), 'computer', 'a new link still works');
+
+  await anna.ask('/api/logout', {});
+  t.equal(await loginsOf(anna), 'none');
+  await anna.logIn('Anna', 'eight blue boats');
+  t.equal(await loginsOf(anna), 'Anna', 'logging out ends it for good');
+
+  const olaf = await linked(peer, 'Olaf');
+  await olaf.ask('/api/logout?only=computer', {});
+  t.equal(await loginsOf(olaf), 'Olaf');
+});
+
+t.test('other computers accept only the account, and logins made there follow the same rules', async (t) => {
+  const here = await closedPeer(t, FAMILY);
+  const there = await joined(t, here);
+  const { pass } = (await (await linked(here, 'Anna')).ask('/api/machines')).json;
+  const response = await fetch(`${there.httpUrl}/api/session`, { headers: { authorization: `Bearer ${pass}` } });
+  t.match(await response.json(), { user: { name: 'Anna' }, machine: undefined });
+
+  for (const [name, expected] of Object.entries({ Ben: 'Ben', Anna: 'Anna and computer' })) {
+    const away = (await linked(here)).at(there.httpUrl);
+    await away.logIn(name, PASSWORD);
+    const back = away.at(here.httpUrl);
+    t.equal(await loginsOf(back), expected);
+    t.equal(await loginsOf(back.without(here.core.logins.cookieName)), 'none');
+  }
+});
+
+t.test('only the browser that switches networks keeps the computer login', async (t) => {
+  const peer = await closedPeer(t, { Anna: 'owner' });
+  const [anna, other] = [await linked(peer, 'Anna'), await linked(peer, 'Anna')];
+  await anna.ask('/api/network/set', { copies: 3 });
+  t.equal(await loginsOf(anna.without(peer.core.logins.cookieName)), 'none', 'other changes leave it bound');
+  await anna.ask('/api/network/open', {});
+  t.strictSame([await loginsOf(anna), await loginsOf(other)], ['computer', 'none']);
+  await anna.ask('/api/network/back', {});
+  t.equal(await loginsOf(anna), 'Anna and computer');
+  await anna.ask('/api/network/close', { newKey: true });
+  t.strictSame([await loginsOf(anna), await loginsOf(other)], ['computer', 'none']);
+});
+
+t.test('a cookie from release 0.3 still works, and logging in does not extend it', async (t) => {
+  const { core } = await closedPeer(t, { Anna: 'owner' });
+  const clock = new ManualClock();
+  const server = await openHttp({ core, clock, address: { host: '127.0.0.1', port: 0 }, version: 'test' });
+  t.teardown(() => server.close());
+  const sign = (text: string) => createHmac('sha256', core.token).update(`spotify-peer http ${text}`).digest('hex');
+  const cookie = `${HTTP_SESSION_LIFE_MS}.${sign(`session ${HTTP_SESSION_LIFE_MS}`)}`;
+  const browser = new Browser(server.url, new Map([[`spotify-peer-${sign('cookie').slice(0, 8)}`, cookie]]));
+  await clock.skip(HTTP_SESSION_LIFE_MS - 60_000);
+  await browser.logIn('Anna', PASSWORD);
+  t.equal(await loginsOf(browser), 'Anna and computer');
+  await clock.skip(60_000);
+  t.equal(await loginsOf(browser), 'Anna');
+});

@@ -1,0 +1,17 @@
+// Warns a browser that has only the computer's login, on a network whose people expect privacy.
+import type { VNode } from 'preact';
+import { session } from '../../api/session.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { login as words } from '../../locales/texts.ts';
+import { SettingsLink } from './settings-link.tsx';
+
+export function UnrestrictedBanner(): VNode | null {
+  const { open, machine, user } = session.value ?? {};
+  const accounts = useQuery('GET /api/users', !open && machine && !user ? {} : null, ['accounts']).value.value;
+  if (!accounts?.length) return null;
+  return (
+    <div class="network-banner" role="status">
+      {words.unrestricted} <SettingsLink section="logins" text={words.useAccount} />
+    </div>
+  );
+}

@@ -1,11 +1,13 @@
 // Texts of the Recovery page.
 import type { AddedJson, RepairFailure } from '../../../lib/api/recovery.ts';
+import { backupTexts } from './backups.ts';
 import { common } from './common.ts';
 import { counted, number, plural } from './intl.ts';
 
 const files = counted({ one: 'file', other: 'files' });
 
 export const recovery = {
+  ...backupTexts,
   title: 'Recovery',
   about: 'Restore deleted songs or a lost computer, and back up your playlists, likes and listening history.',
   open: 'Open Recovery',

@@ -1,10 +1,12 @@
 import type { Texts } from '../en/types.ts';
+import { backupTexts } from './backups.ts';
 import { common } from './common.ts';
 import { counted, number, plural } from './intl.ts';
 
 const files = counted({ one: 'archivo', other: 'archivos' });
 
 export const recovery: Texts['recovery'] = {
+  ...backupTexts,
   title: 'Recuperación',
   about:
     'Restaura canciones eliminadas o un ordenador perdido, y guarda una copia de tus listas, me gusta e historial.',

@@ -3,3 +3,4 @@ import './app-parts/pages.ts';
 import './app-parts/settings.ts';
 import './app-parts/both-logins.ts';
 import './app-parts/privacy.ts';
+import './app-parts/renaming.ts';

@@ -175,7 +175,10 @@ export const EVENT_FORMATS: Readonly<Record<string, EventFormat>> = {
   ),
   profile: alone('key', 'profile', ({ event }) => say(words.isNew, { who: who(event) })),
   alias: alone('pen', 'profileName', ({ event }) =>
-    say(words.tookName, { who: { name: textIn(event, 'profile') ?? '' }, name: { name: textIn(event, 'profileName') ?? '' } }),
+    say(words.tookName, {
+      who: { name: textIn(event, 'profile') ?? '' },
+      name: { name: textIn(event, 'profileName') ?? '' },
+    }),
   ),
   account: account(({ rank }) => words.ranks[String(rank)] ?? words.isNew),
   removed: account(() => words.removed),

@@ -1,0 +1,65 @@
+// Correcting a name in Settings.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { wav } from '../../fixtures/audio.ts';
+import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
+import { heardTo, PHONE, secondOf, visit } from './visitor.ts';
+
+appTest('a corrected name keeps its likes and its music, on all devices', async (t, watch) => {
+  const where = await home(t);
+  await writeFile(join(where.music, 'a.wav'), wav({ seconds: 120, tags: tags('Lantern') }));
+  const peer = await startPeerOf(t, where);
+  const { value: songs } = await until(
+    'the song is scanned',
+    SOON_MS,
+    () => songsOf(peer),
+    ({ length }) => length === 1,
+  );
+  const like = (starred: boolean) => asMachine(peer, '/api/stars', { profile: 'Ana', songs: [songs[0]!.id], starred });
+  await like(true);
+  const [page, phone] = [await watch.open(), await watch.open(PHONE)];
+  for (const each of [page, phone]) await visit(each, `${peer.httpUrl}/liked`, 'Ana');
+  await page.locator('.song-title', { hasText: 'Lantern' }).dblclick();
+  await heardTo(page, 1);
+
+  await page.getByRole('button', { name: /^Ana\b/ }).click();
+  await page.getByRole('dialog').getByRole('link').click();
+  const enter = async (name: string, choice: string) => {
+    await page.getByLabel('Your name').fill(name);
+    await page.keyboard.press('Enter');
+    await page.getByRole('dialog').getByRole('button', { name: choice, exact: true }).click();
+  };
+  await enter('Anna', 'Rename');
+  await page.getByText('Renamed Ana to Anna').waitFor();
+  await heardTo(page, (await secondOf(page)) + 2);
+  await phone.getByRole('button', { name: /^Anna\b/ }).waitFor();
+  const row = phone.locator('main .song-title', { hasText: 'Lantern' });
+  await row.waitFor();
+  await like(false);
+  await row.waitFor({ state: 'detached' });
+
+  await enter('Ben', 'Start a new profile');
+  await page.getByText('Switched to Ben').waitFor();
+  t.has((await asMachine(peer, '/api/profiles')).json[0], { id: 'ana', name: 'Anna' });
+});
+
+appTest('a member renames their account on a phone and stays logged in', async (t, watch) => {
+  const peer = await closedPeer(t, { Ida: 'owner', Bo: 'member' });
+  const page = await watch.open(PHONE);
+  watch.expect(/status of 409/);
+  await visit(page, `${peer.httpUrl}/settings`);
+  await page.locator('[name=name]').fill('Bo');
+  await page.locator('[type=password]').fill(PASSWORD);
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Rename', exact: true }).click();
+  await page.getByLabel('New name').fill('Ida');
+  await page.keyboard.press('Enter');
+  await page.getByText('The name Ida is already taken').waitFor();
+  await page.getByLabel('New name').fill('Bodil');
+  await page.keyboard.press('Enter');
+  await page.getByText('Bodil (you)').waitFor();
+  t.strictSame(await peer.core.people(({ accounts }) => accounts.all().map(({ name }) => name)), ['Ida', 'Bodil']);
+});

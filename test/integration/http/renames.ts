@@ -1,0 +1,115 @@
+// Renaming on whole peers: what follows the person, who may do it, and older computers.
+import t from 'tap';
+import type { SongId } from '../../../lib/ids.ts';
+import { toSubsonicSongId } from '../../../peer/http/subsonic/ids.ts';
+import type { Peer } from '../../../peer/peer.ts';
+import { browserOf, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { quickly } from '../../fixtures/command.ts';
+import { MusicApp } from '../../fixtures/music-app.ts';
+import { ANNAS_PHONE, Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+const rename = (caller: Caller, from: string, to: string) =>
+  caller.ask('POST /api/profiles/rename', { body: { from, to } });
+
+t.test('a renamed account keeps its data, its logins and its privacy', async (t) => {
+  const { peer, songs, secret, as, apps } = await privateHouse(t);
+  const [song, other] = songs;
+  await as.Anna.ask('POST /api/stars', { body: { profile: 'Anna', songs: [song], starred: true } });
+  await as.Anna.ask('POST /api/plays', { body: { profile: 'Anna', song, listenedMs: 1_000 } });
+  await as.Anna.follow(t, 'GET /api/events', { query: { device: ANNAS_PHONE } });
+  t.equal((await rename(as.Ben, 'Anna', 'Hanna')).status, 403);
+  t.equal((await rename(as.Anna, 'Anna', 'Ben')).status, 409);
+  t.equal((await rename(as.Anna, 'Anna', 'Mia')).status, 409, 'the name of a party guest');
+  t.equal((await rename(as.Nora, 'Nobody', 'Hanna')).status, 404);
+  t.has((await rename(as.Anna, 'Anna', 'Hanna')).json, { id: 'anna', name: 'Hanna' });
+
+  await as.Anna.ask('POST /api/stars', { body: { profile: 'Hanna', songs: [other], starred: true } });
+  for (const profile of ['Anna', 'Hanna']) {
+    const query = { profile };
+    t.equal((await as.Anna.ask('GET /api/stars', { query })).json.total, 2);
+    t.equal((await as.Anna.ask('GET /api/history', { query })).json.plays, 1);
+    t.equal((await as.Anna.ask('GET /api/playlists', { query })).json.length, 2);
+    t.equal((await as.Ben.ask('GET /api/stars', { query })).status, 403);
+    t.equal((await as.Ben.ask('POST /api/privacy', { body: { profile, privateListening: false } })).status, 403);
+    t.equal((await as.Nora.ask('POST /api/users/add', { body: { name: profile, password: PASSWORD } })).status, 409);
+  }
+  t.has((await apps.Anna.ask('getPlaylist', { id: `pl-${secret}` })).playlist, { name: SECRET.name, owner: 'Anna' });
+  await apps.Anna.ask('scrobble', { id: toSubsonicSongId(other as SongId), submission: false });
+  t.notMatch(JSON.stringify(await apps.Ben.ask('getNowPlaying')), other);
+  t.match(JSON.stringify(await apps.Anna.ask('getNowPlaying')), other);
+  t.notMatch((await as.Ben.ask('GET /api/house')).text, other);
+
+  const second = await joined(t, peer);
+  const names = async () => (await new Caller(second, second.core.token).ask('GET /api/devices')).text;
+  await until('the phone is listed under the new name', SOON_MS, names, (text) => text.includes('"Hanna"'));
+  const sent = await (await second.core.session()).members.ask(peer.core.id, 'activity', null);
+  t.notMatch(JSON.stringify(sent), '"Hanna"', 'computers exchange the name under which older ones find her privacy');
+  for (const name of ['Anna', 'Hanna'])
+    t.equal((await (await browserOf(second, name)).ask('/api/session')).json.user.name, 'Hanna');
+});
+
+t.test('commands and music apps follow a renamed profile, across a restart', async (t) => {
+  const where = await home(t);
+  const first = await startPeerOf(t, where);
+  const command = (...args: string[]) => quickly(...args, '--data', where.data);
+  await command('profile', 'Ana');
+  await command('playlist', 'create', 'Car');
+  t.equal((await command('profile', '--rename', 'Ana')).code, 2);
+  t.match((await command('profile', '--rename', 'Ana', 'Anna')).stdout, /^Renamed Ana to Anna/);
+  await first.stop();
+
+  const peer = await startPeerOf(t, where);
+  t.match((await command('profile')).stdout, /profile Anna\n/);
+  for (const name of ['Ana', 'Anna']) {
+    const { playlists } = await (await MusicApp.of(peer, name)).ask('getPlaylists', { username: name });
+    t.has(playlists.playlist, [{ name: 'Car', owner: name }]);
+  }
+  t.equal((await command('playlist', 'delete', 'Car')).code, 0, 'the playlist is still her own');
+  t.strictSame((await new Caller(peer).ask('GET /api/profiles')).json, [
+    { id: 'ana', name: 'Anna', formerNames: ['Ana'] },
+  ]);
+});
+
+t.test(
+  'renaming is refused until an older computer is updated, even while it is off',
+  { skip: releasedMissing() },
+  async (t) => {
+    const [hall, attic] = [await home(t), await home(t)];
+    const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+    const old = await startProgram(t, releasedProgram(THIRD), [
+      attic.music,
+      '--data',
+      attic.data,
+      '--name',
+      'attic',
+      ...options,
+    ]);
+    const meets = (one: Peer, version: RegExp) =>
+      until(
+        'the computers have synced',
+        SOON_MS,
+        () => one.core.status(),
+        ({ members }) => members.some((member) => member.inSync && version.test(member.version ?? '')),
+      );
+    let peer = await startPeerOf(t, hall);
+    const restart = async () => {
+      await peer.stop();
+      peer = await startPeerOf(t, hall);
+    };
+    await new Caller(peer).ask('POST /api/playlists', { body: { profile: 'Ana', name: 'Car' } });
+    await meets(peer, /^0\.3$/);
+    t.match((await rename(new Caller(peer), 'Ana', 'Anna')).text, /update and start attic/);
+    await old.stop();
+    await restart();
+    t.match((await rename(new Caller(peer), 'Ana', 'Anna')).text, /update and start attic/);
+
+    const updated = await startPeerOf(t, attic);
+    await meets(peer, /^0$/);
+    await updated.stop();
+    await restart();
+    t.equal((await rename(new Caller(peer), 'Ana', 'Anna')).status, 200, 'an updated computer may be off');
+  },
+);

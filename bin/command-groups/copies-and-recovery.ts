@@ -109,6 +109,8 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--copy-only', 'Songs that exist only as copies, also from previous networks')
     .option('--to <dir>', 'Folder to write the songs to, as Artist/Album/NN Title', filePath)
     .option('--backup <file>', 'Add the playlists, likes and history from this backup', filePath)
+    .option('--profile <name>', 'Restore a one-person backup to this new or existing profile')
+    .option('--yes', 'Do not ask for confirmation')
     .option('--cancel', 'Stop a restore that is running in the background')
     .option('--json', 'Output the result as JSON')
     .addHelpText(
@@ -124,6 +126,7 @@ export function declareCopiesAndRecovery(program: Command): void {
         'restore --machine old-laptop --to ~/Music',
         'restore --copy-only --to ~/Music',
         'restore --backup music.jsonl.gz',
+        'restore --backup anna.jsonl.gz --profile Annie',
       ),
     )
     .action(async (words, options) => (await import('../commands/recovery/restore.ts')).restore(words, all(options)));
@@ -132,8 +135,9 @@ export function declareCopiesAndRecovery(program: Command): void {
     .command('backup')
     .description("Save everyone's playlists, likes, ratings, history and edits to a file")
     .argument('[file]', 'File or folder to write to (omit to list the automatic backups)', filePath)
+    .option('--profile <name>', "Save only this person's data")
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('backup music.jsonl.gz'))
+    .addHelpText('after', examples('backup music.jsonl.gz', 'backup anna.jsonl.gz --profile Anna'))
     .action(async (file, options) => (await import('../commands/recovery/backup.ts')).backup(file, all(options)));
 
   program

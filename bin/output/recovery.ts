@@ -1,5 +1,6 @@
 // Text for the trash, restores and backups.
 import type { DeletedSongJson, MergedJson, RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
+import { RESTORE_SKIPS, SKIP_REASONS } from '../../lib/restore-skips.ts';
 import { RESTORE_COUNTS } from '../../lib/user-data-kinds.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
@@ -99,15 +100,45 @@ export function restoredText(restore: RestoreJson): string {
   return [...lines, ...problemLines(problems)].join('\n');
 }
 
-export function mergedText({ createdAtMs, added, unknownSongs, exposed }: MergedJson): string {
+/** After an upgrade, the running peer may still be release 0.3, which sends only these fields. */
+type Merged = Pick<MergedJson, 'createdAtMs' | 'added' | 'unknownSongs' | 'exposed'> & Partial<MergedJson>;
+
+function skippedLines({ skipped }: Merged): string[] {
+  const lines = SKIP_REASONS.flatMap((reason) =>
+    skipped?.[reason] ? `  ${RESTORE_SKIPS[reason]}: ${skipped[reason].toLocaleString('en')}` : [],
+  );
+  return lines.length > 0 ? ['Skipped:', ...lines] : [];
+}
+
+function peopleLines({ people = [], privateAccounts = [] }: Merged): string[] {
+  const lines = people.flatMap(({ name, profile }) =>
+    name === profile ? [] : `${name}'s data is in the profile ${profile}.`,
+  );
+  if (privateAccounts.length > 0)
+    lines.push(`Accounts that got private data because their names match: ${privateAccounts.join(', ')}`);
+  return lines.map((line) => printable(line));
+}
+
+export const restoreQuestion = ({ question, privateAccounts }: MergedJson): string =>
+  question === 'exposed'
+    ? 'This backup has private playlists or listening, which everyone can see until you set up accounts. Restore it anyway?'
+    : `These accounts will get the private data saved under their names: ${printable(privateAccounts.join(', '))}. Are they the same people?`;
+
+export function mergedText(merged: Merged): string {
+  const { createdAtMs, added, addedOther, hadEverything, unknownSongs, exposed } = merged;
   const counts = RESTORE_COUNTS.flatMap(({ name, one, many }) =>
     added[name] > 0 ? plural(added[name], one, many) : [],
   );
+  if (counts.length === 0 && addedOther)
+    counts.push(plural(addedOther, 'name, cover or other detail', 'names, covers or other details'));
   const backup = `the backup of ${new Date(createdAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' })}`;
+  const nothing = hadEverything
+    ? `Your library already has everything in ${backup}.`
+    : `Nothing was added from ${backup}.`;
   const lines = [
-    counts.length > 0
-      ? `Restored from ${backup}: ${counts.join(', ')}`
-      : `Your library already has everything in ${backup}.`,
+    counts.length > 0 ? `Restored from ${backup}: ${counts.join(', ')}` : nothing,
+    ...skippedLines(merged),
+    ...peopleLines(merged),
   ];
   if (unknownSongs > 0)
     lines.push(

@@ -2,7 +2,19 @@
 import { forEachReason, RESTORE_SKIPS } from '../restore-skips.ts';
 import { forEachCount } from '../user-data-kinds.ts';
 import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX, VERIFY_PROBLEMS_MAX, VERIFY_SONGS_MAX } from '../limits.ts';
-import { acknowledged, count, diskPath, id, paging, peerId, songId, text, time, WrittenSchema } from './fields.ts';
+import {
+  acknowledged,
+  count,
+  diskPath,
+  id,
+  paging,
+  peerId,
+  profile,
+  songId,
+  text,
+  time,
+  WrittenSchema,
+} from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
 
@@ -100,12 +112,33 @@ export type AddedJson = Infer<typeof AddedSchema>;
 const MergedSchema = object({
   createdAtMs: { ...time, description: 'When the backup was made' },
   added: AddedSchema,
+  addedOther: { ...count, description: 'Added records that `added` has no number for, such as profiles and covers' },
   skipped: object(forEachReason((reason) => ({ ...count, description: RESTORE_SKIPS[reason] }))),
+  hadEverything: { ...flag, description: 'Whether nothing was added, skipped or missing from the library' },
   unknownSongs: { ...count, description: 'Songs in the backup that are not in the library. Their data is kept.' },
   exposed: { ...flag, description: 'Whether it has private data that everyone can see, because there are no accounts' },
+  people: array(object({ name: text, profile: text }), {
+    description: 'Each name in the backup, and its profile here',
+  }),
+  privateAccounts: array(text, { description: 'Existing people who get private data, and may be namesakes' }),
+  question: {
+    ...nullable(oneOf(['profile', 'accounts', 'exposed'])),
+    description:
+      'With `ask`, why nothing was restored yet. profile: repeat the request with `profile`. ' +
+      'accounts: repeat it without `ask` if `privateAccounts` are the same people. ' +
+      'exposed: repeat it without `ask` if everyone may see the private data.',
+  },
   acknowledged: nullable(acknowledged),
 });
 export type MergedJson = Infer<typeof MergedSchema>;
+
+const restoreChoices = input(
+  {},
+  {
+    profile: { ...profile, description: 'Who gets a one-person backup. Required if it could go to a namesake.' },
+    ask: { ...flag, description: 'Change nothing and return a `question` if data could reach the wrong people' },
+  },
+);
 
 const BackupsSchema = array(object({ name: text, path: text, createdAtMs: time, bytes: count }));
 export type BackupsJson = Infer<typeof BackupsSchema>;
@@ -186,6 +219,13 @@ export const recoveryRoutes = {
     type: 'application/gzip',
     noHead: true,
   },
+  'GET /api/backup/profile': {
+    summary: "Download a backup of one person's data. An account can only download its own.",
+    audience: 'member',
+    query: input({ profile }),
+    type: 'application/gzip',
+    noHead: true,
+  },
   'GET /api/backups': {
     summary: "List this computer's automatic backups, the latest first",
     audience: 'machine',
@@ -194,6 +234,7 @@ export const recoveryRoutes = {
   'POST /api/backup/restore': {
     summary: 'Add whatever a backup has and the library lacks. A damaged backup changes nothing.',
     audience: 'machine',
+    query: restoreChoices,
     body: input(
       {},
       {
@@ -209,6 +250,7 @@ export const recoveryRoutes = {
   'POST /api/backup/upload': {
     summary: 'Restore a backup that is sent as the body, with the type application/octet-stream',
     audience: 'machine',
+    query: restoreChoices,
     upload: true,
     response: MergedSchema,
   },

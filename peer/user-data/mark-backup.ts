@@ -118,7 +118,10 @@ export const hiddenBackup = markBackup({
     return ({ profile, what, id }) => {
       const ids = idsByProfile.get(profile) ?? new Set(people.hidden.of(profile).map((thing) => thing.id));
       idsByProfile.set(profile, ids);
-      return what === 'album' || ids.has(what === 'song' ? library.recordings.idOf(id as SongId) : id);
+      return (
+        what === 'album' ||
+        ids.has(what === 'song' ? library.recordings.idOf(id as SongId) : (library.artist(id)?.id ?? id))
+      );
     };
   },
 });

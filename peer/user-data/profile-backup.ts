@@ -1,52 +1,103 @@
-// Backs up each profile together with its privacy settings.
-import { type Backup, parse } from './base/backup.ts';
+// Backs up each profile together with its names and privacy settings.
+import { codeOf } from '../../lib/errors.ts';
+import { contentId } from '../../lib/ids.ts';
+import { PROFILE_NAMES_MAX } from '../../lib/limits.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import type { Account, accounts } from './accounts/account.ts';
+import { type Backup, type MergeContext, parse } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
-import { encodeProfile, profileKey, profileNamed } from './base/profile.ts';
+import { encodeProfile, type NamedProfile, profileKey, profileNamed } from './base/profile.ts';
 import type { plays } from './play.ts';
 import type { privacy } from './privacy.ts';
 import type { profiles } from './profiles.ts';
 
 interface ProfileRecord {
   readonly type: 'profile';
+  /** The first name, because other records refer to it, and release 0.3 knows no other. */
   readonly name: string;
+  /** The names taken by renaming, ending with the current one. */
+  readonly laterNames?: readonly string[] | undefined;
+  readonly fingerprint?: string | undefined;
   readonly privateListening: boolean;
   readonly usedForRecommendations: boolean;
 }
 
 interface People {
+  readonly accounts: ActionsOf<typeof accounts>;
   readonly plays: ActionsOf<typeof plays>;
   readonly privacy: ActionsOf<typeof privacy>;
   readonly profiles: ActionsOf<typeof profiles>;
+}
+
+/** Tells an account from a namesake's, and reveals nothing about it. */
+export const fingerprintOf = ({ id }: Account): string => contentId('fingerprint', id);
+
+const parseName = (value: unknown): string => profileNamed(parse.tag(value)).name;
+
+/** Repeats a person's renames, unless they have taken a name that the backup doesn't know. */
+async function restoreNames(who: NamedProfile, names: readonly string[], context: MergeContext<People>): Promise<void> {
+  const { profiles } = context.people;
+  const present = profiles.namesOf(who.profile).slice(1).map(comparable);
+  const missing = names.filter((name) => !present.includes(comparable(name)));
+  const isFree = (name: string): boolean => !profiles.isUsed(name) || profiles.idOf(name) === who.profile;
+  const wasRenamedSince = present.some((name) => !names.map(comparable).includes(name));
+  if (wasRenamedSince || !missing.some(isFree)) return context.skip('names', missing.length);
+  if (!context.canRename) return context.skip('unsupported', missing.length);
+  for (const name of names) {
+    try {
+      context.acknowledge(await profiles.rename(who, name));
+    } catch (error) {
+      if (!['BAD_USAGE', 'EXISTS', 'TOO_LARGE'].includes(codeOf(error) ?? '')) throw error;
+      context.skip('names');
+    }
+  }
 }
 
 export const profileBackup: Backup<People, ProfileRecord> = {
   parsers: {
     profile: (line) => ({
       type: 'profile',
-      name: profileNamed(parse.tag(line['name'])).name,
+      name: parseName(line['name']),
+      laterNames: parse.optional(line['laterNames'], (names) =>
+        parse.list(names).slice(-PROFILE_NAMES_MAX).map(parseName),
+      ),
+      fingerprint: parse.optional(line['fingerprint'], parse.id),
       privateListening: parse.flag(line['privateListening']),
       usedForRecommendations: parse.flag(line['usedForRecommendations']),
     }),
   },
   *export({ people }) {
-    for (const { profile, name } of people.profiles.all()) {
-      const privateListening = people.privacy.isListeningPrivate(profile);
-      yield { type: 'profile', name, privateListening, usedForRecommendations: people.plays.historyOf(profile).counts };
+    const fingerprints = new Map(people.accounts.all().map((account) => [account.profile, fingerprintOf(account)]));
+    for (const { profile } of people.profiles.all()) {
+      const [name = profile, ...laterNames] = people.profiles.namesOf(profile);
+      yield {
+        type: 'profile',
+        name,
+        laterNames: laterNames.length > 0 ? laterNames : undefined,
+        fingerprint: fingerprints.get(profile),
+        privateListening: people.privacy.isListeningPrivate(profile),
+        usedForRecommendations: people.plays.historyOf(profile).counts,
+      };
     }
   },
   // A backup can only make somebody's listening more private.
   merger:
-    ({ people, count, acknowledge }) =>
-    async ({ name, privateListening, usedForRecommendations }) => {
-      const who = profileNamed(name);
-      if (privateListening && !people.privacy.isListeningPrivate(who.profile)) {
+    (context) =>
+    async ({ name, laterNames = [], privateListening, usedForRecommendations }) => {
+      const { people, count, skip, acknowledge } = context;
+      const who = people.profiles.named(name);
+      const isPrivate = people.privacy.isListeningPrivate(who.profile);
+      const isUsed = people.plays.historyOf(who.profile).counts;
+      if (privateListening && !isPrivate) {
         acknowledge(await people.privacy.setListeningPrivate(who, true));
         count('settings');
       }
-      if (!usedForRecommendations && people.plays.historyOf(who.profile).counts) {
+      if (!usedForRecommendations && isUsed) {
         acknowledge(await people.plays.setCounts(who, false));
         count('settings');
       }
+      skip('lessPrivate', Number(isPrivate && !privateListening) + Number(usedForRecommendations && !isUsed));
+      await restoreNames(who, laterNames, context);
       const exists = people.profiles.all().some(({ profile }) => profile === who.profile);
       return exists ? [] : [{ key: profileKey(who.profile), value: encodeProfile(name) }];
     },

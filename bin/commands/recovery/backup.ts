@@ -1,43 +1,53 @@
 // Saves the user data to a file, and merges such a file.
 import { createReadStream } from 'node:fs';
 import { readFile, rm, stat, writeFile } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
 import { join, resolve } from 'node:path';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { backupName } from '../../../peer/recovery/backup/automatic.ts';
-import { checkHeader } from '../../../peer/recovery/backup/file.ts';
+import { checkHeader, type Header } from '../../../peer/recovery/backup/file.ts';
+import type { RestoreChoices } from '../../../peer/recovery/backup/restore-backup.ts';
 import { rename } from '../../../storage/rename.ts';
 import { Client } from '../../client.ts';
+import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { mergedText } from '../../output/recovery.ts';
+import { mergedText, restoreQuestion } from '../../output/recovery.ts';
 import { formatBytes, printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 
 export interface BackupOptions extends DataOptions {
+  /** Only ever the option itself: a remembered profile must not shrink a scheduled backup. */
+  readonly profile?: string;
+  readonly yes?: boolean;
   readonly json?: boolean;
 }
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
-/** Refuses a file that was named by mistake before all of it is uploaded. @throws PeerError NOT_FOUND, BAD_FILE */
-async function checkRestorable(path: string): Promise<void> {
+/** Refuses a file that was named by mistake before all of it is uploaded.
+ *  @returns undefined for a pipe, which can only be read once
+ *  @throws PeerError NOT_FOUND, BAD_FILE */
+async function checkRestorable(path: string): Promise<Header | undefined> {
   const stats = await stat(path).catch((cause: unknown) => {
     if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `${path} doesn't exist`, { cause });
     throw new PeerError('BAD_FILE', `cannot read ${path} (${messageOf(cause)})`, { cause });
   });
   if (stats.isDirectory()) throw new PeerError('BAD_FILE', `${path} is a folder; name a backup file`);
-  // A pipe can only be read once.
-  if (stats.isFile()) await checkHeader(path);
+  return stats.isFile() ? checkHeader(path) : undefined;
 }
 
 /** A scheduled backup replaces its predecessor, but a mistyped name must not replace anything else. */
-async function checkReplaceable(path: string): Promise<void> {
+async function checkReplaceable(path: string, { profile }: BackupOptions): Promise<void> {
+  let header: Header | undefined;
   try {
-    if ((await stat(path)).size > 0) await checkHeader(path);
+    if ((await stat(path)).size > 0) header = await checkHeader(path);
   } catch (cause) {
     if (codeOf(cause) !== 'ENOENT')
       throw new PeerError('EXISTS', `${path} exists and is not a backup; choose another name`, { cause });
   }
+  if (profile !== undefined && header?.isPersonal === false)
+    throw new PeerError('EXISTS', `${path} is a backup of everyone's data; choose another name`);
 }
 
 /** A backup of a damaged database can save recent changes, but may lack others, so it must not replace a good one. */
@@ -50,9 +60,21 @@ async function checkDatabase(client: Client, path: string): Promise<void> {
   process.stderr.write(`Warning: ${risk}. For help, run: ${program} status\n`);
 }
 
+const outdatedPeer = (cause: unknown): PeerError =>
+  new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for one-person backups; restart it', { cause });
+
+async function download(client: Client, { profile }: BackupOptions): Promise<IncomingMessage> {
+  if (profile === undefined) return client.download('GET /api/backup');
+  try {
+    return await client.download('GET /api/backup/profile', { query: { profile } });
+  } catch (error) {
+    // Release 0.3 lacks that route.
+    throw messageOf(error) === 'not found' ? outdatedPeer(error) : error;
+  }
+}
+
 /** An earlier file is only replaced by a complete one. @returns its size */
-async function download(client: Client, path: string): Promise<number> {
-  const response = await client.download('GET /api/backup');
+async function save(response: IncomingMessage, path: string): Promise<number> {
   const temporary = `${path}.${process.pid}.part`;
   try {
     await writeFile(temporary, response, { mode: 0o600, flush: true });
@@ -73,15 +95,19 @@ async function download(client: Client, path: string): Promise<number> {
 
 export async function backup(file: string | undefined, options: BackupOptions): Promise<void> {
   if (file === '') throw new PeerError('BAD_USAGE', 'the file name is empty');
+  const { profile } = options;
+  if (file === undefined && profile !== undefined)
+    throw new PeerError('BAD_USAGE', `name a file to save to: ${program} backup FILE --profile NAME`);
   const client = await Client.local(dataFolder(options));
   if (file === undefined) return listAutomatic(client, options);
   const isFolder = (await stat(file).catch(() => undefined))?.isDirectory();
-  const path = resolve(isFolder ? join(file, backupName(Date.now())) : file);
-  await checkReplaceable(path);
+  const path = resolve(isFolder ? join(file, backupName(Date.now(), profile)) : file);
+  await checkReplaceable(path, options);
   await checkDatabase(client, path);
-  const bytes = await download(client, path);
+  const bytes = await save(await download(client, options), path);
   if (options.json) return print(JSON.stringify({ path, bytes }));
-  print(`Saved everyone's playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);
+  const whose = printable(profile ?? 'everyone');
+  print(`Saved ${whose}'s playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);
   print('The backup contains no music, accounts or passwords.');
 }
 
@@ -97,19 +123,27 @@ async function listAutomatic(client: Client, { json }: BackupOptions): Promise<v
   print(`To save a backup now, run: ${program} backup FILE`);
 }
 
-async function upload(client: Client, path: string): Promise<MergedJson> {
+async function upload(client: Client, path: string, query: RestoreChoices): Promise<MergedJson> {
   try {
-    return await client.upload('POST /api/backup/upload', {}, createReadStream(path));
+    return await client.upload('POST /api/backup/upload', { query }, createReadStream(path));
   } catch (error) {
     // After an upgrade, the running peer may still be release 0.3, which lacks that route.
     if (codeOf(error) !== 'NOT_FOUND') throw error;
+    if (query.profile !== undefined || (await checkHeader(path)).isPersonal) throw outdatedPeer(error);
     return client.api('POST /api/backup/restore', { body: { file: await readFile(path, 'base64') } });
   }
 }
 
 export async function restoreBackup(file: string, options: BackupOptions): Promise<void> {
   const path = resolve(file);
-  await checkRestorable(path);
-  const merged = await upload(await Client.local(dataFolder(options)), path);
+  const header = await checkRestorable(path);
+  const client = await Client.local(dataFolder(options));
+  const { profile, yes } = options;
+  let merged = await upload(client, path, { profile, ask: header !== undefined && process.stdin.isTTY && !yes });
+  if (merged.question) {
+    // Only --profile can say whose backup it is, and the peer's refusal explains that.
+    if (merged.question !== 'profile') await confirm(restoreQuestion(merged), options);
+    merged = await upload(client, path, { profile });
+  }
   print(options.json ? JSON.stringify(merged) : mergedText(merged));
 }

@@ -28,6 +28,8 @@ export interface RestoreOptions extends DataOptions {
   readonly machine?: string;
   readonly copyOnly?: boolean;
   readonly backup?: string;
+  readonly profile?: string;
+  readonly yes?: boolean;
   readonly cancel?: boolean;
   readonly to?: string;
   readonly json?: boolean;
@@ -44,6 +46,7 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
   if ([deleted, machine, copyOnly, backup, cancel].filter((option) => option !== undefined).length !== 1)
     fail('specify one of --deleted, --machine NAME, --copy-only or --backup FILE');
   if (words.length > 0 && !deleted) fail('search terms only work with --deleted; put quotes around names with spaces');
+  if (options.profile !== undefined && backup === undefined) fail('--profile only works with --backup');
   if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
   if (to !== undefined && !deleted && !needsFolder) fail('--to only works with --deleted, --machine or --copy-only');
 }

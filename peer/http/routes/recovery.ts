@@ -3,6 +3,8 @@ import type { recoveryRoutes } from '../../../lib/api/recovery.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { backupName } from '../../recovery/backup/automatic.ts';
 import { toTrashJson } from '../../recovery/trash-json.ts';
+import { disposition } from '../audio.ts';
+import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, written } from '../shared.ts';
 
@@ -45,14 +47,30 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
       .header('content-disposition', `attachment; filename="${backupName(Date.now())}"`)
       .send(await core.backups.download()),
 
+  'GET /api/backup/profile': async (call) => {
+    const { core, query, reply } = call;
+    const { profile, name } = await core.person(query.profile);
+    const viewer = await viewerOf(call);
+    if (!viewer.isUnrestricted && viewer.profile !== profile)
+      throw new PeerError('FORBIDDEN', 'you can only download your own data');
+    if (!(await core.people(({ profiles }) => profiles.isUsed(name))))
+      throw new PeerError('NOT_FOUND', `there is no profile named ${name}`);
+    return reply
+      .type('application/gzip')
+      .header('cache-control', 'no-store')
+      .header('content-disposition', disposition('attachment', backupName(Date.now(), name)))
+      .send(await core.backups.download(profile));
+  },
+
   'GET /api/backups': ({ core }) => core.backups.automatic.list(),
 
-  'POST /api/backup/restore': async ({ body: { file, automatic }, core: { backups } }) => {
-    if (file !== undefined && automatic === undefined) return backups.merge(Buffer.from(file, 'base64'));
-    if (automatic !== undefined && file === undefined) return backups.merge(await backups.automatic.pathOf(automatic));
+  'POST /api/backup/restore': async ({ body: { file, automatic }, query, core: { backups } }) => {
+    if (file !== undefined && automatic === undefined) return backups.merge(Buffer.from(file, 'base64'), query);
+    if (automatic !== undefined && file === undefined)
+      return backups.merge(await backups.automatic.pathOf(automatic), query);
     throw new PeerError('BAD_USAGE', 'specify either file or automatic');
   },
 
-  'POST /api/backup/upload': ({ core, request }) =>
-    core.backups.mergeUpload({ body: request.raw, bytes: Number(request.headers['content-length']) }),
+  'POST /api/backup/upload': ({ core, query, request }) =>
+    core.backups.mergeUpload({ body: request.raw, bytes: Number(request.headers['content-length']) }, query),
 };

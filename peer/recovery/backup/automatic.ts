@@ -8,6 +8,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import { makeFolder } from '../../../storage/database.ts';
 import { rename } from '../../../storage/rename.ts';
+import { safeName } from '../file-names.ts';
 
 const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)\.jsonl\.gz$/;
 const WEEK_MS: Millis = 7 * 86_400_000;
@@ -17,7 +18,11 @@ const WEEKLY_KEPT = 4;
 const FIRST_MS: Millis = 300_000;
 const CHECK_MS: Millis = 3_600_000;
 
-export const backupName = (at: WallClock): string => `spotify-peer-${new Date(at).toISOString().slice(0, 10)}.jsonl.gz`;
+/** @param person whose data it holds, unless it is everyone's */
+export function backupName(at: WallClock, person?: string): string {
+  const whose = person === undefined ? '' : `${safeName(person, 'profile')}-`;
+  return `spotify-peer-${whose}${new Date(at).toISOString().slice(0, 10)}.jsonl.gz`;
+}
 
 export const backupsFolder = (dataFolder: string): string => join(dataFolder, 'backups');
 

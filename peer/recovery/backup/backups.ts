@@ -9,15 +9,20 @@ import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Upload, Uploads } from '../../../storage/uploads.ts';
+import type { Household } from '../../members/household.ts';
 import type { Replica } from '../../replication/replica.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { AutomaticBackups, backupsFolder } from './automatic.ts';
 import { exportUserData, type UserData } from './export.ts';
 import { type BackupFile, encodeBackup } from './file.ts';
-import { mergeBackup, type MergeOptions } from './merge.ts';
+import type { MergeOptions } from './merge.ts';
+import { restoreBackup, type RestoreChoices } from './restore-backup.ts';
 
 interface BackupSession extends Omit<UserData, 'library'> {
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
   readonly replica: Pick<Replica, 'writeForUser'>;
+  readonly household: Pick<Household, 'lacking'>;
+  readonly members: { online(): Parameters<Household['lacking']>[1] };
 }
 
 export interface BackupsOptions {
@@ -59,31 +64,38 @@ export class Backups {
     });
   }
 
-  async create(): Promise<Readable> {
+  /** Backs up everyone's data, or only one person's. */
+  async create(only?: Profile): Promise<Readable> {
     const { clock, session } = this.#options;
-    return encodeBackup(exportUserData(await userDataOf(await session())), Math.round(clock.wall()));
+    const records = exportUserData(await userDataOf(await session()), only);
+    return encodeBackup(records, Math.round(clock.wall()), { isPersonal: only !== undefined });
   }
 
   /** The current network's user data, and a way to add to it. */
-  async target(): Promise<Omit<MergeOptions, 'match'>> {
+  async target(): Promise<Omit<MergeOptions, 'match'> & UserData> {
     const session = await this.#options.session();
     return { ...(await userDataOf(session)), write: (changes) => session.replica.writeForUser(changes) };
   }
 
-  /** @throws PeerError BAD_FILE, DISK_FULL */
-  merge(file: BackupFile): Promise<MergedJson> {
-    return this.#merges.run(async () => mergeBackup(file, { ...(await this.target()), match: this.#options.match }));
+  /** @throws PeerError BAD_FILE, BAD_USAGE, DISK_FULL, EXISTS */
+  merge(file: BackupFile, { profile, ask }: RestoreChoices = {}): Promise<MergedJson> {
+    const { session, match } = this.#options;
+    return this.#merges.run(async () => {
+      const { household, members } = await session();
+      const canRename = household.lacking('renames', members.online()).length === 0;
+      return restoreBackup(file, { ...(await this.target()), match, canRename, profile, ask });
+    });
   }
 
   /** A merge reads its file twice, so an upload is saved first. @throws PeerError BAD_FILE, DISK_FULL, TOO_LARGE */
-  mergeUpload(upload: Omit<Upload, 'name'>): Promise<MergedJson> {
+  mergeUpload(upload: Omit<Upload, 'name'>, choices: RestoreChoices): Promise<MergedJson> {
     const { uploads } = this.#options;
-    return uploads.receive({ ...upload, name: 'this backup' }, BACKUP_BYTES_MAX, (path) => this.merge(path));
+    return uploads.receive({ ...upload, name: 'this backup' }, BACKUP_BYTES_MAX, (path) => this.merge(path, choices));
   }
 
   /** Like `create`. A failure can only cut a download off, so its reason is logged. */
-  async download(): Promise<Readable> {
-    return (await this.create()).on('error', (error) => {
+  async download(only?: Profile): Promise<Readable> {
+    return (await this.create(only)).on('error', (error) => {
       if (error instanceof PeerError)
         this.#options.log('trouble', { what: 'cannot make a backup', why: error.message });
     });

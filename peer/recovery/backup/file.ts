@@ -20,7 +20,7 @@ const GZIP_START = 0x1f;
 /** A backup's path, or its contents. */
 export type BackupFile = string | Buffer;
 
-export type Header = { readonly type: 'header'; readonly createdAtMs: WallClock };
+export type Header = { readonly type: 'header'; readonly createdAtMs: WallClock; readonly isPersonal: boolean };
 
 /** Stands for a record whose type a later version has added. */
 type Unknown = { readonly type: 'unknown' };
@@ -46,7 +46,11 @@ function lineOf(record: BackupRecord): string {
 }
 
 /** The stream fails with a PeerError, BAD_FILE or TOO_LARGE, if the result could not be restored. */
-export function encodeBackup(records: AsyncIterable<BackupRecord>, createdAtMs: WallClock): Readable {
+export function encodeBackup(
+  records: AsyncIterable<BackupRecord>,
+  createdAtMs: WallClock,
+  { isPersonal = false } = {},
+): Readable {
   let bytes = 0;
   const counted = (text: string): Buffer => {
     const piece = Buffer.from(text);
@@ -54,7 +58,8 @@ export function encodeBackup(records: AsyncIterable<BackupRecord>, createdAtMs: 
     return piece;
   };
   async function* pieces(): AsyncGenerator<Buffer> {
-    let text = `${JSON.stringify({ format: FORMAT, version: VERSION, createdAtMs })}\n`;
+    const header = { format: FORMAT, version: VERSION, createdAtMs, ...(isPersonal && { personal: true }) };
+    let text = `${JSON.stringify(header)}\n`;
     let count = 0;
     for await (const record of records) {
       text += lineOf(record);
@@ -115,10 +120,10 @@ function parseJson(line: string): Readonly<Record<string, unknown>> | undefined 
 }
 
 function parseHeader(line: string): Header {
-  const { format, version, createdAtMs } = parseJson(line) ?? {};
+  const { format, version, createdAtMs, personal } = parseJson(line) ?? {};
   if (format !== FORMAT || !Number.isSafeInteger(createdAtMs)) throw refused('this file is not a spotify-peer backup');
   if (version !== VERSION) throw refused('this backup needs a newer version of spotify-peer');
-  return { type: 'header', createdAtMs: Math.max(0, createdAtMs as number) };
+  return { type: 'header', createdAtMs: Math.max(0, createdAtMs as number), isPersonal: Boolean(personal) };
 }
 
 /** Yields the header, then the records. Only the end shows that a file is complete, so read it once before acting on it.
@@ -145,10 +150,11 @@ export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | B
 }
 
 /** Reads only the first line, however large the file is. @throws PeerError BAD_FILE */
-export async function checkHeader(file: BackupFile): Promise<void> {
+export async function checkHeader(file: BackupFile): Promise<Header> {
   const records = decodeBackup(file);
-  await records.next();
+  const { value: header } = await records.next();
   await records.return(undefined);
+  return header as Header;
 }
 
 function parseLine(json: unknown, number: number): BackupRecord | undefined {

@@ -1,6 +1,5 @@
-// Merges a backup: adds whatever the library lacks, and changes nothing that it has. Merging twice therefore does
-// nothing more, and an interrupted merge can be repeated.
-import type { MergedJson } from '../../../lib/api/recovery.ts';
+// Merges the records of a backup or an import: adds whatever the library lacks, and changes nothing that it has, except
+// to make it more private. Merging twice therefore does nothing more, and an interrupted merge can be repeated.
 import type { SongId } from '../../../lib/ids.ts';
 import { forEachReason } from '../../../lib/restore-skips.ts';
 import { forEachCount } from '../../../lib/user-data-kinds.ts';
@@ -10,8 +9,7 @@ import type { Change } from '../../replication/transaction.ts';
 import type { MergeContext, MergeTarget, SongTags } from '../../user-data/base/backup.ts';
 import { piecesOf } from '../../user-data/base/chosen-cover.ts';
 import type { People } from '../../user-data/user-data.ts';
-import { type BackupFile, decodeBackup } from './file.ts';
-import { backupOf, type BackupRecord, KIND_BACKUPS, type KindBackup, type SongRecord } from './records.ts';
+import { backupOf, type BackupRecord, KIND_BACKUPS, type KindBackup } from './records.ts';
 
 const CHANGES_PER_WRITE = 2_000;
 
@@ -25,22 +23,32 @@ export interface MergeOptions {
 
 export class Merge {
   readonly added = forEachCount(0);
+  /** Records that changed something, but have no number in `added`. */
+  addedOther = 0;
   readonly skipped = forEachReason(() => 0);
   acknowledged: Acknowledgement | null = null;
   readonly #target: MergeTarget<People> & Pick<MergeOptions, 'write'>;
   readonly #mergers: ReadonlyMap<KindBackup, ReturnType<KindBackup['merger']>>;
   readonly #pending = new Map<string, Change>();
   #lastSong: SongId | undefined;
+  /** What the merger has reported about the current record. */
+  #current = { isCounted: false, isWritten: false };
 
   constructor(target: MergeTarget<People> & Pick<MergeOptions, 'write'>) {
     this.#target = target;
     const context: MergeContext<People> = {
       ...target,
-      count: (name, amount = 1) => (this.added[name] += amount),
+      count: (name, amount = 1) => {
+        this.added[name] += amount;
+        this.#current.isCounted = true;
+      },
       skip: (reason, amount = 1) => (this.skipped[reason] += amount),
       isPending: (key) => this.#pending.has(key),
       flush: () => this.flush(),
-      acknowledge: (acknowledged) => (this.acknowledged = acknowledged),
+      acknowledge: (acknowledged) => {
+        if (this.acknowledged !== 'local only') this.acknowledged = acknowledged;
+        this.#current.isWritten = true;
+      },
     };
     this.#mergers = new Map(KIND_BACKUPS.map((backup) => [backup, backup.merger(context)]));
   }
@@ -50,7 +58,11 @@ export class Merge {
     // The records of one song are compared with the same state, so that two plays with the same time both count.
     if (this.#pending.size >= CHANGES_PER_WRITE && (song === undefined || song !== this.#lastSong)) await this.flush();
     this.#lastSong = song;
-    for (const change of await this.#changesFor(record)) this.#pending.set(change.key, change);
+    this.#current = { isCounted: false, isWritten: false };
+    const changes = await this.#changesFor(record);
+    const { isCounted, isWritten } = this.#current;
+    if (!isCounted && (isWritten || changes.some(({ key }) => !this.#pending.has(key)))) this.addedOther += 1;
+    for (const change of changes) this.#pending.set(change.key, change);
   }
 
   async flush(): Promise<void> {
@@ -68,43 +80,4 @@ export class Merge {
     const { cover, changes } = piecesOf(Buffer.from(record.base64, 'base64'));
     return (await this.#target.people.corrections.cover(cover)) ? [] : changes;
   }
-}
-
-/** @throws PeerError BAD_FILE before anything is written, DISK_FULL */
-export async function mergeBackup(file: BackupFile, options: MergeOptions): Promise<MergedJson> {
-  const { people, library, match } = options;
-  const missing: SongRecord[] = [];
-  let [createdAtMs, hasPrivateData] = [0, false];
-  for await (const record of decodeBackup(file)) {
-    if (record.type === 'header') createdAtMs = record.createdAtMs;
-    else if (record.type === 'song') {
-      if (!library.entry(record.id)) missing.push(record);
-    } else if (record.type !== 'cover' && record.type !== 'unknown')
-      hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
-  }
-
-  // A song keeps its id as long as its audio is the same. Other encodings are found by their tags.
-  const matches = missing.length > 0 ? await match(missing) : [];
-  const ids = new Map<SongId, SongId>();
-  const unknown = new Map<SongId, SongTags>();
-  for (const [i, song] of missing.entries()) {
-    if (matches[i]) ids.set(song.id, library.recordings.idToStore(matches[i]));
-    else unknown.set(song.id, song);
-  }
-
-  const merge = new Merge({ ...options, isRestore: true, unknown, idOf: (song) => ids.get(song) ?? song });
-  for await (const record of decodeBackup(file)) {
-    if (record.type === 'unknown') merge.skipped.unsupported += 1;
-    else if (record.type !== 'header') await merge.add(record);
-  }
-  await merge.flush();
-  const exposed = hasPrivateData && people.accounts.all().length === 0;
-  return {
-    createdAtMs,
-    added: merge.added,
-    skipped: merge.skipped,
-    unknownSongs: unknown.size,
-    exposed,
-    acknowledged: merge.acknowledged,
-  };
 }

@@ -69,6 +69,8 @@ export interface MergeTarget<People> {
   readonly unknown: ReadonlyMap<SongId, SongTags>;
   /** The privacy settings in a backup were chosen by someone. Those of an import are only defaults. */
   readonly isRestore?: boolean;
+  /** Whether every computer understands renames. */
+  readonly canRename?: boolean;
 }
 
 export interface MergeContext<People> extends MergeTarget<People> {

@@ -127,11 +127,14 @@ function lacking(items: readonly Item[], present: readonly Item[], { recordings 
   });
 }
 
+/** The id that a playlist gets when it is restored to another profile. */
+export const copiedId = (id: PlaylistId, profile: Profile): PlaylistId => contentId('restored', `${id}/${profile}`);
+
 /** A playlist never merges into someone else's. Imports derive ids from a name, so two homes can have the same id. */
 function firstIdOf({ id, profile, isReassigned }: PlaylistRecord, { playlists }: People): PlaylistId {
   const owner = (playlists.find(playlists.currentId(id)) ?? playlists.deleted(id))?.profile;
   const isOwn = owner === undefined ? !isReassigned : owner === profile;
-  return isOwn ? id : contentId('restored', `${id}/${profile}`);
+  return isOwn ? id : copiedId(id, profile);
 }
 
 interface MergedPlaylist {

@@ -165,7 +165,14 @@ t.test('in the same house, a backup brings back what was removed and keeps what 
   );
   t.same([now.likes, now.ratings, now.plays], [shown.likes, [['Heron', 2]], []], 'a cleared history stays cleared');
   t.same(await api.get('playlists/deleted'), []);
-  t.match((await attic.run('restore', '--backup', file)).stdout, /already has everything/);
+  t.match(
+    (await attic.run('restore', '--backup', file)).stdout,
+    /^Nothing was added.*\nSkipped:\n.*history was cleared: 3\n.*different now: 1\n$/,
+  );
+  t.match(JSON.parse((await attic.run('restore', '--backup', file, '--json')).stdout), {
+    skipped: { clearedPlays: 3, changedSince: 1 },
+    hadEverything: false,
+  });
 });
 
 t.test(

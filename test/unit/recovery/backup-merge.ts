@@ -1,44 +1,9 @@
 // Tests what restoring a backup leaves alone, on user data in memory. backups.ts restores whole computers.
-import { buffer } from 'node:stream/consumers';
-import { gunzipSync } from 'node:zlib';
-import t, { type Test } from 'tap';
-import type { ItemId, SongId } from '../../../lib/ids.ts';
-import { exportUserData } from '../../../peer/recovery/backup/export.ts';
-import { encodeBackup } from '../../../peer/recovery/backup/file.ts';
-import { mergeBackup } from '../../../peer/recovery/backup/merge.ts';
+import t from 'tap';
+import type { ItemId } from '../../../lib/ids.ts';
 import { anna, annasQueue, songs } from '../../fixtures/annas-queue.ts';
-import { albumFiles, libraryWith } from '../../fixtures/library.ts';
-import { HERE, type PeopleInMemory, peopleInMemory } from '../../fixtures/people.ts';
-
-const files = albumFiles(['Heron', 'Punt', 'Sluice']);
-const library = libraryWith(files);
-const [heron, punt, sluice] = files.map(({ song }) => song) as [SongId, SongId, SongId];
-const thing = (id: SongId) => ({ what: 'song', id, name: '' }) as const;
-
-const computer = (t: Test): PeopleInMemory =>
-  peopleInMemory({ knowsSong: () => true, onError: (error) => t.error(error) });
-
-async function backupOf({ people, store }: Pick<PeopleInMemory, 'people' | 'store'>): Promise<Buffer> {
-  await people.settled();
-  return buffer(encodeBackup(exportUserData({ people, store, library }), 1));
-}
-
-/** @returns the keys that the restore wrote */
-async function restore({ people, store, says }: PeopleInMemory, backup: Buffer): Promise<string[]> {
-  await people.settled();
-  const before = new Set(store.all());
-  await mergeBackup(backup, {
-    people,
-    library,
-    match: async () => [],
-    write: async (changes) => {
-      for (const { key, value } of changes) says(HERE, key, value);
-      return 'replicated';
-    },
-  });
-  await people.settled();
-  return store.all().flatMap((operation) => (before.has(operation) ? [] : operation.key));
-}
+import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from '../../fixtures/backups.ts';
+import type { PeopleInMemory } from '../../fixtures/people.ts';
 
 t.test('restoring a backup never makes private listening public', async (t) => {
   const [old, fresh] = [computer(t), computer(t)];
@@ -95,8 +60,8 @@ t.test('restoring a backup changes and removes nothing that was edited or added 
   await corrections.correct(anna, [heron], { year: 2001 });
   await plays.played(anna, punt, { listenedMs: 60_000 });
 
-  t.strictSame(await restore(here, backup), []);
-  const kinds = new Set((await restore(computer(t), backup)).map((key) => key.split('/')[0]));
+  t.strictSame((await restore(here, backup)).keys, []);
+  const kinds = new Set((await restore(computer(t), backup)).keys.map((key) => key.split('/')[0]));
   for (const kind of ['playlist', 'item', 'star', 'rating', 'hidden', 'bookmark', 'correction', 'play'])
     t.ok(kinds.has(kind), `the backup does hold a ${kind} record`);
 });
@@ -104,12 +69,9 @@ t.test('restoring a backup changes and removes nothing that was edited or added 
 t.test('a backup holds no queues', async (t) => {
   const house = annasQueue(t);
   await house.update({ songs: songs('abc'), playing: true });
-  const [, ...lines] = gunzipSync(await backupOf(house))
-    .toString()
-    .trim()
-    .split('\n');
+  const [, ...lines] = linesOf(await backupOf(house));
   t.strictSame(
-    lines.map((line) => JSON.parse(line).type),
+    lines.map((line) => line.type),
     ['profile', 'end'],
   );
 });

@@ -15,6 +15,8 @@ export const backupTexts = {
   accountsTitle: 'Are these the same people?',
   accountsMore: (names: string): string =>
     `These accounts will get the private playlists or listening of the people with the same names in the backup: ${names}. This can’t be undone.`,
+  samePeople: 'They’re the same people',
+  restoreAnyway: 'Restore the private data anyway',
   privateAccounts: (names: string): string => `Accounts that got private data because their names match: ${names}.`,
   restoredTo: (name: string, profile: string): string => `The data of ${name} is in the profile ${profile}.`,
 

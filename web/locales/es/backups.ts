@@ -14,6 +14,8 @@ export const backupTexts: typeof english = {
   accountsTitle: '¿Son las mismas personas?',
   accountsMore: (names) =>
     `Estas cuentas recibirán las listas o escuchas privadas de quienes se llaman igual en la copia: ${names}. No se puede deshacer.`,
+  samePeople: 'Son las mismas personas',
+  restoreAnyway: 'Restaurar los datos privados de todos modos',
   privateAccounts: (names) => `Cuentas que han recibido datos privados por coincidir el nombre: ${names}.`,
   restoredTo: (name, profile) => `Los datos de ${name} están en el perfil ${profile}.`,
 
@@ -22,7 +24,6 @@ export const backupTexts: typeof english = {
   skipped: 'No se ha restaurado:',
   skipReasons: {
     clearedPlays: 'Reproducciones y saltos anteriores al borrado del historial',
-    undoneImports: 'Elementos de una importación que se deshizo',
     changedSince: 'Valoraciones, marcadores, ediciones y otros detalles que ahora son distintos',
     lessPrivate: 'Ajustes que harían menos privadas una lista o las escuchas',
     playlistFull: 'Canciones que no caben en una lista llena',

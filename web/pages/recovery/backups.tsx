@@ -4,26 +4,39 @@ import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
+import { SKIP_REASONS } from '../../../lib/restore-skips.ts';
 import { RESTORE_COUNTS } from '../../../lib/user-data-kinds.ts';
 import { apiHere, uploadHere, urlOf } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { date, number, size } from '../../locales/format.ts';
-import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { openSheet } from '../../components/sheet.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
+import { RestoreBackupSheet, type SendBackup } from './restore-backup-sheet.tsx';
 
-function Merged({ merged: { added, unknownSongs, exposed } }: { readonly merged: MergedJson }): VNode {
+function Merged({ merged }: { readonly merged: MergedJson }): VNode {
+  const { added, addedOther, skipped, hadEverything, unknownSongs, exposed, people, privateAccounts } = merged;
   // A number without a translated label gets the English name from the table of kinds.
   const labels: Readonly<Record<string, string>> = words.added;
   const counts = RESTORE_COUNTS.flatMap(({ name, many }) =>
     added[name] > 0 ? `${labels[name] ?? many}: ${number(added[name])}` : [],
   );
+  if (counts.length === 0 && addedOther > 0) counts.push(words.addedOther(addedOther));
+  const reasons = SKIP_REASONS.filter((reason) => skipped[reason] > 0);
   return (
     <div class="setting-note" role="status">
-      <b>{counts.length > 0 ? words.merged : words.nothingNew}</b>
+      <b>{counts.length > 0 ? words.merged : hadEverything ? words.nothingNew : words.nothingAdded}</b>
       {counts.length > 0 && <p>{counts.join(' · ')}</p>}
+      {people.map(({ name, profile }) => name !== profile && <p key={profile}>{words.restoredTo(name, profile)}</p>)}
+      {privateAccounts.length > 0 && <p>{words.privateAccounts(privateAccounts.join(', '))}</p>}
+      {reasons.length > 0 && <b>{words.skipped}</b>}
+      {reasons.map((reason) => (
+        <p key={reason}>
+          {words.skipReasons[reason]}: {number(skipped[reason])}
+        </p>
+      ))}
       {unknownSongs > 0 && <p>{words.unknown(unknownSongs)}</p>}
       {exposed && <p class="setting-fault">{words.exposed}</p>}
     </div>
@@ -34,19 +47,13 @@ export function Backups(): VNode {
   const automatic = useQuery('GET /api/backups', {}, []).value.value;
   const merged = useSignal<MergedJson | undefined>(undefined);
   const picker = useRef<HTMLInputElement>(null);
-  const restore = (merge: () => Promise<MergedJson>): void =>
-    askToConfirm({
-      title: words.mergeTitle,
-      text: words.mergeMore,
-      action: words.restore,
-      isHarmless: true,
-      act: async () => (merged.value = await merge()),
-    });
+  const restore = (send: SendBackup): void =>
+    openSheet(<RestoreBackupSheet send={send} onDone={(result) => (merged.value = result)} />);
   const picked = (input: HTMLInputElement): void => {
     const file = input.files?.[0];
     input.value = '';
     if (file && file.size > BACKUP_BYTES_MAX) showToast(words.tooLarge);
-    else if (file) restore(() => uploadHere('POST /api/backup/upload', {}, file));
+    else if (file) restore((query) => uploadHere('POST /api/backup/upload', { query }, file));
   };
   return (
     <Section id="backups" title={words.backups} about={words.backupsMore}>
@@ -69,7 +76,9 @@ export function Backups(): VNode {
             </span>
             <Button
               aria-label={words.restoreTitle(date(createdAtMs))}
-              onClick={() => restore(() => apiHere('POST /api/backup/restore', { body: { automatic: name } }))}
+              onClick={() =>
+                restore((query) => apiHere('POST /api/backup/restore', { query, body: { automatic: name } }))
+              }
             >
               {words.restore}
             </Button>

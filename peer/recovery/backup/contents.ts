@@ -1,0 +1,61 @@
+// The first reading of a backup. It validates the whole file, and collects what must be known before anything is written.
+import { PeerError } from '../../../lib/errors.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
+import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
+import { type BackupFile, decodeBackup } from './file.ts';
+import { backupOf, type KindRecord, ownerOf, type SongRecord } from './records.ts';
+
+export interface SavedPerson {
+  readonly profile: Profile;
+  firstName: string;
+  laterNames: readonly string[];
+  fingerprint?: string | undefined;
+  hasPrivateData: boolean;
+  readonly playlists: Pick<PlaylistRecord, 'id' | 'createdAtMs'>[];
+}
+
+export interface Contents {
+  readonly createdAtMs: WallClock;
+  readonly isPersonal: boolean;
+  readonly persons: readonly SavedPerson[];
+  /** The songs whose ids the library doesn't have. */
+  readonly missing: readonly SongRecord[];
+}
+
+export const currentNameOf = ({ firstName, laterNames }: SavedPerson): string => laterNames.at(-1) ?? firstName;
+
+function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
+  const profile = ownerOf(record);
+  const person: SavedPerson = persons.get(profile) ?? {
+    profile,
+    firstName: profile,
+    laterNames: [],
+    hasPrivateData: false,
+    playlists: [],
+  };
+  persons.set(profile, person);
+  person.hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
+  if (record.type === 'playlist') person.playlists.push({ id: record.id, createdAtMs: record.createdAtMs });
+  if (record.type !== 'profile') return;
+  person.firstName = record.name;
+  person.laterNames = record.laterNames ?? [];
+  person.fingerprint = record.fingerprint;
+}
+
+/** @throws PeerError BAD_FILE */
+export async function readContents(file: BackupFile, library: Library): Promise<Contents> {
+  const missing: SongRecord[] = [];
+  const persons = new Map<Profile, SavedPerson>();
+  let [createdAtMs, isPersonal] = [0, false];
+  for await (const record of decodeBackup(file)) {
+    if (record.type === 'header') ({ createdAtMs, isPersonal } = record);
+    else if (record.type === 'song') {
+      if (!library.entry(record.id)) missing.push(record);
+    } else if (record.type !== 'cover' && record.type !== 'unknown') addTo(persons, record);
+  }
+  if (isPersonal && persons.size > 1)
+    throw new PeerError('BAD_FILE', "this one-person backup has several people's data, so nothing was restored");
+  return { createdAtMs, isPersonal, persons: [...persons.values()], missing };
+}

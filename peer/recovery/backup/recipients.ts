@@ -1,0 +1,139 @@
+// Decides which profile gets the data of each person in a backup. Two of them never get the same profile, and nobody
+// here loses a name. docs/reference/backup-format.md lists the rules.
+import { PeerError } from '../../../lib/errors.ts';
+import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { comparable } from '../../../lib/typed-names.ts';
+import { type NamedProfile, PARTY, type Profile } from '../../user-data/base/profile.ts';
+import { copiedId } from '../../user-data/playlists/playlist-backup.ts';
+import { fingerprintOf } from '../../user-data/profile-backup.ts';
+import type { People } from '../../user-data/user-data.ts';
+import { type Contents, currentNameOf, type SavedPerson } from './contents.ts';
+import { recordsOf, type UserData } from './export.ts';
+import { type KindRecord, ownerOf, withPeople } from './records.ts';
+
+export interface Recipient extends NamedProfile {
+  readonly person: SavedPerson;
+  /** The names that the profile should get. */
+  readonly laterNames: readonly string[];
+  /** Whether it is the same account, or someone chose it. A playlist is no proof, as it may have gone to a namesake. */
+  readonly isCertain: boolean;
+  /** Whether they may be someone here whose listening is private. */
+  readonly hasPrivateNamesake?: boolean;
+}
+
+/** By the profile in the backup. */
+export type Recipients = ReadonlyMap<Profile, Recipient>;
+
+const namesOf = ({ firstName, laterNames }: SavedPerson): readonly string[] => [firstName, ...laterNames];
+
+/** The people here who have or had one of a person's names. */
+const namesakesOf = (person: SavedPerson, { profiles }: People): readonly Profile[] =>
+  namesOf(person).flatMap((name) => (profiles.isUsed(name) ? profiles.idOf(name) : []));
+
+/** Recognises people by their account or by a playlist that they made, whatever they are called here. */
+function recognised(persons: readonly SavedPerson[], people: People): Map<Profile, Recipient> {
+  const accounts = new Map(people.accounts.all().map((account) => [fingerprintOf(account), account.profile]));
+  const playlists = new Map(people.playlists.all().map((playlist) => [playlist.id, playlist]));
+  const byPlaylist = (person: SavedPerson): Profile | undefined => {
+    const namesakes = namesakesOf(person, people);
+    for (const { id, createdAtMs } of person.playlists) {
+      for (const one of [id, ...namesakes.map((profile) => copiedId(id, profile))]) {
+        const playlist = playlists.get(one) ?? people.playlists.deleted(one);
+        if (playlist?.createdAt === createdAtMs) return playlist.profile;
+      }
+    }
+    return undefined;
+  };
+  const found = new Map<Profile, Recipient>();
+  const taken = new Set<Profile>();
+  for (const person of persons) {
+    const ofAccount = accounts.get(person.fingerprint ?? '');
+    const profile = ofAccount ?? byPlaylist(person);
+    if (profile === undefined || taken.has(profile)) continue;
+    taken.add(profile);
+    const laterNames = profile === person.profile ? person.laterNames : [];
+    found.set(person.profile, {
+      person,
+      profile,
+      name: people.profiles.nameOf(profile),
+      laterNames,
+      isCertain: ofAccount !== undefined,
+    });
+  }
+  return found;
+}
+
+/** On a new installation, a renamed person's account is added again under their current name. That account is theirs if
+ *  it is still empty, or if an earlier restore has given it their first name. */
+async function addedAgain(person: SavedPerson, data: UserData): Promise<NamedProfile | undefined> {
+  const { accounts, profiles } = data.people;
+  const account = accounts.named(currentNameOf(person));
+  if (account?.profile !== comparable(currentNameOf(person)) || account.profile === person.profile) return undefined;
+  if (profiles.isUsed(person.firstName))
+    return profiles.idOf(person.firstName) === account.profile ? account : undefined;
+  for await (const { type } of recordsOf(data, account.profile)) if (type !== 'profile') return undefined;
+  return account;
+}
+
+/** "Anna (backup)". Nobody is likely to be called that, so a second restore can use the same profile again. */
+function spareName(name: string, attempt: number): string {
+  const letters = [...name];
+  const spare = (): string => `${letters.join('').trim()} (backup${attempt > 1 ? ` ${attempt}` : ''})`;
+  while (Math.max(spare().length, comparable(spare()).length) > PROFILE_CHARACTERS_MAX) letters.pop();
+  return spare();
+}
+
+export async function findRecipients({ persons }: Contents, data: UserData): Promise<Recipients> {
+  const { privacy, profiles } = data.people;
+  const recipients = recognised(persons, data.people);
+  const taken = new Set(Array.from(recipients.values(), ({ profile }) => profile));
+  const saved = new Set(persons.map(({ profile }) => profile));
+  for (const person of persons.filter(({ profile }) => !recipients.has(profile))) {
+    const isFree = (profile: Profile): boolean =>
+      !taken.has(profile) && (profile === person.profile || !saved.has(profile));
+    let { firstName: name, laterNames } = person;
+    const account = await addedAgain(person, data);
+    if (account && isFree(account.profile)) [name, laterNames] = [account.profile, namesOf(person)];
+    // Creating a profile under a name that someone took by renaming would take it from them.
+    for (let n = 1; profiles.idOf(name) !== comparable(name) || !isFree(profiles.idOf(name)); n += 1)
+      name = spareName(person.firstName, n);
+    const who = profiles.named(name);
+    const hasPrivateNamesake = namesakesOf(person, data.people).some(
+      (other) => other !== who.profile && privacy.isListeningPrivate(other),
+    );
+    taken.add(who.profile);
+    recipients.set(person.profile, { ...who, person, laterNames, isCertain: false, hasPrivateNamesake });
+  }
+  return recipients;
+}
+
+/** Gives a one-person backup to the profile that someone has named. @throws PeerError BAD_USAGE */
+export function chosenRecipient({ persons, isPersonal }: Contents, name: string, { profiles }: People): Recipients {
+  if (!isPersonal)
+    throw new PeerError('BAD_USAGE', "this backup has everyone's data, so it can't be restored to one profile");
+  const who = profiles.named(name);
+  if (who.profile === PARTY.profile)
+    throw new PeerError('BAD_USAGE', `the name ${who.name} is reserved; choose another`);
+  return new Map(persons.map((person) => [person.profile, { ...who, person, laterNames: [], isCertain: true }]));
+}
+
+/** Whether someone must say who gets a one-person backup. Without accounts, equal names are one person. */
+export const isAmbiguous = ({ person, isCertain }: Recipient, people: People): boolean =>
+  !isCertain &&
+  namesakesOf(person, people).some((profile) => profile !== person.profile || people.accounts.all().length > 0);
+
+/** The existing people who get private data and may be namesakes. One without an account would see it once they have one. */
+export function accountsGettingPrivateData(recipients: Recipients, { accounts, profiles }: People): string[] {
+  if (accounts.all().length === 0) return [];
+  return [...recipients.values()]
+    .filter(({ person, profile, isCertain }) => person.hasPrivateData && !isCertain && profiles.isUsed(profile))
+    .map(({ profile }) => profiles.nameOf(profile));
+}
+
+/** A record as it is stored here. */
+export function reassigned(record: KindRecord, recipients: Recipients): KindRecord {
+  const { profile, name, laterNames, hasPrivateNamesake } = recipients.get(ownerOf(record)) as Recipient;
+  if (record.type === 'profile')
+    return { ...record, name, laterNames, privateListening: hasPrivateNamesake || record.privateListening };
+  return { ...withPeople(record, (other) => recipients.get(other)?.profile), profile };
+}

@@ -1,0 +1,95 @@
+// Restores a backup: checks the file, finds its people and songs here, merges it, and reports the result.
+import type { MergedJson } from '../../../lib/api/recovery.ts';
+import { command } from '../../../lib/command.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import type { MergeTarget, SongTags } from '../../user-data/base/backup.ts';
+import { currentNameOf, readContents } from './contents.ts';
+import type { UserData } from './export.ts';
+import { type BackupFile, decodeBackup } from './file.ts';
+import { Merge, type MergeOptions } from './merge.ts';
+import {
+  accountsGettingPrivateData,
+  chosenRecipient,
+  findRecipients,
+  isAmbiguous,
+  reassigned,
+  type Recipients,
+} from './recipients.ts';
+import type { SongRecord } from './records.ts';
+
+export interface RestoreChoices {
+  /** Who gets a one-person backup. */
+  readonly profile?: string | undefined;
+  /** Return a question, and write nothing, if data may go to a namesake or become public. */
+  readonly ask?: boolean | undefined;
+}
+
+type RestoreOptions = MergeOptions & UserData & RestoreChoices & { readonly canRename: boolean };
+
+/** A song keeps its id as long as its audio is the same. Other encodings are found by their tags. */
+async function findSongs(
+  missing: readonly SongRecord[],
+  { library, match }: MergeOptions,
+): Promise<Pick<MergeTarget<unknown>, 'idOf' | 'unknown'>> {
+  const matches = missing.length > 0 ? await match(missing) : [];
+  const ids = new Map<SongId, SongId>();
+  const unknown = new Map<SongId, SongTags>();
+  for (const [i, song] of missing.entries()) {
+    if (matches[i]) ids.set(song.id, library.recordings.idToStore(matches[i]));
+    else unknown.set(song.id, song);
+  }
+  return { unknown, idOf: (song) => ids.get(song) ?? song };
+}
+
+async function mergeRecords(file: BackupFile, merge: Merge, recipients: Recipients): Promise<void> {
+  for await (const record of decodeBackup(file)) {
+    if (record.type === 'header' || record.type === 'song') continue;
+    if (record.type === 'unknown') merge.skipped.unsupported += 1;
+    else await merge.add(record.type === 'cover' ? record : reassigned(record, recipients));
+  }
+  await merge.flush();
+}
+
+/** @throws PeerError BAD_FILE, BAD_USAGE or EXISTS before anything is written; DISK_FULL */
+export async function restoreBackup(file: BackupFile, options: RestoreOptions): Promise<MergedJson> {
+  const { people, library, profile, ask } = options;
+  const contents = await readContents(file, library);
+  const recipients =
+    profile === undefined ? await findRecipients(contents, options) : chosenRecipient(contents, profile, people);
+  const ambiguous = contents.isPersonal && [...recipients.values()].find((one) => isAmbiguous(one, people));
+  if (ambiguous && !ask) {
+    throw new PeerError(
+      'EXISTS',
+      `this backup belongs to ${currentNameOf(ambiguous.person)}, who shares a current or former name with someone here, so nothing was restored; ` +
+        `name their profile here, or a new one, with: ${command()} restore --backup FILE --profile NAME`,
+    );
+  }
+  const privateAccounts = accountsGettingPrivateData(recipients, people);
+  const exposed = contents.persons.some(({ hasPrivateData }) => hasPrivateData) && people.accounts.all().length === 0;
+  const risk = ambiguous ? 'profile' : exposed ? 'exposed' : privateAccounts.length > 0 ? 'accounts' : null;
+  const question = ask ? risk : null;
+
+  const songs = await findSongs(question ? [] : contents.missing, options);
+  const merge = new Merge({ ...options, ...songs, isRestore: true });
+  if (!question) await mergeRecords(file, merge, recipients);
+  await people.settled();
+  const { added, addedOther, skipped, acknowledged } = merge;
+  const isComplete = !question && songs.unknown.size === 0 && Object.values(skipped).every((count) => count === 0);
+  return {
+    createdAtMs: contents.createdAtMs,
+    added,
+    addedOther,
+    skipped,
+    hadEverything: isComplete && acknowledged === null,
+    unknownSongs: songs.unknown.size,
+    exposed,
+    people: Array.from(recipients.values(), (one) => ({
+      name: currentNameOf(one.person),
+      profile: people.profiles.nameOf(one.profile),
+    })),
+    privateAccounts,
+    question,
+    acknowledged,
+  };
+}

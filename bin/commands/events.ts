@@ -57,8 +57,11 @@ const printJson = (event: EventJson): void => void process.stdout.write(`${JSON.
 async function linesFor(client: Client): Promise<(event: EventJson) => Promise<void>> {
   const colors = colorsFor(process.stdout);
   const names = await EventNames.of(client);
+  const profiles = await client.api('GET /api/profiles');
+  const renamed = new Map<unknown, string>(profiles.filter(({ formerNames }) => formerNames).map(({ id, name }) => [id, name]));
   return async (event) => {
+    const profile = event.kind === 'alias' ? undefined : renamed.get(event['profile']);
     const before = names.read(event);
-    process.stdout.write(`${await eventLine(event, { names, colors, before })}\n`);
+    process.stdout.write(`${await eventLine(profile ? { ...event, profile } : event, { names, colors, before })}\n`);
   };
 }

@@ -277,6 +277,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await asAnna('GET /api/users');
   await asAnna('POST /api/users/app-remove', { body: { user: 'Ben', app: 'Phone' } });
   await asAnna('POST /api/users/password', { body: { user: 'Ben', password } });
+  await asAnna('POST /api/profiles/rename', { body: { from: 'Ben', to: 'Benjamin' } });
   await asAnna('POST /api/users/remove', { body: { user: 'Ben' } });
   await asAnna('POST /api/party', { body: { profile, songs: [song], devices: [device] } });
   await asAnna('POST /api/party/songs', { body: { profile, songs: [other] } });

@@ -115,6 +115,26 @@ const RECOVERY: readonly Mutation[] = [
 
 const PRIVACY: readonly Mutation[] = [
   {
+    name: 'rename-takes-first-name',
+    why: 'A rename takes a name from the person whose data is stored under it.',
+    patches: [
+      {
+        file: 'peer/user-data/base/directory.js',
+        find: 'this.firstNameOf(name) === undefined ? this.#stored().claims.firstTo(name) : name',
+        replace: 'this.#stored().claims.firstTo(name) ?? (this.firstNameOf(name) && name)',
+      },
+    ],
+    trace: { file: 'user-data/renames', claim: 'a rename never gets the data of someone' },
+  },
+  {
+    name: 'new-name-is-public',
+    why: 'Private listening is shown under the name that a person took later.',
+    patches: [
+      { file: 'peer/user-data/viewer.js', find: 'this.#people.profiles.idOf(person)', replace: 'person.toLowerCase()' },
+    ],
+    trace: { file: 'http/renames', claim: 'a renamed account keeps its data' },
+  },
+  {
     name: 'backup-exposes-listening',
     why: 'A restored backup makes private listening public.',
     patches: [

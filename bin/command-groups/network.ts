@@ -2,6 +2,10 @@
 import type { Command } from 'commander';
 import { allOptions, examples } from './shared.ts';
 
+const SELF =
+  'Your profile, whose private data goes along into an open network (default: the one shown by the profile command)';
+const EXPOSE = "Do not ask, and include other people's private data in an open network";
+
 export function declareNetwork(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Network and accounts:');
@@ -26,7 +30,9 @@ export function declareNetwork(program: Command): void {
     .action(async (options) => (await import('../commands/network.ts')).close(all(options)));
   network
     .command('open')
-    .description('Open the network to everyone on the local network, including private playlists and listening')
+    .description('Open the network to everyone on the local network')
+    .option('--profile <name>', SELF)
+    .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network open'))
     .action(async (options) => (await import('../commands/network.ts')).open(all(options)));
@@ -48,6 +54,8 @@ export function declareNetwork(program: Command): void {
   network
     .command('back')
     .description('Switch back to the previous network')
+    .option('--profile <name>', SELF)
+    .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network back'))
     .action(async (options) => (await import('../commands/network.ts')).back(all(options)));
@@ -64,6 +72,14 @@ export function declareNetwork(program: Command): void {
     .description('Join a private network, or merge with another open network')
     .argument('[code-or-id...]', 'Join code, passphrase, or a network ID prefix from network show')
     .option('--bring', 'Permanently copy playlists and likes from the previous network to this one')
+    .option('--profile <name>', "With --bring: copy only this person's data")
+    .option(
+      '--same <name>',
+      'With --bring: this name is the same person in both networks (repeatable)',
+      (name, names: string[] = []) => [...names, name],
+    )
+    .option('--password-stdin', "Read the password of each --same person's account from stdin, one per line")
+    .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
     .addHelpText(
       'after',
@@ -71,6 +87,7 @@ export function declareNetwork(program: Command): void {
         'network join lusab-babad-gutih-tugad-haguz-lusab-babad-gutih-tugad',
         'network join 85cfa209',
         'network join --bring',
+        'network join --bring --profile Anna --same Anna',
       ),
     )
     .action(async (code, options) => (await import('../commands/network.ts')).join(code, all(options)));

@@ -14,6 +14,7 @@ import { userDataCountsText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { program, startLine } from '../program.ts';
 import { handOverLastCopies } from './hand-over.ts';
+import { bringData, type BringOptions, chooseExposure, confirmMerge, type MoveOptions, peopleLines } from './network-people.ts';
 import { makeFirstOwner } from './user.ts';
 
 const MEET_MS = 4_000;
@@ -38,20 +39,28 @@ export async function close({ newKey = false, passphrase, ...options }: NetworkO
 }
 
 /** Machines that are here stay in the closed network until they open it too. */
-export async function open(options: NetworkOptions): Promise<void> {
+export async function open(options: MoveOptions): Promise<void> {
   let others: readonly string[] = [];
   const ask = async (client: Client): Promise<NetworkJson> => {
+    const body = await chooseExposure(client, 'open', options);
     if (!(await client.api('GET /api/network')).open) {
       others = await machinesHere(client);
       await handOverLastCopies(client);
     }
-    return client.api('POST /api/network/open');
+    return client.api('POST /api/network/open', { body });
   };
   const outside = (): string => (others.length > 0 ? `Still in the private network: ${others.join(', ')}. On each of them, run: ${program} network open\n` : '');
   await print(options, ask, (network) => outside() + exposedLine(network) + cameLine(network) + stayedLine(network));
 }
 
-export const back = (options: NetworkOptions): Promise<void> => print(options, (client) => handOverLastCopies(client).then(() => client.api('POST /api/network/back')), (network) => exposedLine(network) + cameLine(network) + stayedLine(network));
+export async function back(options: MoveOptions): Promise<void> {
+  const ask = async (client: Client): Promise<NetworkJson> => {
+    const body = await chooseExposure(client, 'back', options);
+    await handOverLastCopies(client);
+    return client.api('POST /api/network/back', { body });
+  };
+  await print(options, ask, (network) => exposedLine(network) + cameLine(network) + stayedLine(network));
+}
 
 /** `copies N`: on how many machines each song is to be. */
 export async function set(what: string, value: string, { json, ...options }: NetworkOptions): Promise<void> {
@@ -65,15 +74,15 @@ export async function set(what: string, value: string, { json, ...options }: Net
 }
 
 /** Words may come as one argument or as many. */
-export async function join(code: readonly string[], { json, bring = false, ...options }: NetworkOptions & { readonly bring?: boolean }): Promise<void> {
+export async function join(code: readonly string[], { json, bring = false, ...options }: BringOptions & { readonly bring?: boolean }): Promise<void> {
   const asked = code.join(' ').trim();
   if (!asked && !bring) throw new PeerError('BAD_USAGE', `specify a join code: ${program} network join CODE`);
+  if (!bring && (options.profile ?? options.same) !== undefined) throw new PeerError('BAD_USAGE', '--profile and --same need --bring');
   warnAboutPassphrase(asked);
   const client = await Client.local(dataFolder(options));
+  await confirmMerge(client, asked, options);
   if (asked) await handOverLastCopies(client);
-  const network = await client.api('POST /api/network/join', {
-    body: { code: asked || undefined, bring: bring || undefined },
-  });
+  const network = bring ? await bringData(client, asked || undefined, options) : await client.api('POST /api/network/join', { body: { code: asked } });
   if (json) {
     process.stdout.write(`${JSON.stringify(network)}\n`);
     return;
@@ -83,7 +92,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
     return;
   }
   if (!asked) {
-    process.stdout.write(cameLine(network) || 'Nothing to copy from the previous network\n');
+    process.stdout.write((cameLine(network) || 'Nothing to copy from the previous network\n') + peopleLines(network));
     return;
   }
   process.stdout.write(`Joined the ${network.open ? 'open' : 'private'} network ${network.name}\n`);
@@ -95,7 +104,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   );
   // which network this is tells what of this machine belongs to it
   const after = await client.api('GET /api/network');
-  process.stdout.write(after.came || after.songsCame ? cameLine(after) : stayedLine(network));
+  process.stdout.write((after.came || after.songsCame ? cameLine(after) : stayedLine(network)) + peopleLines(network));
 }
 
 function warnAboutPassphrase(text: string): void {
@@ -103,8 +112,10 @@ function warnAboutPassphrase(text: string): void {
   if (warning !== undefined) process.stderr.write(`warning: ${warning}\n`);
 }
 
-const exposedLine = ({ open: isOpen, came }: NetworkJson): string =>
-  isOpen && came ? `Private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
+function exposedLine(network: NetworkJson): string {
+  if (network.leftOut) return `${peopleLines(network)}Everything else is now visible to everyone.\n`;
+  return network.open && network.came ? `Private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
+}
 
 const cameLine = ({ came, songsCame }: NetworkJson): string =>
   (came ? `Copied ${userDataCountsText(came)} from the previous network\n` : '') +

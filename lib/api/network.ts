@@ -1,22 +1,38 @@
 // Closing, opening and joining networks.
 import { QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { wantedCopies } from './copies.ts';
-import { count, id, networkId, OkSchema, peerId, text } from './fields.ts';
+import { count, id, networkId, OkSchema, peerId, personName, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { array, choice, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
 
 export const ApartSchema = array(object({ id, peer: peerId, name: text }), {
   description:
     'Separate networks with the same name and their own user data, each listed with one of its computers. Joining one by its `id` merges it with this network.',
 });
 
-const LanSchema = object({
-  interface: text,
-  subnet: text,
-  router: { ...nullable(text), description: 'Hardware address of the router; null if there is none' },
-  vpn: flag,
-  trusted: { ...flag, description: 'Whether an open network is open to clients and new computers here' },
-});
+const LanSchema = object(
+  {
+    interface: text,
+    subnet: text,
+    router: {
+      ...nullable(text),
+      description: 'Hardware address of the router; null if there is none, or if it is unreadable',
+    },
+    vpn: flag,
+    trusted: { ...flag, description: 'Whether an open network is open to clients and new computers here' },
+  },
+  {
+    identifiedBy: {
+      ...oneOf(['hardware', 'upnp', 'address', 'subnet']),
+      description:
+        "What tells this network from others with the same subnet: the router's hardware address, its UPnP id, only this computer's own address (the router is unidentified), or nothing (there is no router)",
+    },
+    assumed: {
+      ...flag,
+      description: 'Whether it is trusted only because it was the first network with a trusted subnet after an update',
+    },
+  },
+);
 export type LanJson = Infer<typeof LanSchema>;
 
 const JoiningSchema = object({
@@ -65,6 +81,35 @@ const made = object({
   people: count,
 });
 
+const NamesakeSchema = object({
+  name: { ...text, description: "The person's name in the previous network" },
+  newName: { ...text, description: 'Their name in this network, unless they are listed in `same`' },
+  namesake: { ...text, description: 'The person in this network who has or had one of their names' },
+  account: { ...oneOf(['none', 'active', 'removed']), description: "The state of the namesake's account" },
+});
+export type NamesakeJson = Infer<typeof NamesakeSchema>;
+
+const MovePreviewSchema = object({
+  people: array(text, { description: 'The people whom `bring` copies, or the names that both sides of a merge have' }),
+  othersPrivate: array(text, { description: 'The people whose private data `exposeOthers` would make visible' }),
+  namesakes: array(NamesakeSchema),
+  namesKnown: { ...flag, description: "False if the other network's names could not be compared" },
+});
+export type MovePreviewJson = Infer<typeof MovePreviewSchema>;
+
+const exposureChoice = {
+  self: {
+    ...personName,
+    description:
+      'Your profile, whose private data goes along into an open network. An account is always its own profile.',
+  },
+  exposeOthers: {
+    ...flag,
+    description: "Whether other people's private data goes along into an open network too, where anyone can see it",
+  },
+};
+const onlyProfile = { ...personName, description: "With `bring`: copies only this person's data" };
+
 const NetworkSchema = object(
   {
     name: text,
@@ -85,6 +130,8 @@ const NetworkSchema = object(
       ...made,
       description: 'User data left in the network that this computer has just left. Join with `bring` to copy it.',
     },
+    namesakes: array(NamesakeSchema, { description: 'People whom `bring` has just kept apart from a namesake' }),
+    leftOut: array(text, { description: 'People whose private data has just been left in the private network' }),
     songsCame: { ...count, description: 'Songs without an original file whose copies `bring` carried over' },
     songsStayed: {
       ...count,
@@ -105,6 +152,24 @@ export const networkRoutes = {
     summary: 'Show the network and its join code',
     audience: 'owner',
     response: NetworkSchema,
+  },
+  'GET /api/network/preview': {
+    summary: 'Show whose data a change of networks would affect',
+    audience: 'owner',
+    query: input(
+      {
+        action: {
+          ...choice(['open', 'back', 'bring', 'merge']),
+          description: 'To preview `bring`, first join without it',
+        },
+      },
+      {
+        id: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'With `merge`: a prefix of an ID in `apart`' }),
+        self: exposureChoice.self,
+        profile: onlyProfile,
+      },
+    ),
+    response: MovePreviewSchema,
   },
   'POST /api/network/close': {
     summary: 'Make the network private. Computers then need the join code to join.',
@@ -129,11 +194,13 @@ export const networkRoutes = {
   'POST /api/network/open': {
     summary: 'Switch to the open network with the same name',
     audience: 'owner',
+    body: input({}, exposureChoice),
     response: NetworkSchema,
   },
   'POST /api/network/back': {
     summary: "Switch back to this computer's previous network",
     audience: 'owner',
+    body: input({}, exposureChoice),
     response: NetworkSchema,
   },
   'POST /api/network/join': {
@@ -152,6 +219,13 @@ export const networkRoutes = {
           ...flag,
           description: 'Whether to copy user data from the previous network into this one. The copy is permanent.',
         },
+        profile: onlyProfile,
+        same: array(input({ name: personName }, { password: string({ maxLength: 1_000 }) }), {
+          maxItems: 100,
+          description:
+            "With `bring`: people who are the same as their namesakes here. A namesake with an account must consent, with that account's password or by making this request.",
+        }),
+        ...exposureChoice,
       },
     ),
     response: NetworkSchema,

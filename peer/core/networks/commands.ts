@@ -3,19 +3,32 @@
 // `close` gives the house another key, so everything goes along. `open` takes everything along only if this machine
 // knows that both keys belong to one house: it closed the network itself, or found its own former state here. A machine
 // that joined by a code may be a guest. So `open` takes nothing from there into a network that everybody on the LAN can
-// read. Accounts never go there, nor to another house (former-networks.ts).
-import type { NetworkJson } from '../../../lib/api/network.ts';
+// read. Accounts never go there, nor to another house (former.ts).
+import type { MovePreviewJson, NetworkJson } from '../../../lib/api/network.ts';
 import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { PASSPHRASE_CHARACTERS_MIN } from '../../../lib/limits.ts';
 import type { TrustedLans } from '../../transport/trusted-lans.ts';
+import type { People } from '../../user-data/user-data.ts';
+import type { SamePerson } from '../settings/pending-migrations.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { CurrentNetwork } from './current.ts';
 import { exposureOf } from './exposure.ts';
+import { firstSync } from './first-sync.ts';
 import type { FormerNetworks } from './former.ts';
 import type { LeftBehind } from './left-behind.ts';
 import { type NetworkMigration, hashOf } from './migration.ts';
+import { planArrivals } from './people/arrivals.ts';
+import {
+  confirmSame,
+  exposedBy,
+  type ExposureRequest,
+  namesakesAmong,
+  othersWithPrivateData,
+  personIn,
+  type SameRequest,
+} from './people/choices.ts';
 
 export interface NetworkApiOptions {
   readonly settings: Settings;
@@ -27,11 +40,25 @@ export interface NetworkApiOptions {
   readonly nameOf: (peer: PeerId) => string;
 }
 
+export interface JoinRequest extends ExposureRequest {
+  /** Copies the user data of the previous network, which keeps it too. */
+  readonly bring?: boolean | undefined;
+  /** Copies only this person's data. */
+  readonly profile?: string | undefined;
+  readonly same?: readonly SameRequest[] | undefined;
+}
+
+const NOBODY: MovePreviewJson = { people: [], othersPrivate: [], namesakes: [], namesKnown: true };
+
 /** The beginning of a network id: as many digits as people are shown, or more. */
 const NETWORK_ID_START = /^[0-9a-f]{8,32}$/;
 
+const leftOut = (names: readonly string[], { exposeOthers }: ExposureRequest): Pick<NetworkJson, 'leftOut'> =>
+  exposeOthers || names.length === 0 ? {} : { leftOut: names };
+
 export class NetworkApi {
   readonly #options: NetworkApiOptions;
+  #switchedAt = performance.now();
 
   constructor(options: NetworkApiOptions) {
     this.#options = options;
@@ -70,55 +97,145 @@ export class NetworkApi {
     return this.#change(closed, { along: true });
   }
 
-  async open(): Promise<NetworkJson> {
+  async open(request: ExposureRequest = {}): Promise<NetworkJson> {
     const { current } = this.#options;
     if (current.key.open) return this.show();
-    return this.#change(openNetwork(current.key.name), { along: false });
+    return this.#change(openNetwork(current.key.name), { ...request, along: false });
   }
 
   /** Joins another network.
    *  @param code of a closed network, or the id of a separate network nearby. Without a code this machine stays where
    *  it is, which makes sense together with `bring`
-   *  @param options.bring copies what people made in the former network, which keeps it too
-   *  @throws PeerError BAD_CODE, BAD_USAGE, NOT_FOUND */
-  async join(code: string | undefined, { bring = false } = {}): Promise<NetworkJson> {
-    const { current, settings } = this.#options;
+   *  @throws PeerError BAD_CODE, BAD_USAGE, FORBIDDEN, NOT_FOUND */
+  async join(code: string | undefined, request: JoinRequest = {}): Promise<NetworkJson> {
+    const { current, settings, migration } = this.#options;
+    const { bring, profile } = request;
     const other = code === undefined ? undefined : await this.#apart(code);
     if (other !== undefined) {
-      await (await current.session()).otherNetworks.unite(other);
+      if (profile !== undefined)
+        throw new PeerError(
+          'BAD_USAGE',
+          "merging two networks shares everyone's data, so it cannot be limited to one profile",
+        );
+      await (await current.session()).merging.merge(other);
       return { ...(await this.show()), united: true };
     }
-    const shown =
-      code === undefined
-        ? await this.show()
-        : await this.#change(await networkFromText(code, { name: current.key.name }), { along: false });
+    const network = code === undefined ? current.key : await networkFromText(code, { name: current.key.name });
+    // A mistyped name must not leave the computer in the other network.
+    if (profile !== undefined && hashOf(network) !== hashOf(current.key)) personIn(await this.#people(), profile);
+    const shown = code === undefined ? await this.show() : await this.#change(network, { ...request, along: false });
     const from = settings.networkBefore;
     if (!bring || from === undefined) return shown;
-    await current.takeAlong([{ from: hashOf(from), to: hashOf(current.key), copy: true }]);
-    return { ...(await this.show()), ...(await this.#accountsIn(hashOf(from))) };
+    if (code === undefined) migration.came = undefined;
+    return this.#bring(from, request);
+  }
+
+  async #bring(from: Network, request: JoinRequest): Promise<NetworkJson> {
+    const { source, target, arrivals, move, othersPrivate } = await this.#planBringing(from, request);
+    const same: SamePerson[] = [];
+    for (const wanted of request.same ?? []) {
+      const profile = personIn(source.people, wanted.name);
+      const pair = await confirmSame(
+        wanted,
+        arrivals.find((one) => one.from.profile === profile),
+        target.people,
+      );
+      if (pair) same.push(pair);
+    }
+    const separate = arrivals.filter((one) => !same.some((pair) => pair.from === one.from.profile));
+    const namesakes = namesakesAmong(separate, target.people);
+    await this.#options.current.takeAlong([{ ...move, same }]);
+    return {
+      ...(await this.show()),
+      ...(await this.#accountsIn(move.from)),
+      ...(namesakes.length > 0 && { namesakes }),
+      ...leftOut(othersPrivate, request),
+    };
+  }
+
+  async #planBringing(from: Network, request: JoinRequest) {
+    const { current, former, migration } = this.#options;
+    const to = current.key;
+    const isSynced = await firstSync(() => current.session(), this.#switchedAt);
+    await migration.settled();
+    const source = await former.read(hashOf(from));
+    const target = await current.session();
+    if (hashOf(target.network) !== hashOf(to))
+      throw new PeerError('BUSY', 'nothing was copied, because this computer has switched networks again');
+    await target.people.settled();
+    const only = request.profile === undefined ? undefined : personIn(source.people, request.profile);
+    // Computers that came along from the previous network know no more about this one than we do.
+    const { origins, self } = target.replica;
+    const namesKnown = isSynced && [...origins.keys()].some((peer) => peer !== self && !source.others.has(peer));
+    const isExposing = to.open && !from.open && only === undefined;
+    const exposed = isExposing ? exposedBy(request, source.people) : 'everyone';
+    const move = { from: hashOf(from), to: hashOf(to), copy: true, only, namesKnown, ...(to.open && { exposed }) };
+    const othersPrivate = isExposing ? othersWithPrivateData(request, source.people) : [];
+    return { source, target, move, othersPrivate, arrivals: await planArrivals({ source, target }, move) };
+  }
+
+  /** Whom `join` with `bring` would affect in the current network. @throws PeerError NOT_FOUND */
+  async previewBringing(request: JoinRequest): Promise<MovePreviewJson> {
+    const from = this.#options.settings.networkBefore;
+    if (from === undefined) return NOBODY;
+    const { target, arrivals, move, othersPrivate } = await this.#planBringing(from, request);
+    const namesakes = namesakesAmong(arrivals, target.people);
+    return { people: arrivals.map((one) => one.from.name), othersPrivate, namesakes, namesKnown: move.namesKnown };
+  }
+
+  async previewSwitch(action: 'open' | 'back', request: ExposureRequest): Promise<MovePreviewJson> {
+    const { current, settings } = this.#options;
+    const network = action === 'open' ? openNetwork(current.key.name) : settings.networkBefore;
+    if (network === undefined || !this.#wouldExpose(network)) return NOBODY;
+    return { ...NOBODY, othersPrivate: othersWithPrivateData(request, await this.#people()) };
+  }
+
+  /** @throws PeerError BAD_USAGE, NOT_FOUND */
+  async previewMerge(id: string): Promise<MovePreviewJson> {
+    const other = await this.#apart(id);
+    if (other === undefined) return NOBODY;
+    const names = await (await this.#options.current.session()).merging.sharedNames(other);
+    return { ...NOBODY, people: names ?? [], namesKnown: names !== undefined };
+  }
+
+  #wouldExpose(network: Network): boolean {
+    const { current, settings } = this.#options;
+    return network.open && !current.key.open && settings.areOneHouse(hashOf(current.key), hashOf(network));
+  }
+
+  async #people(): Promise<People> {
+    const { people } = await this.#options.current.session();
+    await people.settled();
+    return people;
   }
 
   /** Returns to the network that this machine was in before. @throws PeerError NOT_FOUND */
-  async back(): Promise<NetworkJson> {
+  async back(request: ExposureRequest = {}): Promise<NetworkJson> {
     const before = this.#options.settings.networkBefore;
     if (before === undefined) throw new PeerError('NOT_FOUND', 'this computer has no previous network');
-    return this.#change(before, { along: false });
+    return this.#change(before, { ...request, along: false });
   }
 
   /** Changes the network. @param how.along takes everything along; otherwise that happens only if both keys are known
    *  to belong to one house */
-  async #change(network: Network, how: { readonly along: boolean }): Promise<NetworkJson> {
+  async #change(network: Network, how: ExposureRequest & { readonly along: boolean }): Promise<NetworkJson> {
     const { current, settings, former, migration, leftBehind } = this.#options;
     migration.came = undefined;
     migration.songsCame = 0;
     const [from, to] = [hashOf(current.key), hashOf(network)];
     if (from === to) return this.show();
     const along = how.along || settings.areOneHouse(from, to);
-    await current.change(network, { along });
+    const people = this.#wouldExpose(network) ? await this.#people() : undefined;
+    await current.change(network, { along, exposed: people && exposedBy(how, people) });
+    this.#switchedAt = performance.now();
     const stayed = along ? undefined : await former.made(from);
     const songs = along ? [] : await leftBehind.toBring({ from, to });
     const songsStayed = new Set(songs.map(({ description }) => description.payload)).size;
-    const behind = { ...(stayed && { stayed }), ...(songsStayed > 0 && { songsStayed }) };
+    const behind = {
+      ...(stayed && { stayed }),
+      ...(songsStayed > 0 && { songsStayed }),
+      ...(people && leftOut(othersWithPrivateData(how, people), how)),
+    };
     return { ...(await this.show()), ...behind, ...(await this.#accountsIn(from)) };
   }
 

@@ -5,7 +5,7 @@ import type { Log } from '../../../lib/log.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
-import type { NetworkMove } from '../settings/pending-migrations.ts';
+import type { Exposed, NetworkMove } from '../settings/pending-migrations.ts';
 import type { Session } from '../session/session.ts';
 import type { Settings } from '../settings/settings.ts';
 
@@ -16,6 +16,8 @@ export const RETRY_MAX_MS: Millis = 60_000;
 /** `along`: the network has another key, and everything goes along. Who joins others' network leaves it behind. */
 export interface NetworkChange {
   readonly along: boolean;
+  /** Whose private data goes along into an open network. Default: nobody's. */
+  readonly exposed?: Exposed | undefined;
 }
 
 export interface CurrentNetworkOptions {
@@ -117,7 +119,7 @@ export class CurrentNetwork {
     const before = this.#network;
     if (!how.along) await (await this.#session?.catch(() => undefined))?.prepareToLeave();
     try {
-      await settings.saveNetwork(network, how.along ? before : undefined);
+      await settings.saveNetwork(network, how.along ? before : undefined, how.exposed);
     } catch (cause) {
       throw new PeerError('DISK_FULL', `cannot switch networks because the change could not be saved (${messageOf(cause)})`, { cause });
     }

@@ -6,29 +6,30 @@
 //   cannot be taken back from the network that receives it.
 // - Accounts pass between closed networks of one house only. Everybody on the LAN reads and writes the registers of an
 //   open network. So password hashes stay out of it, and nobody makes an account there that counts when it is closed.
+// - Private data only goes into an open network if a person chose that. people/transfer.ts has the rules.
 //
 // Merging and copying happen between two sessions. A session that began earlier would show other machines one on which
 // nobody ever made anything.
-import { decodeCopy, parseDescriptionKey } from '../../../lib/music/song.ts';
-import { forgottenPeer, HERE_KEY } from '../../../lib/protocol/forget.ts';
-import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
-import { UNREADABLE_FOLDERS_KEY, UNREADABLE_PREFIX } from '../../../lib/protocol/unreadable.ts';
-import { type EpochId, type FileId, type NetworkId, type PeerId, randomEpochId } from '../../../lib/ids.ts';
-import { kindOf, uniteKey } from '../../../lib/protocol/kinds.ts';
-import { type Operation, retold } from '../../../lib/protocol/operation.ts';
+import type { NetworkId, PeerId } from '../../../lib/ids.ts';
+import { uniteKey } from '../../../lib/protocol/kinds.ts';
 import { seededRandom } from '../../../lib/random.ts';
 import type { Clock } from '../../../lib/time.ts';
-import { EMPTY_VECTOR, type Vector } from '../../../lib/protocol/vector.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';
 import { exchangeStates, keysWithState, stateOf } from '../../../storage/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
-import { hasUserData, type UserDataCounts, countUserDataIn } from './user-data-counts.ts';
+import { hasUserData, type UserDataCounts, countUserData } from './user-data-counts.ts';
 import { USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
 import { Summaries } from '../../user-data/summaries.ts';
 import { Replica } from '../../replication/replica.ts';
 import { TRUE } from '../../replication/replication.ts';
 import { pullBeside } from '../../replication/sync.ts';
+import type { Exposed, NetworkMove } from '../settings/pending-migrations.ts';
+import { planArrivals } from './people/arrivals.ts';
+import { type NetworkData, readPeople } from './people/stored-people.ts';
+import { keepStrictest, privacySettingsIn } from './people/strictest.ts';
+import { Transfer } from './people/transfer.ts';
+import { type BroughtSongs, retell } from './retell.ts';
 
 export interface FormerNetworksOptions {
   readonly database: Database;
@@ -63,19 +64,23 @@ export class FormerNetworks {
   /** Merges the state under `from` into the one under `to`. A repeated call finds nothing to do.
    *  @param open hash of the open key of this name
    *  @returns what people had made under `from` */
-  async merge({ from, to }: Move, { open }: { readonly open: string }): Promise<UserDataCounts> {
-    if ((from === open || to === open) && (await this.#hasAccounts(from)))
-      return this.#mergeWithoutAccounts({ from, to }, { open });
+  async merge(move: NetworkMove, { open }: { readonly open: string | undefined }): Promise<UserDataCounts> {
+    const { from, to, exposed = [] } = move;
+    if (to === open && ((await this.#hasAccounts(from)) || (await this.#hasRestrictions(from))))
+      return this.#mergeWithoutAccounts(move, { exposed, keepsSource: true });
+    if (from === open && (await this.#hasAccounts(from)))
+      return this.#mergeWithoutAccounts(move, { exposed: 'everyone', keepsSource: false });
     const states = [await this.#open(from), await this.#open(to)] as const;
     let [there, here] = states;
     try {
-      const made = await countUserDataIn({ store: there.store, summaries: summariesOf(there) });
+      const made = countUserData((await dataOf(there)).people);
       // the smaller state goes into the larger one; mostly the new key has no state yet
       if (weightOf(there) > weightOf(here)) {
         await exchangeStates(this.#options.database, from, to);
         [there, here] = [here, there];
       }
       if (there.replica.origins.size > 0) {
+        await keepStrictest(here.replica, await privacySettingsIn(here.store), await privacySettingsIn(there.store));
         await unite(here.replica, there.replica);
         await there.replica.close();
         await there.store.clear();
@@ -88,31 +93,49 @@ export class FormerNetworks {
 
   /** Copies what people made from another house's network. Settings stay there, since each house has its own.
    *  @returns how much people had made there; undefined when none of it was new */
-  async copy({ from, to }: Move, songs?: BroughtSongs): Promise<UserDataCounts | undefined> {
-    const { store: there } = await this.#look(from);
+  async copy(move: NetworkMove, songs?: BroughtSongs): Promise<UserDataCounts | undefined> {
+    const { from, to, only, exposed = 'everyone' } = move;
+    const source = await this.read(from);
     const here = await this.#open(to);
     try {
-      const isNew = await retell(there, here, { except: new Set(['setting', ...ACCOUNT_KINDS]), songs });
-      return isNew ? await countUserDataIn({ store: there }) : undefined;
+      const target = await dataOf(here);
+      const arrivals = await planArrivals({ source, target }, move);
+      const transfer = await Transfer.prepare({
+        source,
+        exposed,
+        household: { people: target.people, arrivals, only },
+      });
+      // This comes first, so that a copy that is repeated after a kill recognises the same people.
+      const introductions = arrivals.flatMap(({ introduction }) => introduction ?? []);
+      if (introductions.length > 0) await here.replica.write(introductions);
+      const isNew = await retell((await this.#look(from)).store, here, { transfer, songs });
+      return isNew ? countUserData(source.people, transfer) : undefined;
     } finally {
       await here.replica.close();
     }
   }
 
-  /** Merges what people made, except their accounts. These stay in a closed network, for its next key or the way back,
-   *  and vanish from an open one. Machines announce their songs again, but one that is lost never will, so the
+  /** Merges what people made, except accounts and the private data of those who are not `exposed`. These stay in a
+   *  closed network, for its next key or the way back. Accounts vanish from an open one.
+   *
+   *  Machines announce their songs again, but one that is lost never will, so the
    *  descriptions of the songs that are copied here come along. */
-  async #mergeWithoutAccounts({ from, to }: Move, { open }: { readonly open: string }): Promise<UserDataCounts> {
+  async #mergeWithoutAccounts(
+    { from, to }: Move,
+    { exposed, keepsSource }: { readonly exposed: Exposed; readonly keepsSource: boolean },
+  ): Promise<UserDataCounts> {
     const [there, here] = [await this.#open(from), await this.#open(to)];
     const { networks } = there.replica;
     try {
       const [first] = [...networks].sort();
       if (here.replica.networks.size === 0 && first !== undefined) await here.replica.enter(first);
       if ([...networks].some((id) => !here.replica.networks.has(id))) await uniteIds(here.replica, networks);
-      await retell(there.store, here, { except: ACCOUNT_KINDS, copiedBy: this.#options.self() });
-      const made = await countUserDataIn({ store: there.store, summaries: summariesOf(there) });
+      const source = await dataOf(there);
+      const transfer = await Transfer.prepare({ source, exposed });
+      await retell(there.store, here, { transfer, copiedBy: this.#options.self() });
+      const made = countUserData(source.people, transfer);
       await there.replica.close();
-      if (from === open) await there.store.clear();
+      if (!keepsSource) await there.store.clear();
       return made;
     } finally {
       await Promise.all([there, here].map(({ replica }) => replica.close()));
@@ -123,6 +146,17 @@ export class FormerNetworks {
     const { store } = await this.#look(key);
     for await (const kind of store.kinds()) if (ACCOUNT_KINDS.has(kind)) return true;
     return false;
+  }
+
+  async #hasRestrictions(key: string): Promise<boolean> {
+    const settings = await privacySettingsIn((await this.#look(key)).store);
+    return [...settings.values()].some(({ level }) => level > 0);
+  }
+
+  /** The user data under a key. This writes nothing, so it may run beside a move. */
+  async read(key: string): Promise<NetworkData & Pick<Former, 'others'>> {
+    const { store, others } = await this.#look(key);
+    return { ...(await readPeople({ store })), others };
   }
 
   /** How many accounts lie under a key. */
@@ -148,7 +182,7 @@ export class FormerNetworks {
   async made(key: string): Promise<UserDataCounts | undefined> {
     const state = await this.#open(key);
     try {
-      const made = await countUserDataIn({ store: state.store, summaries: summariesOf(state) });
+      const made = countUserData((await dataOf(state)).people);
       return hasUserData(made) ? made : undefined;
     } finally {
       await state.replica.close();
@@ -231,13 +265,10 @@ export class FormerNetworks {
 
 const ACCOUNT_KINDS: ReadonlySet<string> = new Set(USER_DATA_KINDS.accounts.registers);
 
-const summariesOf = ({ store, replica }: OfflineState): Summaries =>
-  new Summaries({ store, vectors: () => replica.origins });
+const dataOf = ({ store, replica }: OfflineState): Promise<NetworkData> =>
+  readPeople({ store, summaries: new Summaries({ store, vectors: () => replica.origins }) });
 
 const idIn = (key: string): string => key.split('/')[1] ?? '';
-
-const vectorOf = (epoch: EpochId, head: number | undefined): Vector =>
-  head === undefined ? EMPTY_VECTOR : new Map([[epoch, head]]);
 
 function intersects<T>(some: ReadonlySet<T>, others: ReadonlySet<T>): boolean {
   for (const one of some) if (others.has(one)) return true;
@@ -259,88 +290,4 @@ async function unite(here: Replica, there: Replica): Promise<void> {
 
 async function uniteIds(here: Replica, networks: ReadonlySet<NetworkId>): Promise<void> {
   await here.write([...new Set([...here.networks, ...networks])].map((id) => ({ key: uniteKey(id), value: TRUE })));
-}
-
-/** Songs that exist only as copies, with the computers that had their files and have left. */
-export interface BroughtSongs {
-  readonly files: ReadonlySet<FileId | undefined>;
-  readonly owners: ReadonlySet<PeerId | undefined>;
-}
-
-interface Exceptions {
-  /** Kinds that stay where they are. */
-  readonly except: ReadonlySet<string>;
-  /** A machine whose copies of other machines' songs move too. */
-  readonly copiedBy?: PeerId;
-  readonly songs?: BroughtSongs | undefined;
-}
-
-/** Writes what people made in one network into another. Origins and times stay the same. The new epoch claims nothing of
- *  what stays behind, so it may still come later.
- *  @returns whether any of it was new */
-async function retell(
-  there: OperationStore,
-  { store, replica }: OfflineState,
-  exceptions: Exceptions,
-): Promise<boolean> {
-  const epoch = randomEpochId();
-  const heads = new Map<PeerId, number>();
-  for await (const operations of missing(there, store, exceptions)) {
-    for (const origin of new Set(operations.map((operation) => operation.origin))) {
-      const base = vectorOf(epoch, heads.get(origin));
-      const again = retold(
-        operations.filter((operation) => operation.origin === origin),
-        epoch,
-        heads,
-      );
-      await replica.apply({ origin, base, vector: vectorOf(epoch, heads.get(origin)), operations: again }, null);
-    }
-  }
-  return heads.size > 0;
-}
-
-/** The registers that move to another network. */
-async function* portable(store: OperationStore, { copiedBy, songs }: Exceptions): AsyncGenerator<readonly Operation[]> {
-  yield* store.userData();
-  yield* store.deletionRecords();
-  if (songs && songs.files.size > 0) yield* registersOf(songs, store);
-  if (copiedBy === undefined) return;
-  const copied = new Set<FileId | undefined>();
-  for await (const operations of store.registers('copy/'))
-    for (const { origin, value } of operations)
-      if (origin === copiedBy && value) for (const file of decodeCopy(value)) copied.add(file);
-  for await (const operations of store.registers('holding/'))
-    yield operations.filter(({ origin, key }) => origin !== copiedBy && copied.has(parseDescriptionKey(key)?.file));
-  yield* store.registers('forget/');
-  yield* store.registers(`${HERE_KEY}\0`);
-}
-
-/** The descriptions of these songs, and the registers that say that their owners won't return or can't read them. */
-async function* registersOf({ files, owners }: BroughtSongs, store: OperationStore): AsyncGenerator<Operation[]> {
-  for await (const operations of store.registers('holding/'))
-    yield operations.filter(({ origin, key }) => owners.has(origin) && files.has(parseDescriptionKey(key)?.file));
-  for await (const operations of store.registers('forget/'))
-    yield operations.filter(({ key }) => owners.has(forgottenPeer(key)));
-  // The names of folders are not shared with another household.
-  for await (const operations of store.registers(UNREADABLE_PREFIX))
-    yield operations.filter(({ origin, key }) => owners.has(origin) && key !== UNREADABLE_FOLDERS_KEY);
-  for (const key of [HERE_KEY, LEAVING_KEY])
-    for await (const operations of store.registers(`${key}\0`))
-      yield operations.filter(({ origin }) => owners.has(origin));
-}
-
-/** Operations of people that `here` lacks. A register that has something later here is left out. */
-async function* missing(
-  there: OperationStore,
-  here: Pick<OperationStore, 'held'>,
-  exceptions: Exceptions,
-): AsyncGenerator<readonly Operation[]> {
-  const { except } = exceptions;
-  for await (const operations of portable(there, exceptions)) {
-    const held = await here.held(operations);
-    const more = operations.filter(
-      ({ key, lamport }, i) => !except.has(kindOf(key)) && (held[i]?.lamport ?? 0) < lamport,
-    );
-    if (more.length > 0) yield more;
-  }
 }

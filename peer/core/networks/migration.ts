@@ -44,7 +44,10 @@ export class NetworkMigration {
     const { settings, log } = this.#options;
     const here = hashOf(network);
     const before = from && hashOf(from);
-    const open = hashOf(openNetwork(network.name));
+    // A pending move may be from before a start with another network name.
+    const openKeys = [network, from, settings.networkBefore].flatMap((one) =>
+      one ? hashOf(openNetwork(one.name)) : [],
+    );
     // a change of networks may have to be undone: the former network must then find its state in place
     const found = before === undefined || before === here ? await this.ofOneNetwork(network) : [];
     return takeAlong({
@@ -54,7 +57,8 @@ export class NetworkMigration {
         // the cache goes first: once the operations have moved, nothing tells any more whose cache it is
         const isMoved = move.copy === true || (await moveNetworkCache(move, this.#options.caches));
         try {
-          await this.#take(move, { open });
+          const open = move.exposed ? move.to : [move.to, move.from].find((key) => openKeys.includes(key));
+          await this.#take(open === move.to ? { exposed: [], ...move } : move, { open });
           return isMoved;
         } catch (error) {
           if (move.from === before) throw error;
@@ -107,7 +111,7 @@ export class NetworkMigration {
     return made;
   }
 
-  async #take(move: NetworkMove, keys: { readonly open: string }): Promise<void> {
+  async #take(move: NetworkMove, keys: { readonly open: string | undefined }): Promise<void> {
     const { former, log, settings } = this.#options;
     const made = await (move.copy ? this.#bring(move) : former.merge(move, keys));
     if (!move.copy) await settings.saveHouse(move);

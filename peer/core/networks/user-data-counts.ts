@@ -1,6 +1,6 @@
 // Counts user data, for the message that reports a migration to another network.
-import { openPeople, type People, type PeopleOptions } from '../../user-data/user-data.ts';
-import type { PeerId } from '../../../lib/ids.ts';
+import type { People } from '../../user-data/user-data.ts';
+import type { Transfer } from './people/transfer.ts';
 
 export interface UserDataCounts {
   readonly playlists: number;
@@ -17,33 +17,19 @@ const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, n
 export const hasUserData = ({ people: _, ...things }: UserDataCounts): boolean =>
   Object.values(things).some((count) => count > 0);
 
-/** Counts the user data in the store of a former network. */
-export async function countUserDataIn(state: Pick<PeopleOptions, 'store' | 'summaries'>): Promise<UserDataCounts> {
-  let failure: unknown;
-  const people = openPeople({
-    self: '' as PeerId, // only used for writing
-    ...state,
-    knowsSong: () => false,
-    write: () => Promise.reject(new Error('only read')),
-    lamport: () => 0,
-    wall: () => 0,
-    onError: (error) => (failure = error),
-    onChange: () => undefined,
-  });
-  people.load();
-  await people.settled();
-  if (failure !== undefined) throw failure;
-  return countUserData(people);
-}
-
-export function countUserData({ profiles, playlists, stars, ratings, corrections, plays }: People): UserDataCounts {
-  const all = profiles.all().map(({ profile }) => profile);
+/** @param transfer limits the count to what it takes along */
+export function countUserData(people: People, transfer?: Transfer): UserDataCounts {
+  const { profiles, playlists, stars, ratings, corrections, plays, shown } = people;
+  const takes = transfer ?? { takesPerson: () => true, takesListening: () => true, takesPlaylist: () => true };
+  const all = profiles.all().flatMap(({ profile }) => (takes.takesPerson(profile) ? profile : []));
+  const listeners = [...new Set([...all, ...shown.plays.play.keys()])].filter((one) => takes.takesListening(one));
+  const edits = [...corrections.all().values()].map((fields) => [...fields.values()]);
   return {
-    playlists: playlists.all().length,
-    stars: sum(all.map((profile) => stars.count(profile))),
-    ratings: sum(all.map((profile) => ratings.count(profile))),
-    corrections: corrections.all().size,
-    plays: sum(plays.ofAll().values()),
+    playlists: playlists.all().filter(({ id }) => takes.takesPlaylist(id)).length,
+    stars: sum(listeners.map((profile) => stars.count(profile))),
+    ratings: sum(listeners.map((profile) => ratings.count(profile))),
+    corrections: edits.filter((fields) => fields.some(({ by }) => takes.takesPerson(by))).length,
+    plays: sum(listeners.map((profile) => sum(plays.times(profile).values()))),
     people: all.length,
   };
 }

@@ -17,6 +17,7 @@ import { Suggestions } from '../../recommendations/suggestions.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
 import type { Replica } from '../../replication/replica.ts';
+import { Merging } from '../networks/people/merging.ts';
 import { Streaming } from './streaming.ts';
 import { openCopies, type CopyParts } from './copies.ts';
 import { type Diagnostics, openDiagnostics } from './diagnostics.ts';
@@ -36,6 +37,7 @@ export interface Session extends MemberParts, Views, RoleParts, Sync, Diagnostic
   readonly cache: NetworkCache;
   readonly ownRegisters: OwnRegisters;
   readonly suggestions: Suggestions;
+  readonly merging: Merging;
   readonly sharing: Sharing;
   readonly streaming: Streaming;
   readonly verificationOff: FeatureRegister;
@@ -113,6 +115,7 @@ function openParts(context: SessionContext): Session {
     cache,
     ownRegisters,
     suggestions,
+    merging: new Merging(base),
     sharing,
     streaming,
     verificationOff,

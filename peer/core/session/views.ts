@@ -16,6 +16,7 @@ import { Regrouping } from '../../user-data/regrouping.ts';
 import { Summaries } from '../../user-data/summaries.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
 import { recordDeletedPlaylists, recordDeletions } from '../compat/missing-deletion-records.ts';
+import { fromKnownComputers } from '../networks/people/own-clearings.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
 
@@ -112,7 +113,6 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       catalog.refresh(winners);
       people.refresh(winners);
       playlistDeletions.refresh(changes);
-      people.plays.completeClearings(changes).catch(trouble('cannot clear a listening history'));
       recordDeletions(changes, { ...context, catalog }).catch(trouble('cannot record deleted songs'));
     },
     dropped: () => {
@@ -121,6 +121,12 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       people.load();
     },
   });
+  replica.listen(
+    fromKnownComputers(
+      replica,
+      (changes) => void people.plays.completeClearings(changes).catch(trouble('cannot clear a listening history')),
+    ),
+  );
   afterReplica.add(() => playlistDeletions.settled());
   afterReplica.add(() => people.close());
   afterReplica.add(() => catalog.close());

@@ -1,8 +1,28 @@
 // What goes along from one network key to another. It is written down (settings.ts), done before the next session is opened, and struck off
 // when that one is open: a kill between any two, or a disk that fails, leaves nobody's playlists or pins behind.
 import type { Move } from '../../../storage/cache/network-cache.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 
-export interface NetworkMove extends Move {
+/** The people whose private data goes along. */
+export type Exposed = 'everyone' | readonly Profile[];
+
+/** A profile of each household, confirmed to be one person. */
+export interface SamePerson {
+  readonly from: Profile;
+  readonly to: Profile;
+}
+
+export interface BringChoices {
+  /** Copies only this person's data. */
+  readonly only?: Profile | undefined;
+  readonly same?: readonly SamePerson[];
+  /** Whether this computer had synced with the other household, and so knows which names are taken. */
+  readonly namesKnown?: boolean;
+}
+
+export interface NetworkMove extends Move, BringChoices {
+  /** Set for a move into an open network, which its hash doesn't reveal. Releases up to 0.3 didn't set it. */
+  readonly exposed?: Exposed;
   /** Only what people made goes along, and it stays there too: the other network is another house's. */
   readonly copy?: boolean;
 }

@@ -14,7 +14,7 @@ import type { Move } from '../../../storage/cache/network-cache.ts';
 import { rename } from '../../../storage/rename.ts';
 import { readPlainText } from '../../../storage/scanner/tags/plain-text.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
-import type { NetworkMove } from './pending-migrations.ts';
+import type { Exposed, NetworkMove } from './pending-migrations.ts';
 import { type CopySettings, parseSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
 
 const IDENTITY = 'identity.pem';
@@ -142,8 +142,8 @@ export class Settings {
   }
 
   /** @param along the network that becomes this one, written down with it: one without the other would leave everything behind */
-  saveNetwork(network: Network, along?: Network): Promise<void> {
-    return this.#save(this.#changeTo(network, along));
+  saveNetwork(network: Network, along?: Network, exposed?: Exposed): Promise<void> {
+    return this.#save(this.#changeTo(network, along, exposed));
   }
 
   /** As `saveNetwork`, of one that is returned to in any case. Never rejects. */
@@ -191,9 +191,9 @@ export class Settings {
     if (this.#unwritten) await this.#record({});
   }
 
-  #changeTo(network: Network, along: Network | undefined): Stored {
+  #changeTo(network: Network, along: Network | undefined, exposed: Exposed = []): Stored {
     const { name, key, open } = network;
-    const moved = along ? [{ from: hex(networkHash(along)), to: hex(networkHash(network)) }] : [];
+    const moved = along ? [{ from: hex(networkHash(along)), to: hex(networkHash(network)), ...(open && { exposed }) }] : [];
     const stored = { name, key: open ? undefined : Buffer.from(key).toString('hex') };
     const before = this.#stored.network;
     const isOther = before !== undefined && (before.name !== stored.name || before.key !== stored.key);

@@ -1,7 +1,38 @@
 // Routes for closing, opening and joining networks.
 import type { networkRoutes } from '../../../lib/api/network.ts';
-import { PeerError } from '../../../lib/errors.ts';
-import type { Handlers } from '../route.ts';
+import { codeOf, PeerError } from '../../../lib/errors.ts';
+import type { SameRequest } from '../../core/networks/people/choices.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
+import type { Handlers, RouteCall } from '../route.ts';
+
+type Call = Pick<RouteCall<unknown>, 'access' | 'persons' | 'request'>;
+
+async function accountOf({ access, request }: Call): Promise<Account | undefined> {
+  const visitor = await access.visitorOf(request);
+  return visitor.kind === 'person' ? visitor.account : undefined;
+}
+
+/** Someone who is logged in to an account acts as that person. */
+const asCaller = async <Input extends { readonly self?: string | undefined }>(
+  call: Call,
+  input: Input,
+): Promise<Input> => ({
+  ...input,
+  self: (await accountOf(call))?.profile ?? input.self,
+});
+
+/** A password is checked by logging in, which limits guessing. */
+const consentBy =
+  (call: Call, password: string | undefined): SameRequest['hasConsent'] =>
+  async ({ id, name }) => {
+    if (password === undefined) return (await accountOf(call))?.id === id;
+    try {
+      return (await call.persons.logIn(call.request, name, password)).account.id === id;
+    } catch (error) {
+      if (codeOf(error) === 'FORBIDDEN') return false;
+      throw error;
+    }
+  };
 
 export const networkHandlers: Handlers<typeof networkRoutes> = {
   'GET /api/network': ({ core }) => core.network.show(),
@@ -9,13 +40,25 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   'POST /api/network/close': ({ body: { newKey = false, passphrase }, core }) =>
     core.network.close({ newKey, passphrase }),
 
-  'POST /api/network/open': ({ core }) => core.network.open(),
+  'GET /api/network/preview': async (call) => {
+    const { network } = call.core;
+    const { action, id } = call.query;
+    if (action === 'bring') return network.previewBringing(call.query);
+    if (action !== 'merge') return network.previewSwitch(action, await asCaller(call, call.query));
+    if (id === undefined) throw new PeerError('BAD_USAGE', 'the ID of the other network is required');
+    return network.previewMerge(id);
+  },
 
-  'POST /api/network/back': ({ core }) => core.network.back(),
+  'POST /api/network/open': async (call) => call.core.network.open(await asCaller(call, call.body)),
 
-  'POST /api/network/join': ({ body: { code, bring = false }, core }) => {
+  'POST /api/network/back': async (call) => call.core.network.back(await asCaller(call, call.body)),
+
+  'POST /api/network/join': (call) => {
+    const { code, bring, profile } = call.body;
+    const same = call.body.same?.map(({ name, password }) => ({ name, hasConsent: consentBy(call, password) }));
     if (code === undefined && !bring) throw new PeerError('BAD_USAGE', 'a join code is required');
-    return core.network.join(code, { bring });
+    if (!bring && (profile ?? same) !== undefined) throw new PeerError('BAD_USAGE', 'profile and same require bring');
+    return call.core.network.join(code, { ...call.body, same });
   },
 
   'POST /api/network/trust': async ({ body, core }) => {

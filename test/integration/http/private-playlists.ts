@@ -114,8 +114,8 @@ t.test("a removed account's data stays private, and goes to a new account with t
   t.strictSame(await annasSecretsFor(as.Anna), { playlist: false, likes: false }, 'the old login stays invalid');
 });
 
-t.test('opening the network makes private data visible', async (t) => {
+t.test('opening the network can make private data visible', async (t) => {
   t.strictSame(await annasSecretsFor(as.nobody), { playlist: false, likes: false });
-  await peer.core.network.open();
+  await peer.core.network.open({ exposeOthers: true });
   t.strictSame(await annasSecretsFor(as.nobody), { playlist: true, likes: true });
 });

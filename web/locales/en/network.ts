@@ -21,7 +21,7 @@ export const network = {
   openIt: 'Make open',
   openTitle: 'Make your network open?',
   openMore:
-    'Anyone on your Wi-Fi will be able to listen and edit playlists without a password. Private playlists and private listening will be visible to them.',
+    'Anyone on your Wi-Fi will be able to listen and edit playlists without a password. Your own private playlists and private listening will be visible to them.',
   openOthers: (computers: number): string =>
     `You’ll need to do the same on ${plural(computers, { one: 'your other computer', other: `your ${number(computers)} other computers` })}.`,
   join: 'Join another network',
@@ -36,6 +36,28 @@ export const network = {
   empty: 'No other computers were found. Check that they’re online and that you entered the code correctly.',
   stayed: 'Your playlists and likes are still on the previous network.',
   bring: 'Copy them to this network',
+  bringTitle: 'Copy playlists and likes to this network?',
+  bringMore: 'The copy is permanent. The previous network keeps everything too.',
+  bringOpen: 'This network is open, so anyone on your Wi-Fi can see what you copy, even if it’s private.',
+  bringIt: 'Copy',
+  whose: 'Whose data',
+  everyone: 'Everyone',
+  namesake: (name: string, newName: string): string =>
+    `Both networks have the name ${name}. Yours will be copied separately as ${newName}.`,
+  combined: (name: string): string => `The playlists, likes and history of ${name} will be combined.`,
+  samePerson: (name: string): string => `${name} on this network is the same person`,
+  passwordOf: (name: string): string => `Password for ${name} on this network`,
+  noConsent: 'Nothing was copied. Check the password and try again.',
+  namesUnknown:
+    'Names couldn’t be compared with the other computers. People with the same name may end up sharing a profile.',
+  othersPrivate: (names: readonly string[]): string =>
+    `These people have private playlists or private listening: ${names.join(', ')}. Their private data stays in the private network unless you include it.`,
+  exposeOthers: 'Make their private data visible too',
+  leftOut: (names: readonly string[]): string =>
+    `Private data was left in the previous network for: ${names.join(', ')}.`,
+  uniteMore: 'All computers will share everything. This can’t be undone.',
+  sharedNames: (names: readonly string[]): string =>
+    `Both networks have these names: ${names.join(', ')}. People with the same name will share their playlists, likes and history.`,
   brought: 'Playlists and likes copied',
   handingOver: (songs: number): string => `Copying ${common.songs(songs)} to the computers that stay…`,
   back: 'Return to previous network',

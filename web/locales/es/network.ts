@@ -21,7 +21,7 @@ export const network: Texts['network'] = {
   openIt: 'Abrir la red',
   openTitle: '¿Abrir tu red?',
   openMore:
-    'Cualquiera que se conecte a tu wifi podrá escuchar y editar listas sin contraseña. También verá las listas y las escuchas privadas.',
+    'Cualquiera que se conecte a tu wifi podrá escuchar y editar listas sin contraseña. También verá tus listas y tus escuchas privadas.',
   openOthers: (computers) =>
     `Tendrás que hacer lo mismo en ${plural(computers, { one: 'tu otro ordenador', other: `tus otros ${common.computers(computers)}` })}.`,
   join: 'Unirse a otra red',
@@ -35,6 +35,27 @@ export const network: Texts['network'] = {
   empty: 'No se han encontrado más ordenadores. Comprueba que están en línea y que has escrito bien el código.',
   stayed: 'Tus listas y tus «Me gusta» siguen en la red anterior.',
   bring: 'Copiarlos a esta red',
+  bringTitle: '¿Copiar las listas y los «Me gusta» a esta red?',
+  bringMore: 'La copia es permanente. La red anterior también lo conserva todo.',
+  bringOpen: 'Esta red está abierta: cualquiera en tu wifi podrá ver lo que copies, aunque sea privado.',
+  bringIt: 'Copiar',
+  whose: 'Datos de',
+  everyone: 'Todos',
+  namesake: (name, newName) =>
+    `El nombre ${name} existe en las dos redes. El perfil de la tuya se copiará aparte como ${newName}.`,
+  combined: (name) => `Se combinarán las listas, los «Me gusta» y el historial de ${name}.`,
+  samePerson: (name) => `${name} de esta red es la misma persona`,
+  passwordOf: (name) => `Contraseña de ${name} en esta red`,
+  noConsent: 'No se ha copiado nada. Comprueba la contraseña y vuelve a intentarlo.',
+  namesUnknown:
+    'No se han podido comparar los nombres con los otros ordenadores. Quienes se llamen igual podrían acabar compartiendo perfil.',
+  othersPrivate: (names) =>
+    `Estas personas tienen listas o escuchas privadas: ${names.join(', ')}. Sus datos privados se quedan en la red privada a menos que los incluyas.`,
+  exposeOthers: 'Mostrar también sus datos privados',
+  leftOut: (names) => `Se han quedado en la red anterior los datos privados de: ${names.join(', ')}.`,
+  uniteMore: 'Todos los ordenadores lo compartirán todo. No se puede deshacer.',
+  sharedNames: (names) =>
+    `Estos nombres existen en las dos redes: ${names.join(', ')}. Quienes se llamen igual compartirán listas, «Me gusta» e historial.`,
   brought: 'Se han copiado las listas y los «Me gusta»',
   handingOver: (songs) => `Copiando ${common.songs(songs)} a los ordenadores que se quedan…`,
   back: 'Volver a la red anterior',

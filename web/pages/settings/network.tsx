@@ -1,25 +1,15 @@
 // The network of this computer: open or closed, its code, and the way into another one.
 import { useQuery } from '../../api/use-query.ts';
-import { api } from '../../api/client.ts';
-import { changes } from '../../api/live.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { showToast } from '../../components/toast.tsx';
 import { network as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
-import {
-  type Change,
-  change,
-  changed,
-  openMakePrivate,
-  openJoin,
-  openMakeOpen,
-  others,
-} from '../../widgets/accounts/network-sheets.tsx';
+import { type Change, changed, openMakePrivate, openJoin, others } from '../../widgets/accounts/network-sheets.tsx';
+import { goBack, openBring, openMakeOpen, openMerge } from '../../widgets/accounts/move-sheets.tsx';
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
@@ -27,27 +17,23 @@ import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 /** Lists what the latest network change left behind. */
 function Changed({ how, network }: Change) {
   const { isBusy, attempt, fault } = useAttempt();
-  const bring = async (): Promise<void> => {
-    await api('POST /api/network/join', { body: { bring: true } });
-    changed.value = null;
-    showToast(words.brought);
-  };
   const isEmpty = how === 'join' && others() === 0;
   const hasLeft = network.stayed !== undefined;
-  if (!isEmpty && !hasLeft) return null;
+  if (!isEmpty && !hasLeft && !network.leftOut) return null;
   return (
     <div class="setting-note" role="status">
       <p>
-        {words.nowIn(network.name)} {isEmpty && words.empty} {hasLeft && words.stayed}
+        {words.nowIn(network.name)} {isEmpty && words.empty} {hasLeft && words.stayed}{' '}
+        {network.leftOut && words.leftOut(network.leftOut)}
       </p>
       {fault}
       <div class="line wrap">
         {hasLeft && (
-          <Button aria-disabled={isBusy} onClick={() => void attempt(bring)}>
+          <Button aria-disabled={isBusy} onClick={() => void attempt(openBring)}>
             {words.bring}
           </Button>
         )}
-        <Button aria-disabled={isBusy} onClick={() => void attempt(() => change('back'))}>
+        <Button aria-disabled={isBusy} onClick={() => void attempt(goBack)}>
           {words.back}
         </Button>
       </div>
@@ -58,16 +44,11 @@ function Changed({ how, network }: Change) {
 /** Another network of the same name, which did not become one with this by itself. */
 function Apart({ id, name }: { readonly id: string; readonly name: string }) {
   const { isBusy, attempt, fault } = useAttempt();
-  const unite = async (): Promise<void> => {
-    await api('POST /api/network/join', { body: { code: id } });
-    changes.network.value += 1;
-    showToast(words.united);
-  };
   return (
     <div class="setting-note">
       <p>{words.apart(name)}</p>
       {fault}
-      <Button aria-disabled={isBusy} onClick={() => void attempt(unite)}>
+      <Button aria-disabled={isBusy} onClick={() => void attempt(() => openMerge(id))}>
         {words.unite}
       </Button>
     </div>
@@ -76,6 +57,7 @@ function Apart({ id, name }: { readonly id: string; readonly name: string }) {
 
 /** For those who may manage this computer. */
 function Manage() {
+  const { isBusy, attempt, fault } = useAttempt();
   const { value: network, error } = useQuery('GET /api/network', {}, ['network', 'members']).value;
   if (network === undefined) return error === undefined ? null : <LoadError error={error} />;
   return (
@@ -98,13 +80,14 @@ function Manage() {
       {network.apart.map(({ id, name }) => (
         <Apart key={id} id={id} name={name} />
       ))}
+      {fault}
       <div class="line wrap">
         {network.open ? (
           <Button icon="key" onClick={openMakePrivate}>
             {words.close}
           </Button>
         ) : (
-          <Button icon="door" onClick={openMakeOpen}>
+          <Button icon="door" aria-disabled={isBusy} onClick={() => void attempt(openMakeOpen)}>
             {words.openIt}
           </Button>
         )}

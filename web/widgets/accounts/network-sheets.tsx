@@ -56,11 +56,14 @@ export function ChangeSheet({
   title,
   action,
   onSend,
+  reasons,
   children,
 }: {
   readonly title: string;
   readonly action: string;
-  readonly onSend: (typed: string) => Promise<unknown>;
+  readonly onSend: (typed: string, form: FormData) => Promise<unknown>;
+  /** More specific error messages, by code. */
+  readonly reasons?: Readonly<Record<string, string>>;
   readonly children: ComponentChildren;
 }) {
   const { isBusy, attempt, fault } = useAttempt();
@@ -70,8 +73,9 @@ export function ChangeSheet({
         class="setting-form"
         onSubmit={(event) => {
           event.preventDefault();
-          const typed = String(new FormData(event.currentTarget).get('code') ?? '').trim();
-          void attempt(() => onSend(typed), { BAD_CODE: words.badCode });
+          const form = new FormData(event.currentTarget);
+          const typed = String(form.get('code') ?? '').trim();
+          void attempt(() => onSend(typed, form), { BAD_CODE: words.badCode, ...reasons });
         }}
       >
         {children}
@@ -116,14 +120,6 @@ const CloseSheet = () => (
   </ChangeSheet>
 );
 
-const OpenSheet = () => (
-  <ChangeSheet title={words.openTitle} action={words.openIt} onSend={() => change('open').then(closeSheet)}>
-    <p>
-      {words.openMore} {others() > 0 && words.openOthers(others())}
-    </p>
-  </ChangeSheet>
-);
-
 const JoinSheet = () => (
   <ChangeSheet
     title={words.join}
@@ -151,5 +147,4 @@ const JoinSheet = () => (
 );
 
 export const openMakePrivate = (): void => openSheet(<CloseSheet />);
-export const openMakeOpen = (): void => openSheet(<OpenSheet />);
 export const openJoin = (): void => openSheet(<JoinSheet />);

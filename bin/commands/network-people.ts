@@ -1,0 +1,130 @@
+// The questions about people that come before a change of networks. Scripts get the answers that expose the least.
+import type { NamesakeJson, NetworkJson } from '../../lib/api/network.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { comparable, folded } from '../../lib/typed-names.ts';
+import type { Client } from '../client.ts';
+import { confirm } from '../confirm.ts';
+import { Passwords } from '../options/passwords.ts';
+import { profileOf, type ProfileOptions, rememberProfile } from '../options/profile.ts';
+import { printable } from '../output/text.ts';
+import { program } from '../program.ts';
+
+export interface MoveOptions extends ProfileOptions {
+  readonly yes?: boolean;
+}
+
+export interface BringOptions extends MoveOptions {
+  readonly same?: readonly string[];
+  readonly passwordStdin?: boolean;
+}
+
+const NETWORK_ID = /^[0-9a-f]{8,32}$/i;
+
+const mayAsk = ({ yes }: MoveOptions): boolean => process.stdin.isTTY && !yes;
+const listed = (names: readonly string[]): string => printable(names.join(', '));
+const isSameName = (a: string, b: string): boolean => comparable(folded(a)) === comparable(folded(b));
+
+async function ask(question: string): Promise<string> {
+  const terminal = new Passwords({ fromStdin: false });
+  try {
+    return (await terminal.text(question)).trim().toLowerCase();
+  } catch {
+    throw new PeerError('CANCELLED', 'nothing was copied');
+  } finally {
+    terminal.close();
+  }
+}
+
+async function exposesOthers(names: readonly string[], options: MoveOptions): Promise<boolean> {
+  if (!mayAsk(options) || names.length === 0) return options.yes === true;
+  process.stderr.write(
+    `These people have private playlists or private listening: ${listed(names)}\n` +
+      'In an open network, anyone on the local network could see and copy them.\n',
+  );
+  const answer = await ask('Include them (y), leave them out (l), or cancel (n)? [y/l/N] ');
+  if (!/^(y|yes|l|leave.*)$/.test(answer)) throw new PeerError('CANCELLED', 'nothing was changed');
+  return answer.startsWith('y');
+}
+
+/** @throws PeerError CANCELLED */
+export async function chooseExposure(client: Client, action: 'open' | 'back', options: MoveOptions) {
+  const self = profileOf(options);
+  const { othersPrivate } = await client.api('GET /api/network/preview', { query: { action, self } });
+  return { self, exposeOthers: await exposesOthers(othersPrivate, options) };
+}
+
+/** Lists the names that a merge would unite, if `code` is the ID of a network. @throws PeerError CANCELLED */
+export async function confirmMerge(client: Client, code: string, options: MoveOptions): Promise<void> {
+  if (!NETWORK_ID.test(code)) return;
+  const { people, namesKnown } = await client.api('GET /api/network/preview', { query: { action: 'merge', id: code } });
+  if (namesKnown && people.length === 0) return;
+  const names = namesKnown
+    ? `Both networks have these names: ${listed(people)}`
+    : "Couldn't compare names, because the other network is offline or runs an older version.";
+  process.stderr.write(`${names}\nPeople with the same name will share their playlists, likes and history.\n`);
+  await confirm('Merge the networks permanently?', options);
+}
+
+async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOptions) {
+  const names = [...(options.same ?? [])];
+  if (mayAsk(options) && namesakes.length > 0) {
+    process.stderr.write(`Both networks have these names: ${listed(namesakes.map(({ name }) => name))}\n`);
+    for (const { name, newName, namesake, account } of namesakes) {
+      if (account === 'removed' || names.some((one) => isSameName(one, name))) continue;
+      const question = `Is your ${name} the same person as ${namesake} here? If not, they are copied as ${newName}.`;
+      if (/^y(es)?$/.test(await ask(`${printable(question)} [y/N] `))) names.push(name);
+    }
+  }
+  const passwords = new Passwords({ fromStdin: options.passwordStdin === true });
+  try {
+    const same: { name: string; password?: string }[] = [];
+    for (const name of names) {
+      const other = namesakes.find((one) => isSameName(one.name, name) || isSameName(one.namesake, name));
+      if (other?.account !== 'active') same.push({ name });
+      else same.push({ name: other.name, password: await passwords.known(`${other.namesake} in this network`) });
+    }
+    return same;
+  } finally {
+    passwords.close();
+  }
+}
+
+/** Joins without copying first, because only members can learn a household's names. */
+async function askAndBring(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
+  if (code !== undefined) {
+    await client.api('POST /api/network/join', { body: { code } });
+    process.stderr.write('Switched networks. Comparing names before copying…\n');
+  }
+  const who = { self: profileOf(options), profile: options.profile };
+  const preview = await client.api('GET /api/network/preview', { query: { action: 'bring', ...who } });
+  const exposeOthers = await exposesOthers(preview.othersPrivate, options);
+  const same = await chooseSame(preview.namesakes, options);
+  return client.api('POST /api/network/join', { body: { bring: true, ...who, exposeOthers, same } });
+}
+
+export async function bringData(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
+  const { profile, ...defaults } = options;
+  const body = { code, bring: true, profile, self: profileOf(options), exposeOthers: options.yes };
+  // A merge has no questions left, and must be refused before it happens if a profile is given.
+  const hasQuestions = (mayAsk(options) || options.same) && !NETWORK_ID.test(code ?? '');
+  const network = await (hasQuestions
+    ? askAndBring(client, code, options)
+    : client.api('POST /api/network/join', { body }));
+  // Later commands would otherwise act as the namesake.
+  const own = network.namesakes?.find(({ name }) => isSameName(name, profileOf(defaults)));
+  if (own) await rememberProfile(own.newName, options);
+  return network;
+}
+
+export function peopleLines({ namesakes = [], leftOut }: NetworkJson): string {
+  const lines = namesakes.map(({ name, newName, namesake }) =>
+    printable(`Copied ${name} as ${newName}, separately from this network's ${namesake}.`),
+  );
+  if (leftOut) {
+    lines.push(
+      `Left out the private playlists and private listening of: ${listed(leftOut)}`,
+      `They are still stored on this computer. To return to them, run: ${program} network back`,
+    );
+  }
+  return lines.map((line) => `${line}\n`).join('');
+}

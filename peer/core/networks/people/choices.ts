@@ -1,0 +1,70 @@
+// Turns the names that a request gives into the profiles that a move records.
+import type { NamesakeJson } from '../../../../lib/api/network.ts';
+import { PeerError } from '../../../../lib/errors.ts';
+import type { Account } from '../../../user-data/accounts/account.ts';
+import type { Profile } from '../../../user-data/base/profile.ts';
+import type { People } from '../../../user-data/user-data.ts';
+import type { Exposed, SamePerson } from '../../settings/pending-migrations.ts';
+import type { Arrival } from './arrivals.ts';
+import { privateDataOf } from './private-data.ts';
+
+export interface ExposureRequest {
+  /** The person who is asking, whose own private data may go into an open network. */
+  readonly self?: string | undefined;
+  readonly exposeOthers?: boolean | undefined;
+}
+
+export interface SameRequest {
+  readonly name: string;
+  /** Whether the person who has this account has agreed. */
+  readonly hasConsent: (account: Account) => Promise<boolean>;
+}
+
+export function exposedBy({ self, exposeOthers }: ExposureRequest, { profiles }: People): Exposed {
+  if (exposeOthers) return 'everyone';
+  return self === undefined ? [] : [profiles.idOf(self)];
+}
+
+export function othersWithPrivateData({ self = '' }: ExposureRequest, people: People): readonly string[] {
+  const { idOf, nameOf } = people.profiles;
+  return [...privateDataOf(people).owners].flatMap((owner) => (owner === idOf(self) ? [] : nameOf(owner))).sort();
+}
+
+/** @throws PeerError BAD_USAGE, NOT_FOUND */
+export function personIn({ profiles }: People, typed: string): Profile {
+  const { profile, name } = profiles.named(typed);
+  if (profiles.isUsed(name)) return profile;
+  throw new PeerError('NOT_FOUND', `nothing was copied, because the network to copy from has no profile named ${name}`);
+}
+
+export const namesakesAmong = (arrivals: readonly Arrival[], { accounts }: People): NamesakeJson[] =>
+  arrivals.flatMap(({ from, to, namesake }) => {
+    if (namesake === undefined) return [];
+    const account = accounts.named(namesake.name) ? 'active' : accounts.hadAccount(namesake) ? 'removed' : 'none';
+    return { name: from.name, newName: to.name, namesake: namesake.name, account };
+  });
+
+/** Even a person without private data needs the account's consent, because later moves rely on this one.
+ *  @returns undefined if the two are one person already
+ *  @throws PeerError BAD_USAGE, FORBIDDEN */
+export async function confirmSame(
+  { name, hasConsent }: SameRequest,
+  arrival: Arrival | undefined,
+  { accounts, profiles }: People,
+): Promise<SamePerson | undefined> {
+  const refusal = (code: 'BAD_USAGE' | 'FORBIDDEN', why: string): PeerError =>
+    new PeerError(code, `this computer has joined the network, but nothing was copied: ${why}`);
+  if (arrival === undefined) throw refusal('BAD_USAGE', `${name} is not among the people to copy`);
+  const { from, to, isKnown, namesake } = arrival;
+  if (isKnown && profiles.isUsed(name) && profiles.idOf(name) !== to.profile)
+    throw refusal('BAD_USAGE', `${from.name} is already here as ${to.name}, and two profiles cannot be merged`);
+  if (isKnown) return undefined;
+  if (namesake === undefined)
+    throw refusal('BAD_USAGE', `nobody named ${from.name} was found here; check that another computer is online`);
+  const account = accounts.named(namesake.name);
+  if (account === undefined && accounts.hadAccount(namesake))
+    throw refusal('FORBIDDEN', `${namesake.name} no longer has an account here; an owner must add it again first`);
+  if (account && !(await hasConsent(account)))
+    throw refusal('FORBIDDEN', `the password for ${account.name} in this network is missing or wrong`);
+  return { from: from.profile, to: namesake.profile };
+}

@@ -1,0 +1,42 @@
+// Finds what people have made private. Unlike a `Viewer`, this also honours settings that a network without accounts
+// doesn't enforce, because they apply again as soon as it has accounts.
+import type { PlaylistId } from '../../../../lib/ids.ts';
+import type { Profile } from '../../../user-data/base/profile.ts';
+import { detailsOf } from '../../../user-data/playlists/playlist-details.ts';
+import { rulesIn } from '../../../user-data/playlists/playlist-records.ts';
+import { textTest } from '../../../user-data/playlists/smart/fits.ts';
+import { sourcesOf } from '../../../user-data/playlists/smart/sources.ts';
+import type { People } from '../../../user-data/user-data.ts';
+
+export interface PrivateData {
+  /** Includes deleted playlists, and smart playlists that are based on private data. */
+  readonly playlists: ReadonlySet<PlaylistId>;
+  /** The people with private listening or a private playlist. */
+  readonly owners: ReadonlySet<Profile>;
+}
+
+/** Also finds the owner of a deleted playlist, unless an old release deleted it. */
+export const ownerOf = ({ shown: { playlists } }: People, id: PlaylistId): Profile | undefined =>
+  (playlists.playlists.get(id) ?? playlists.lastRecords.get(id))?.profile;
+
+export function privateDataOf(people: People): PrivateData {
+  const { privacy, shown } = people;
+  const stored = shown.playlists;
+  const playlists = new Set(
+    [...stored.visibility.keys()].filter((id) => detailsOf(stored, id).visibility === 'private'),
+  );
+  const named = people.playlists.all().filter(({ id }) => playlists.has(id));
+  for (const [id, record] of [...stored.lastRecords, ...stored.playlists]) {
+    const rules = rulesIn(record);
+    if (rules === null) continue;
+    const { usesListening, playlists: names } = sourcesOf(rules);
+    const usesPrivateList = names
+      .map((name) => textTest('is', name))
+      .some((isMeant) => named.some(({ profile, shownName }) => profile === record.profile && isMeant(shownName)));
+    if (usesPrivateList || (usesListening && privacy.isListeningPrivate(record.profile))) playlists.add(id);
+  }
+  // A restored playlist has a new id, but its songs are still stored under the old one too.
+  for (const id of stored.lastRecords.keys()) if (playlists.has(people.playlists.currentId(id))) playlists.add(id);
+  const listeners = [...shown.privacy.keys()].filter(privacy.isListeningPrivate);
+  return { playlists, owners: new Set([...listeners, ...[...playlists].flatMap((id) => ownerOf(people, id) ?? [])]) };
+}

@@ -1,0 +1,233 @@
+// Decides for each operation whether it goes to another network, and under whose profile. The rule follows from the
+// declaration of its kind (lib/user-data-kinds.ts).
+import { encode } from '../../../../lib/codec.ts';
+import type { PlaylistId } from '../../../../lib/ids.ts';
+import { kindOf } from '../../../../lib/protocol/kinds.ts';
+import type { Operation } from '../../../../lib/protocol/operation.ts';
+import { declarationOf, type KindWith } from '../../../../lib/user-data-kinds.ts';
+import { readable } from '../../../user-data/base/merge.ts';
+import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
+import { parseCorrectionKey } from '../../../user-data/correction.ts';
+import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
+import { REGISTERS } from '../../../user-data/kinds.ts';
+import type { People } from '../../../user-data/user-data.ts';
+import type { Exposed } from '../../settings/pending-migrations.ts';
+import type { Arrival } from './arrivals.ts';
+import { ownerOf, type PrivateData, privateDataOf } from './private-data.ts';
+import type { NetworkData } from './stored-people.ts';
+import { elementsOf, isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
+
+export interface TransferOptions {
+  readonly source: NetworkData;
+  /** Whose private data goes along. */
+  readonly exposed: Exposed;
+  /** Set if the data goes to another household. */
+  readonly household?: {
+    readonly people: People;
+    readonly arrivals: readonly Arrival[];
+    readonly only: Profile | undefined;
+  };
+}
+
+type Rule = (operation: Operation) => Operation | undefined;
+
+const subjectOf = ({ key }: Operation): string => key.split('/')[1] ?? '';
+const isPlay = ({ key }: Operation): boolean => key.startsWith('play/') || key.startsWith('skip/');
+
+/** Replaces one element of a value. */
+function replaced(operation: Operation, index: number, change: (element: unknown) => unknown): Operation {
+  const elements = operation.value && readable(operation.value, elementsOf);
+  if (!elements) return operation;
+  const next = change(elements[index]);
+  return next === elements[index] ? operation : { ...operation, value: encode(elements.toSpliced(index, 1, next)) };
+}
+
+export class Transfer {
+  readonly #options: TransferOptions;
+  readonly #people: People;
+  readonly #private: PrivateData;
+  readonly #settings: PrivacySettings;
+  readonly #arrivals: ReadonlyMap<Profile | undefined, Arrival>;
+  readonly #clearedPlays = new Set<string>();
+  readonly #pictures = new Set<unknown>();
+  /** Whether everyone's data goes along under the same profiles. */
+  readonly #isUnchanged: boolean;
+
+  private constructor(options: TransferOptions, settings: PrivacySettings) {
+    const { arrivals = [], only } = options.household ?? {};
+    this.#options = options;
+    this.#people = options.source.people;
+    this.#private = privateDataOf(this.#people);
+    this.#settings = settings;
+    this.#arrivals = new Map(arrivals.map((arrival) => [arrival.from.profile, arrival]));
+    this.#isUnchanged =
+      only === undefined &&
+      [...this.#private.owners].every((owner) => this.#exposes(owner)) &&
+      arrivals.every(({ from, to }) => from.profile === to.profile);
+    const { shown, corrections } = this.#people;
+    for (const [id, { text }] of shown.playlists.cover) if (this.takesPlaylist(id)) this.#pictures.add(text);
+    for (const fields of corrections.all().values()) {
+      const cover = fields.get('cover');
+      if (cover && this.takesPerson(cover.by)) this.#pictures.add(cover.value);
+    }
+  }
+
+  static async prepare(options: TransferOptions): Promise<Transfer> {
+    const { people, store } = options.source;
+    const transfer = new Transfer(options, await privacySettingsIn(store));
+    // Several computers may have recorded one play, which is cleared if any of those records is.
+    for (const [profile, { clearedAt }] of people.shown.plays.histories) {
+      for (const kind of clearedAt > 0 ? ['play', 'skip'] : []) {
+        for await (const plays of store.registers(`${kind}/${profilePart(profile)}/`))
+          for (const play of plays) if (people.plays.isCleared(play)) transfer.#clearedPlays.add(play.key);
+      }
+    }
+    return transfer;
+  }
+
+  /** The privacy settings that go along, under their new keys. */
+  get settings(): PrivacySettings {
+    return new Map(
+      [...this.#settings.values()].flatMap((setting) => {
+        const winners = setting.winners.flatMap((winner) => this.carry(winner) ?? []);
+        return winners[0] ? [[winners[0].key, { ...setting, winners }]] : [];
+      }),
+    );
+  }
+
+  takesPerson(profile: Profile | undefined): boolean {
+    return profile === (this.#options.household?.only ?? profile);
+  }
+
+  takesListening(profile: Profile): boolean {
+    return this.takesPerson(profile) && (this.#exposes(profile) || !this.#people.privacy.isListeningPrivate(profile));
+  }
+
+  takesPlaylist(id: PlaylistId): boolean {
+    const owner = ownerOf(this.#people, id);
+    if (!this.takesPerson(owner)) return false;
+    if (!this.#private.playlists.has(id)) return true;
+    // A playlist that is there already keeps its owner, who must not get someone else's private songs.
+    return this.#exposes(owner) && this.#newOwnerOf(id) === (owner && this.#newProfile(owner));
+  }
+
+  /** An operation of user data as the other network gets it, or undefined if it stays behind. */
+  carry(operation: Operation): Operation | undefined {
+    if (isPrivacySetting(operation.key)) return this.#setting(operation);
+    const register = kindOf(operation.key);
+    switch (declarationOf(register)?.privacy) {
+      case 'listening':
+        return this.#listening(operation);
+      case 'playlist':
+        return this.#playlist(operation);
+      case 'public':
+        return this.#publicRules[REGISTERS.get(register)?.kind as KindWith<{ privacy: 'public' }>](operation);
+      case undefined:
+        if (register === 'setting') return this.#withinHousehold(operation);
+        if (register === 'picture') return this.#pictures.has(subjectOf(operation)) ? operation : undefined;
+        // A newer version wrote this, and it could be anyone's private data.
+        return this.#isUnchanged ? operation : undefined;
+    }
+  }
+
+  readonly #publicRules: Readonly<Record<KindWith<{ privacy: 'public' }>, Rule>> = {
+    accounts: () => undefined,
+    party: (operation) => this.#withinHousehold(operation),
+    devices: (operation) => (this.takesPerson(undefined) ? operation : undefined),
+    profiles: (operation) => this.#identity(operation),
+    privacy: (operation) => this.#identity(operation),
+    corrections: (operation) => this.#correction(operation),
+  };
+
+  #withinHousehold(operation: Operation): Operation | undefined {
+    return this.#options.household ? undefined : operation;
+  }
+
+  #identity(operation: Operation): Operation | undefined {
+    const arrival = this.#arrivals.get(parseProfilePart(subjectOf(operation)));
+    const isCopied = arrival && arrival.introduction === undefined && kindOf(operation.key) !== 'alias';
+    return isCopied ? operation : this.#withinHousehold(operation);
+  }
+
+  /** Another household only gets restrictions, so that nothing can lift its own or clear its history. */
+  #setting(operation: Operation): Operation | undefined {
+    if (!this.#options.household) return operation;
+    const { key, lamport } = operation;
+    const setting = this.#settings.get(key);
+    if (!setting?.level || setting.lamport !== lamport) return undefined;
+    if (kindOf(key) === 'visibility') return this.#playlist(operation);
+    const profile = parseProfilePart(subjectOf(operation));
+    if (profile === undefined || !this.takesPerson(profile)) return undefined;
+    if (kindOf(key) !== 'history') return this.#rekeyed(operation, profile);
+    const value = encodeHistory({ ...this.#newHistoryOf(profile), counts: false });
+    return this.#rekeyed({ ...operation, value }, profile);
+  }
+
+  #listening(operation: Operation): Operation | undefined {
+    const profile = parseProfilePart(subjectOf(operation));
+    if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
+      return undefined;
+    if (profile === PARTY.profile) return this.#withinHousehold(operation);
+    // A queue holds the name and the songs of the playlist that it was started from.
+    const mayReveal = kindOf(operation.key) === 'session' && this.#private.owners.has(profile);
+    return mayReveal && !this.#exposes(profile) ? undefined : this.#rekeyed(operation, profile);
+  }
+
+  /** Keeps a clearing in the other household from hiding a play that it has never had.
+   *  @param operation a result of `carry` */
+  pastClearing(operation: Operation): Operation {
+    const profile = isPlay(operation) ? parseProfilePart(subjectOf(operation)) : undefined;
+    const history = profile && this.#options.household?.people.plays.historyOf(profile);
+    if (!history?.clearedAt) return operation;
+    const lamport = Math.max(operation.lamport, (clearingOf(history).position.get(operation.origin) ?? 0) + 1);
+    return { ...replaced(operation, 2, () => history.clearedAt), lamport };
+  }
+
+  #playlist(operation: Operation): Operation | undefined {
+    const [register, id, part] = operation.key.split('/') as [string, PlaylistId, string?];
+    if (!this.takesPlaylist(id)) return undefined;
+    if (!this.#options.household) return operation;
+    if (register === 'item') return replaced(operation, 4, this.#credit);
+    if (part === 'when') return replaced(operation, 1, this.#credit);
+    if (register !== 'playlist' && part !== 'playlist') return operation;
+    return replaced(operation, 0, (owner) => this.#newOwnerOf(id) ?? this.#newProfile(owner as Profile));
+  }
+
+  #correction(operation: Operation): Operation | undefined {
+    const corrected = parseCorrectionKey(operation.key);
+    const current = corrected && this.#people.corrections.all().get(corrected.song)?.get(corrected.field);
+    const author = current?.lamport === operation.lamport ? current.by : undefined;
+    return this.takesPerson(author) ? replaced(operation, 1, this.#credit) : undefined;
+  }
+
+  /** Someone who stays behind is not named, because their name may be someone else's there. */
+  readonly #credit = (by: unknown): unknown => {
+    if (typeof by !== 'string') return by;
+    return this.takesPerson(by as Profile) ? this.#newProfile(by as Profile) : null;
+  };
+
+  #rekeyed(operation: Operation, profile: Profile): Operation {
+    const next = this.#newProfile(profile);
+    if (next === profile) return operation;
+    return { ...operation, key: operation.key.split('/').with(1, profilePart(next)).join('/') };
+  }
+
+  #exposes(profile: Profile | undefined): boolean {
+    const { exposed } = this.#options;
+    return exposed === 'everyone' || exposed.some((one) => one === profile);
+  }
+
+  #newProfile(profile: Profile): Profile {
+    return this.#arrivals.get(profile)?.to.profile ?? profile;
+  }
+
+  #newHistoryOf(profile: Profile) {
+    return this.#options.household?.people.plays.historyOf(this.#newProfile(profile)) ?? DEFAULT_HISTORY;
+  }
+
+  #newOwnerOf(id: PlaylistId): Profile | undefined {
+    const { household } = this.#options;
+    const owner = ownerOf(this.#people, id);
+    return (household && ownerOf(household.people, id)) ?? (owner && this.#newProfile(owner));
+  }
+}

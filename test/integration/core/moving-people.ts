@@ -1,0 +1,300 @@
+// Whose data goes where when a computer joins another household, moves out, or opens its network.
+import t, { type Test } from 'tap';
+import { openNetwork } from '../../../lib/crypto/network-key.ts';
+import { type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
+import { hashOf } from '../../../peer/core/networks/migration.ts';
+import type { PeerOptions } from '../../../peer/core/options.ts';
+import { Settings } from '../../../peer/core/settings/settings.ts';
+import type { Peer } from '../../../peer/peer.ts';
+import type { NamedProfile } from '../../../peer/user-data/base/profile.ts';
+import { encodeHistory } from '../../../peer/user-data/history.ts';
+import type { NewPlaylist } from '../../../peer/user-data/playlists/playlist.ts';
+import type { People } from '../../../peer/user-data/user-data.ts';
+import { carryOut } from '../../fixtures/command.ts';
+import { home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+t.jobs = 3;
+
+const PASSWORD = 'seven red boats';
+const NEW_PASSPHRASE = 'a lantern in the kitchen window';
+const PRIVATE = { visibility: 'private' } as const;
+const song = (title: string) => ({ artist: '', title, album: '', durationMs: 0 });
+
+class Computer {
+  peer!: Peer;
+  readonly #t: Test;
+  readonly home: Home;
+
+  constructor(t: Test, folders: Home) {
+    this.#t = t;
+    this.home = folders;
+  }
+
+  get network() {
+    return this.peer.core.network;
+  }
+
+  async start(options: Partial<PeerOptions> = {}): Promise<this> {
+    this.peer = await startPeerOf(this.#t, this.home, { roles: [], ...options });
+    await until(
+      'it has a network',
+      SOON_MS,
+      () => this.network.show(),
+      ({ id }) => id !== '',
+    );
+    return this;
+  }
+
+  code = async () => (await this.network.show()).code as string;
+  run = (args: readonly string[], input = '') =>
+    carryOut({ args: ['network', ...args, '--data', this.home.data], input });
+  as = <T>(name: string, work: (people: People, who: NamedProfile) => T | Promise<T>): Promise<T> =>
+    this.peer.core.people((people) => work(people, people.profiles.named(name)));
+  addAccount = (name: string) =>
+    this.as(name, ({ accounts }) => accounts.add({ name, rank: 'owner', password: PASSWORD }));
+  create = async (owner: string, name: string, more: Partial<NewPlaylist> = {}): Promise<PlaylistId> =>
+    (await this.as(owner, ({ playlists }, who) => playlists.create(who, { name, ...more }))).id;
+  play = (name: string) => this.as(name, ({ plays }, who) => plays.played(who, randomId<SongId>(), { listenedMs: 1 }));
+  clear = (name: string) => this.as(name, ({ plays }, who) => plays.clear(who));
+  setPrivate = (name: string, isPrivate = true) =>
+    this.as(name, ({ privacy }, who) => privacy.setListeningPrivate(who, isPrivate));
+  listening = (name: string) =>
+    this.as(name, ({ plays, privacy }, { profile }) => [plays.of(profile).length, privacy.isListeningPrivate(profile)]);
+  lists = () =>
+    this.peer.core.people(({ playlists }) =>
+      playlists
+        .all()
+        .map(({ owner, name, visibility }) => `${owner}: ${name}${visibility === 'private' ? ' (private)' : ''}`)
+        .sort(),
+    );
+
+  /** Makes this computer's next writes win over those of other households. */
+  async runAhead(): Promise<void> {
+    const { clock } = (await this.peer.core.session()).replica;
+    clock.catchUp(clock.time + 100_000);
+  }
+
+  /** Everything that another computer of the network could read. */
+  async shared(): Promise<string> {
+    const rows: string[] = [];
+    for await (const operations of (await this.peer.core.session()).store.registers(''))
+      rows.push(...operations.map(({ key, value }) => `${key} ${Buffer.from(value ?? []).toString('latin1')}`));
+    return rows.join('\n');
+  }
+
+  async syncsWith(other: Computer): Promise<void> {
+    const digests = () =>
+      Promise.all([this, other].map(async ({ peer }) => (await peer.core.session()).replica.digest));
+    await until('both have the same data', SOON_MS, digests, ([a, b]) => a === b);
+  }
+}
+
+const computer = async (t: Test, options?: Partial<PeerOptions>) => new Computer(t, await home(t)).start(options);
+
+async function household(t: Test, ...names: string[]): Promise<Computer> {
+  const one = await computer(t);
+  await one.network.close({ newKey: false });
+  for (const name of names) await one.addAccount(name);
+  return one;
+}
+
+async function twoAnnas(t: Test) {
+  const [ours, theirs] = [await household(t, 'Anna'), await household(t, 'Anna')];
+  const diary = await ours.create('Anna', 'Diary', { ...PRIVATE, songs: [song('One')] });
+  await ours.setPrivate('Anna');
+  await ours.play('Anna');
+  await theirs.create('Anna', 'Gym');
+  return { ours, theirs, diary, code: await theirs.code() };
+}
+
+/** Everything private of Mum's has the word "secret" in it, or is a play. */
+async function family(t: Test): Promise<Computer> {
+  const one = await household(t, 'Mum', 'Ben');
+  const list = await one.create('Mum', 'secret', { ...PRIVATE, comment: 'secret', songs: [song('secret')] });
+  const deleted = await one.create('Mum', 'old secret', { ...PRIVATE, songs: [song('secret')] });
+  await one.as('Mum', async ({ playlists }, who) => {
+    for (const picture of ['secret 1', 'secret 2']) await playlists.changeCover(list, Buffer.from(picture));
+    await playlists.delete(deleted, who);
+  });
+  await one.create('Mum', 'smart secret', { rules: { all: [{ field: 'playlist', op: 'is', value: 'secret' }] } });
+  await one.setPrivate('Mum');
+  await one.play('Mum');
+  await one.create('Mum', 'Dinner');
+  const own = await one.create('Ben', 'Mine', PRIVATE);
+  await one.as('Ben', ({ playlists }) => playlists.changeCover(own, Buffer.from('his cover')));
+  const keys = [`session/mum/${randomId()}/source`, 'kind-of-a-later-version/mum'];
+  await (await one.peer.core.session()).replica.write(keys.map((key) => ({ key, value: Buffer.from('secret') })));
+  return one;
+}
+const SECRETS = /secret|play\/mum|password\//;
+
+t.test('a namesake is brought under a new name, the same from every computer', async (t) => {
+  const { ours, theirs, diary, code } = await twoAnnas(t);
+  const second = await computer(t, { networkKey: await ours.code() });
+  await second.syncsWith(ours);
+  t.match(await ours.run(['join', code, '--bring']), { code: 0, stdout: /Copied Anna as Anna-2/ });
+  t.match(await ours.run(['join', '--bring']), { code: 0, stdout: /^Nothing to copy/ });
+  await second.create('Anna', 'Later', PRIVATE);
+  await second.network.join(code, { bring: true });
+  await theirs.syncsWith(second);
+  t.strictSame(await theirs.lists(), ['Anna-2: Diary (private)', 'Anna-2: Later (private)', 'Anna: Gym']);
+  t.strictSame(
+    [await theirs.listening('Anna'), await theirs.listening('Anna-2')],
+    [
+      [0, false],
+      [1, true],
+    ],
+  );
+  t.equal(await theirs.as('Anna', ({ playlists }) => playlists.items(diary)[0]?.addedBy), 'Anna-2');
+  t.match(await ours.run(['join', '--bring', '--same', 'Anna']), { code: 2, stderr: /already here as Anna-2/ });
+});
+
+t.test('former names and removed accounts are taken too', async (t) => {
+  const [ours, theirs] = [await household(t, 'Dad', 'Dad-2', 'Jo', 'Sam'), await household(t, 'Joanna', 'Sam')];
+  const { id } = await theirs.addAccount('Dad');
+  await theirs.as('Dad', ({ accounts }) => accounts.remove(id));
+  await theirs.as('Joanna', ({ profiles }, who) => profiles.rename(who, 'Jo'));
+  await ours.as('Sam', ({ profiles }, who) => profiles.rename(who, 'Samuel'));
+  for (const name of ['Dad', 'Dad-2', 'Jo', 'Sam']) await ours.create(name, name);
+  t.match(await ours.run(['join', await theirs.code(), '--bring', '--same', 'Dad']), {
+    code: 1,
+    stderr: /no longer has/,
+  });
+  await ours.network.join(undefined, { bring: true });
+  t.strictSame(await ours.lists(), ['Dad-2: Dad-2', 'Dad-3: Dad', 'Jo-2: Jo', 'Samuel: Sam']);
+});
+
+t.test("the same person needs the account's password, and keeps the strictest settings", async (t) => {
+  const { ours, theirs, code } = await twoAnnas(t);
+  await theirs.runAhead();
+  await theirs.setPrivate('Anna', false);
+  await theirs.play('Anna');
+  await ours.clear('Anna');
+  await ours.play('Anna');
+  // Releases up to 0.3 clear by time.
+  const value = encodeHistory({ counts: true, clearedAt: Date.now(), rest: [] });
+  await (await theirs.peer.core.session()).replica.write([{ key: 'history/anna', value }]);
+  await theirs.play('Anna');
+  const join = ['join', code, '--bring', '--yes', '--same', 'anna', '--password-stdin'];
+  t.match(await ours.run(join, 'not her password\n'), { code: 1, stderr: /nothing was copied/ });
+  t.strictSame(await ours.lists(), ['Anna: Gym']);
+  t.match(await ours.run(join, `${PASSWORD}\n`), { code: 0 });
+  await ours.network.join(undefined, { bring: true });
+  await theirs.syncsWith(ours);
+  t.strictSame(await theirs.lists(), ['Anna: Diary (private)', 'Anna: Gym']);
+  t.strictSame(await theirs.listening('Anna'), [2, true]);
+});
+
+t.test('a namesake who was offline gets nothing private later', async (t) => {
+  const { ours, theirs, code } = await twoAnnas(t);
+  await theirs.peer.stop();
+  await ours.network.join(code, { bring: true });
+  t.strictSame(await ours.lists(), ['Anna: Diary (private)']);
+  await theirs.start();
+  await theirs.syncsWith(ours);
+  t.strictSame(await theirs.lists(), ['Anna-2: Diary (private)', 'Anna: Gym']);
+  t.strictSame(await theirs.listening('Anna'), [0, false]);
+});
+
+t.test('a child moves out with only their own data, and comes home as the same person', async (t) => {
+  const parents = await family(t);
+  const before = await parents.lists();
+  const laptop = await computer(t, { networkKey: await parents.code() });
+  await laptop.syncsWith(parents);
+  t.match(await laptop.run(['join', NEW_PASSPHRASE, '--bring', '--profile', 'Bne']), { code: 4 });
+  t.equal(await laptop.code(), await parents.code());
+  const { stdout } = await laptop.run(['join', NEW_PASSPHRASE, '--bring', '--profile', 'Ben', '--json']);
+  t.match(JSON.parse(stdout), { came: { playlists: 1, plays: 0, people: 1 } });
+  t.notMatch(await laptop.shared(), /secret|mum|Dinner/);
+  t.match(await laptop.shared(), 'his cover');
+  const { profile } = await laptop.addAccount('Ben');
+  const [mine] = await laptop.as('Ben', ({ playlists }) => playlists.all(profile));
+  await laptop.as('Ben', ({ playlists }) => playlists.changeDetails(mine?.id as PlaylistId, { visibility: 'visible' }));
+  await laptop.create('Ben', 'Away', PRIVATE);
+  await laptop.network.join(await parents.code(), { bring: true });
+  await parents.syncsWith(laptop);
+  t.strictSame(await parents.lists(), ['Ben: Away (private)', ...before]);
+});
+
+t.test("opening leaves other people's private data out, and it returns", async (t) => {
+  const one = await family(t);
+  const before = await one.lists();
+  t.match(await one.run(['open', '--profile', 'Ben']), { code: 0, stdout: /Left out .*: Mum\n/ });
+  t.strictSame(await one.lists(), ['Ben: Mine (private)', 'Mum: Dinner']);
+  t.notMatch(await one.shared(), SECRETS);
+  t.match(await one.run(['join', '--bring']), { code: 0 });
+  t.notMatch(await one.shared(), SECRETS, 'also with --bring');
+  await one.setPrivate('Mum', false);
+  await one.network.back();
+  t.strictSame([await one.lists(), await one.listening('Mum')], [before, [1, true]]);
+
+  await one.setPrivate('Mum', false);
+  t.match(await one.run(['back']), { code: 0 });
+  t.notMatch(await one.shared(), 'session/mum', 'a queue may show a private playlist');
+  await one.network.close({ newKey: false });
+  t.strictSame(await one.lists(), before);
+  t.match(JSON.parse((await one.run(['open', '--yes', '--json'])).stdout), { open: true, leftOut: undefined });
+  t.strictSame(await one.lists(), before);
+});
+
+t.test('private data stays out of an open network even before there are accounts', async (t) => {
+  const one = await household(t);
+  await one.create('Mum', 'secret', PRIVATE);
+  t.match(await one.network.open(), { leftOut: ['Mum'] });
+  t.notMatch(await one.shared(), SECRETS);
+});
+
+t.test('a move that a kill interrupted exposes nothing, whichever network the next start names', async (t) => {
+  for (const copy of [false, true]) {
+    const one = await family(t);
+    const { network } = await one.peer.core.session();
+    await one.peer.stop();
+    const settings = await Settings.open(one.home.data);
+    const open = openNetwork(networkOf(t));
+    await settings.saveNetwork(open);
+    await settings.addMoves([{ from: hashOf(network), to: hashOf(open), copy }]);
+    await one.start({ network: `${networkOf(t)}b` });
+    await one.peer.stop();
+    await one.start();
+    t.strictSame(await one.lists(), ['Mum: Dinner']);
+    t.notMatch(await one.shared(), SECRETS);
+    await one.peer.stop();
+  }
+});
+
+t.test('merging open networks lists equal names, and neither side overrides the other', async (t) => {
+  const theirs = await computer(t);
+  await theirs.create('Anna', 'Gym');
+  await theirs.setPrivate('Anna');
+  await theirs.play('Anna');
+  await theirs.peer.stop();
+  const ours = await computer(t);
+  await ours.create('Ben', 'Road');
+  await ours.runAhead();
+  await ours.setPrivate('Anna', false);
+  await ours.play('Anna');
+  await ours.clear('Anna');
+  await theirs.start();
+  const { value } = await until(
+    'they meet',
+    SOON_MS,
+    () => ours.network.show(),
+    ({ apart }) => apart.length > 0,
+  );
+  t.match(await ours.run(['join', value.apart[0]?.id ?? '']), {
+    code: 0,
+    stderr: /these names: Anna\n/,
+    stdout: /^Merged/,
+  });
+  await theirs.syncsWith(ours);
+  // This takes its turn after any clearing that the merge has set off.
+  await theirs.as('Anna', ({ plays }, who) => plays.setCounts(who, true));
+  t.strictSame(
+    [await theirs.lists(), await theirs.listening('Anna')],
+    [
+      ['Anna: Gym', 'Ben: Road'],
+      [1, true],
+    ],
+  );
+});

@@ -1,0 +1,146 @@
+// Dialogs that take people's data into another network. Each names the people whom that affects.
+import { useSignal } from '@preact/signals';
+import type { MovePreviewJson, NamesakeJson } from '../../../lib/api/network.ts';
+import { comparable } from '../../../lib/typed-names.ts';
+import { api } from '../../api/client.ts';
+import { changes } from '../../api/live.ts';
+import { profile, session, setProfile } from '../../api/session.ts';
+import { closeSheet, openSheet } from '../../components/sheet.tsx';
+import { showToast } from '../../components/toast.tsx';
+import { network as words } from '../../locales/later-texts.ts';
+import { change, changed, ChangeSheet, others } from './network-sheets.tsx';
+
+const preview = (action: 'open' | 'back' | 'bring'): Promise<MovePreviewJson> =>
+  api('GET /api/network/preview', { query: { action, self: profile.value } });
+
+const exposureIn = (form: FormData) => ({ self: profile.value, exposeOthers: form.has('exposeOthers') });
+
+const OthersPrivate = ({ names }: { readonly names: readonly string[] }) =>
+  names.length === 0 ? null : (
+    <>
+      <p>{words.othersPrivate(names)}</p>
+      <label class="line">
+        <input type="checkbox" role="switch" class="switch" name="exposeOthers" />
+        {words.exposeOthers}
+      </label>
+    </>
+  );
+
+const OpenSheet = ({ how, othersPrivate }: MovePreviewJson & { readonly how: 'open' | 'back' }) => (
+  <ChangeSheet
+    title={words.openTitle}
+    action={words.openIt}
+    onSend={(_, form) => change(how, { body: exposureIn(form) }).then(closeSheet)}
+  >
+    <p>
+      {words.openMore} {others() > 0 && words.openOthers(others())}
+    </p>
+    <OthersPrivate names={othersPrivate} />
+  </ChangeSheet>
+);
+
+function Namesake({ name, newName, namesake, account }: NamesakeJson) {
+  const isSame = useSignal(false);
+  const needsPassword = isSame.value && account === 'active' && session.value?.user?.name !== namesake;
+  return (
+    <>
+      <p>{isSame.value ? words.combined(name) : words.namesake(name, newName)}</p>
+      {account !== 'removed' && (
+        <label class="line">
+          <input
+            type="checkbox"
+            role="switch"
+            class="switch"
+            name="same"
+            value={name}
+            onChange={({ currentTarget }) => (isSame.value = currentTarget.checked)}
+          />
+          {words.samePerson(namesake)}
+        </label>
+      )}
+      {needsPassword && (
+        <label class="setting-field">
+          {words.passwordOf(namesake)}
+          <span class="field">
+            <input type="password" name={`password of ${name}`} required autocomplete="off" />
+          </span>
+        </label>
+      )}
+    </>
+  );
+}
+
+function BringSheet({ people, namesakes, namesKnown, othersPrivate }: MovePreviewJson) {
+  const only = useSignal('');
+  const { user, open } = session.value ?? {};
+  const isOwn = (name: string): boolean => comparable(name) === comparable(profile.value);
+  const bring = async (_: string, form: FormData): Promise<void> => {
+    const same = form
+      .getAll('same')
+      .map(String)
+      .map((name) => ({ name, password: form.get(`password of ${name}`)?.toString() }));
+    const body = { bring: true, profile: only.value || undefined, same, ...exposureIn(form) };
+    const own = (await api('POST /api/network/join', { body })).namesakes?.find(({ name }) => isOwn(name));
+    if (own && !user) setProfile(own.newName);
+    changed.value = null;
+    closeSheet();
+    showToast(words.brought);
+  };
+  return (
+    <ChangeSheet
+      title={words.bringTitle}
+      action={words.bringIt}
+      onSend={bring}
+      reasons={{ FORBIDDEN: words.noConsent }}
+    >
+      <p>
+        {words.bringMore} {open && words.bringOpen} {!namesKnown && words.namesUnknown}
+      </p>
+      <label class="setting-field">
+        {words.whose}
+        <select class="button" onChange={({ currentTarget }) => (only.value = currentTarget.value)}>
+          <option value="">{words.everyone}</option>
+          {people
+            .filter((name) => !user || isOwn(name))
+            .map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+        </select>
+      </label>
+      {namesakes
+        .filter(({ name }) => name === (only.value || name))
+        .map((one) => (
+          <Namesake key={one.name} {...one} />
+        ))}
+      {only.value === '' && <OthersPrivate names={othersPrivate} />}
+    </ChangeSheet>
+  );
+}
+
+export const openMakeOpen = async (): Promise<void> => openSheet(<OpenSheet how="open" {...await preview('open')} />);
+
+export const openBring = async (): Promise<void> => openSheet(<BringSheet {...await preview('bring')} />);
+
+/** Asks first if the way back would expose other people's private data. */
+export async function goBack(): Promise<void> {
+  const affected = await preview('back');
+  if (affected.othersPrivate.length > 0) openSheet(<OpenSheet how="back" {...affected} />);
+  else await change('back', { body: { self: profile.value } });
+}
+
+export async function openMerge(id: string): Promise<void> {
+  const { people, namesKnown } = await api('GET /api/network/preview', { query: { action: 'merge', id } });
+  const merge = async (): Promise<void> => {
+    await api('POST /api/network/join', { body: { code: id } });
+    changes.network.value += 1;
+    closeSheet();
+    showToast(words.united);
+  };
+  openSheet(
+    <ChangeSheet title={words.unite} action={words.unite} onSend={merge}>
+      <p>
+        {words.uniteMore} {!namesKnown && words.namesUnknown} {people.length > 0 && words.sharedNames(people)}
+      </p>
+    </ChangeSheet>,
+  );
+}

@@ -1,6 +1,7 @@
 // The reasons why a restore leaves something in a backup out, each with its English label.
 export const RESTORE_SKIPS = {
   clearedPlays: 'Plays and skips from before the listening history was cleared',
+  undoneImports: 'Plays from an import that was undone or replaced',
   changedSince: 'Ratings, bookmarks, edits and other details that are different now',
   lessPrivate: 'Settings that would make a playlist or listening less private',
   playlistFull: "Entries that don't fit into a full playlist",

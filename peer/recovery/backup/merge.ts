@@ -30,6 +30,7 @@ export class Merge {
   readonly #target: MergeTarget<People> & Pick<MergeOptions, 'write'>;
   readonly #mergers: ReadonlyMap<KindBackup, ReturnType<KindBackup['merger']>>;
   readonly #pending = new Map<string, Change>();
+  readonly #finalChecks: (() => void)[] = [];
   #lastSong: SongId | undefined;
   /** What the merger has reported about the current record. */
   #current = { isCounted: false, isWritten: false };
@@ -43,6 +44,7 @@ export class Merge {
         this.#current.isCounted = true;
       },
       skip: (reason, amount = 1) => (this.skipped[reason] += amount),
+      atEnd: (check) => this.#finalChecks.push(check),
       isPending: (key) => this.#pending.has(key),
       flush: () => this.flush(),
       acknowledge: (acknowledged) => {
@@ -72,6 +74,12 @@ export class Merge {
     const acknowledged = await this.#target.write(changes);
     if (this.acknowledged !== 'local only') this.acknowledged = acknowledged;
     await this.#target.people.settled();
+  }
+
+  async finish(): Promise<void> {
+    await this.flush();
+    await this.#target.people.settled();
+    for (const check of this.#finalChecks) check();
   }
 
   async #changesFor(record: BackupRecord): Promise<readonly Change[]> {

@@ -48,7 +48,7 @@ async function mergeRecords(file: BackupFile, merge: Merge, recipients: Recipien
     if (record.type === 'unknown') merge.skipped.unsupported += 1;
     else await merge.add(record.type === 'cover' ? record : reassigned(record, recipients));
   }
-  await merge.flush();
+  await merge.finish();
 }
 
 /** @throws PeerError BAD_FILE, BAD_USAGE or EXISTS before anything is written; DISK_FULL */
@@ -73,7 +73,6 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
   const songs = await findSongs(question ? [] : contents.missing, options);
   const merge = new Merge({ ...options, ...songs, isRestore: true });
   if (!question) await mergeRecords(file, merge, recipients);
-  await people.settled();
   const { added, addedOther, skipped, acknowledged } = merge;
   const isComplete = !question && songs.unknown.size === 0 && Object.values(skipped).every((count) => count === 0);
   return {

@@ -78,6 +78,8 @@ export interface MergeContext<People> extends MergeTarget<People> {
   readonly count: (name: RestoreCount, amount?: number) => void;
   /** Reports something that is left out although the library lacks it. Default: 1. */
   readonly skip: (reason: SkipReason, amount?: number) => void;
+  /** Runs a check once all records are written, for something that a later record may still restore. */
+  readonly atEnd: (check: () => void) => void;
   /** Changes are written in batches, and `people` doesn't show those that are pending. */
   readonly isPending: (key: string) => boolean;
   readonly flush: () => Promise<void>;

@@ -24,6 +24,7 @@ export const backupTexts: typeof english = {
   skipped: 'No se ha restaurado:',
   skipReasons: {
     clearedPlays: 'Reproducciones y saltos anteriores al borrado del historial',
+    undoneImports: 'Reproducciones de una importación deshecha o sustituida',
     changedSince: 'Valoraciones, marcadores, ediciones y otros detalles que ahora son distintos',
     lessPrivate: 'Ajustes que harían menos privadas una lista o las escuchas',
     playlistFull: 'Canciones que no caben en una lista llena',

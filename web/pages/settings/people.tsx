@@ -12,6 +12,7 @@ import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { AppList } from './app-list.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { DownloadOwnData } from '../../widgets/accounts/download-own-data.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { useUsers } from '../../state/users.ts';
@@ -175,6 +176,7 @@ export function People() {
           </dl>
         </details>
       )}
+      <DownloadOwnData />
     </Section>
   );
 }

@@ -5,6 +5,7 @@ import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { Person } from '../../components/person.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
+import { DownloadOwnData } from '../../widgets/accounts/download-own-data.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { people as words } from '../../locales/later-texts.ts';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
@@ -32,6 +33,7 @@ export function You() {
         </div>
       </div>
       {me?.wanted !== undefined && <p class="soft small">{words.nameLost(me.wanted)}</p>}
+      <DownloadOwnData />
     </Section>
   );
 }

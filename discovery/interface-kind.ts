@@ -6,7 +6,9 @@ export type InterfaceKind = 'lan' | 'vpn' | 'inside';
 
 const VPN = /^(tun|tap|wg|utun|ppp|ipsec|gpd|tailscale|zt|nordlynx|proton|mullvad|wireguard|openvpn)/i;
 const INSIDE =
-  /^(docker|br-[\da-f]{4}|veth|virbr|vmnet|vboxnet|bridge1\d\d|lxc|podman|cni|virtualbox|vmware|vethernet \((wsl|default|nat|internal))/i;
+  /^(docker|br-[\da-f]{4}|veth(?!ernet)|virbr|vmnet|vboxnet|bridge1\d\d|lxc|podman|cni|virtualbox|vmware)/i;
+/** Any other Hyper-V switch may be an external one, which carries the computer's real address. */
+const INTERNAL_SWITCH = /^vethernet \((?!.*(extern|bridge))(wsl|default|internal|(docker)?nat(\b|_|switch|network))/i;
 
 export const kindOfInterface = ({ name }: Pick<Interface, 'name'>): InterfaceKind =>
-  VPN.test(name) ? 'vpn' : INSIDE.test(name) ? 'inside' : 'lan';
+  VPN.test(name) ? 'vpn' : INSIDE.test(name) || INTERNAL_SWITCH.test(name) ? 'inside' : 'lan';

@@ -1,16 +1,23 @@
 // Keeps track of which LANs this computer is on. Many LANs use the same subnet, so a LAN is identified by its subnet
-// together with its router's hardware address.
+// together with its router's hardware address, or with its UPnP ids if the system hides that address.
 import { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { everySecond } from '../lib/every-second.ts';
 import type { Millis, WallClock } from '../lib/time.ts';
 import { kindOfInterface } from './interface-kind.ts';
-import { HAS_PROC, probeRouter, readRouterTables, routerOf, type RouterTables } from './routers.ts';
+import { askUpnpIds, probeRouter } from './router-probes.ts';
+import { HAS_PROC, readRouterTables, routerOf, type RouterTables } from './routers.ts';
 import { listSubnets, type Subnet } from './subnets.ts';
 
 export interface Lan extends Subnet {
-  /** The router's hardware address, or null if there is no router or it doesn't answer. */
+  /** The router's hardware address, or null if there is no router or the address can't be read. */
   readonly router: string | null;
+  /** Also true if the system doesn't say. */
+  readonly hasRouter: boolean;
+  /** Whether the system shows the hardware address of every router that answers. */
+  readonly isArpReliable: boolean;
+  /** The router is only asked for these if its hardware address may be hidden. */
+  readonly upnpIds: readonly string[];
 }
 
 /** The operating system calls that the watcher uses. */
@@ -18,12 +25,22 @@ export interface LanSystem {
   subnets(): readonly Subnet[];
   tables(): Promise<RouterTables>;
   probe(router: string): void;
+  upnpIds(router: string, options: { readonly from: string }): Promise<readonly string[]>;
+  sleep(ms: Millis): Promise<void>;
   wall(): WallClock;
 }
 
-const SYSTEM: LanSystem = { subnets: listSubnets, tables: readRouterTables, probe: probeRouter, wall: Date.now };
+const SYSTEM: LanSystem = {
+  subnets: listSubnets,
+  tables: readRouterTables,
+  probe: probeRouter,
+  upnpIds: askUpnpIds,
+  sleep,
+  wall: Date.now,
+};
 
 const ROUTER_POLL_MS: Millis = HAS_PROC ? 0 : 30_000;
+const UPNP_POLL_MS: Millis = 20_000;
 /** After a gap this long between polls, the computer has probably slept, and may have woken up somewhere else. */
 const SLEEP_GAP_MS: Millis = 3_000;
 /** Leaving one LAN and getting an address on another takes longer, so a list of subnets this young has missed no move. */
@@ -32,8 +49,11 @@ const FRESH_MS: Millis = 250;
 const PROBE_WAITS_MS: readonly Millis[] = [10, 40, 150, 400, 900];
 
 const signatureOf = (subnets: readonly Subnet[]): string =>
-  subnets.map((subnet) => `${subnet.interface} ${subnet.cidr} ${subnet.addresses.join()}`).join('\n');
+  subnets.map((subnet) => `${subnet.interface} ${subnet.cidr} ${subnet.lease} ${subnet.addresses.join()}`).join('\n');
 const isSameSubnet = (a: Subnet, b: Subnet): boolean => a.interface === b.interface && a.cidr === b.cidr;
+/** Differs between two LANs if anything that this computer can see of them does. */
+export const identityOf = ({ cidr, router, hasRouter, upnpIds, lease }: Lan): string =>
+  [cidr, router, hasRouter, lease, ...upnpIds].join();
 
 /** Emits `change` each time it has identified the LANs after a move, or has found a different router. */
 export class LanWatcher extends EventEmitter<{ change: [] }> {
@@ -51,6 +71,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
   #polledAt: WallClock;
   #listedAt: WallClock = 0;
   #identifiedAt: WallClock = 0;
+  #upnpAskedAt: WallClock = 0;
   #identifying: Promise<void> | undefined;
   #stopPolling: (() => void) | undefined;
 
@@ -125,26 +146,57 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const move = this.#move;
     const subnets = this.#subnets;
     const tables = await this.#resolveRouters(subnets);
+    const upnpIds = await this.#askHiddenRouters(subnets, tables);
     if (move !== this.#move) return this.#identify();
     const before = this.#lans;
-    this.#lans = subnets.map((subnet) => {
-      const last = this.#continuing.find((lan) => isSameSubnet(lan, subnet));
-      const mac = kindOfInterface({ name: subnet.interface }) === 'lan' ? routerOf(subnet, tables)?.mac : undefined;
-      return { ...subnet, router: mac ?? last?.router ?? null };
-    });
+    this.#lans = subnets.map((subnet, i) => this.#lanOf(subnet, tables, upnpIds[i] ?? []));
     this.#continuing = this.#lans;
     this.#identifiedAt = this.#system.wall();
-    const hasChanged = move !== this.#identifiedMove || this.#lans.some((lan, i) => lan.router !== before[i]?.router);
+    const hasChanged =
+      move !== this.#identifiedMove || this.#lans.map(identityOf).join() !== before.map(identityOf).join();
     this.#identifiedMove = move;
     if (hasChanged) this.emit('change');
   }
 
+  #lanOf(subnet: Subnet, tables: RouterTables, upnpIds: readonly string[]): Lan {
+    const { gateways, isArpReliable = false } = tables;
+    if (kindOfInterface({ name: subnet.interface }) !== 'lan')
+      return { ...subnet, router: null, hasRouter: false, isArpReliable, upnpIds };
+    // Where a different router would go unseen, a new lease may be the only sign of a move.
+    const last = this.#continuing.find(
+      (lan) => isSameSubnet(lan, subnet) && (isArpReliable || lan.lease === subnet.lease),
+    );
+    const found = routerOf(subnet, tables);
+    const router = found?.mac ?? last?.router ?? null;
+    return {
+      ...subnet,
+      router,
+      hasRouter: found !== undefined || (last?.hasRouter ?? gateways === undefined),
+      isArpReliable,
+      upnpIds: upnpIds.length > 0 || found?.mac ? upnpIds : (last?.upnpIds ?? []),
+    };
+  }
+
+  #isInUse({ interface: name }: Subnet): boolean {
+    return kindOfInterface({ name }) === 'lan' && (this.#interfaces.length === 0 || this.#interfaces.includes(name));
+  }
+
+  /** @returns the UPnP ids for each subnet, or nothing if it isn't time to ask */
+  async #askHiddenRouters(subnets: readonly Subnet[], tables: RouterTables): Promise<(readonly string[])[]> {
+    const isDue = this.#identifiedMove !== this.#move || Math.abs(this.#polledAt - this.#upnpAskedAt) >= UPNP_POLL_MS;
+    if (tables.isArpReliable || !isDue) return [];
+    this.#upnpAskedAt = this.#polledAt;
+    return Promise.all(
+      subnets.map(async (subnet) => {
+        const router = this.#isInUse(subnet) ? routerOf(subnet, tables) : undefined;
+        return router && !router.mac ? this.#system.upnpIds(router.address, { from: subnet.address }) : [];
+      }),
+    );
+  }
+
   /** Reads the tables, and gives routers that are missing from the ARP cache a moment to answer. */
   async #resolveRouters(subnets: readonly Subnet[]): Promise<RouterTables> {
-    const inUse = subnets.filter(
-      ({ interface: name }) =>
-        kindOfInterface({ name }) === 'lan' && (this.#interfaces.length === 0 || this.#interfaces.includes(name)),
-    );
+    const inUse = subnets.filter((subnet) => this.#isInUse(subnet));
     for (let attempt = 0; ; attempt++) {
       const tables = await this.#system.tables();
       const missing = inUse.flatMap((subnet) => {
@@ -157,7 +209,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
         this.#silent = new Set(missing.map(({ name }) => name));
         return tables;
       }
-      await sleep(waitMs);
+      await this.#system.sleep(waitMs);
     }
   }
 }

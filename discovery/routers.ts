@@ -1,6 +1,5 @@
 // Finds a subnet's router and its hardware (MAC) address, from the system's routing table and ARP cache.
 import { execFile } from 'node:child_process';
-import { createSocket } from 'node:dgram';
 import { readFileSync } from 'node:fs';
 import type { Subnet } from './subnets.ts';
 
@@ -12,9 +11,12 @@ interface ArpEntry {
 }
 
 export interface RouterTables {
-  /** Gateways of default routes come first. The others matter when a VPN has replaced the default route. */
-  readonly gateways: readonly string[];
+  /** Gateways of default routes come first. The others matter when a VPN has replaced the default route.
+   *  Undefined if the routing table can't be read. */
+  readonly gateways: readonly string[] | undefined;
   readonly arp: readonly ArpEntry[];
+  /** Set if a router that is missing from `arp` really hasn't answered. macOS may hide entries without an error. */
+  readonly isArpReliable?: boolean;
 }
 
 export interface Router {
@@ -24,11 +26,12 @@ export interface Router {
 }
 
 const COMMAND_TIMEOUT_MS = 5_000;
-const DISCARD_PORT = 9;
 const IPV4 = /^\d+\.\d+\.\d+\.\d+$/;
 const MAC = /^[\da-f]{1,2}([:-][\da-f]{1,2}){5}$/i;
+/** An unresolved entry, and the placeholder with which Apple's systems and Android mask an address. */
+const NO_MAC = /^0[02](:00){5}$/;
 
-/** Linux offers the tables as files, which are cheap enough to read every second. Elsewhere it takes two commands. */
+/** Linux offers the tables as files, which are cheap enough to read every second. Elsewhere it takes commands. */
 export const HAS_PROC = process.platform === 'linux' || process.platform === 'android';
 
 const rowsOf = (text: string): string[][] => text.split('\n').map((line) => line.trim().split(/\s+/));
@@ -48,7 +51,7 @@ function tablesOf(routes: readonly { gateway: string; isDefault: boolean }[], ar
       .sort((a, b) => Number(b.isDefault) - Number(a.isDefault))
       .map(({ gateway }) => gateway),
     arp: arp
-      .filter(({ mac }) => MAC.test(mac) && /[1-9a-f]/i.test(mac))
+      .filter(({ mac }) => MAC.test(mac) && !NO_MAC.test(normalise(mac)))
       .map((entry) => ({ ...entry, mac: normalise(entry.mac) })),
   };
 }
@@ -102,34 +105,57 @@ function readProc(path: string): string {
   }
 }
 
-const run = (program: string, ...args: string[]): Promise<string> =>
+/** Runs a program, and resolves with its output, which is empty if it can't be run. */
+type Run = (program: string, args: readonly string[], input?: string) => Promise<string>;
+
+const runProgram: Run = (program, args, input) =>
   new Promise((resolve) => {
-    execFile(program, args, { timeout: COMMAND_TIMEOUT_MS, windowsHide: true }, (_error, stdout) => resolve(stdout));
+    const options = { timeout: COMMAND_TIMEOUT_MS, windowsHide: true };
+    const { stdin } = execFile(program, args, options, (_error, stdout) => resolve(stdout));
+    stdin?.on('error', () => undefined).end(input);
   });
 
-/** A table that can't be read counts as empty. */
+/** A table that can be read has at least a heading. */
+function parseOutputs(parse: typeof parseLinux, [routes, arp]: readonly [string, string]): RouterTables {
+  const tables = parse(routes, arp);
+  return routes === '' ? { ...tables, gateways: undefined } : { ...tables, isArpReliable: arp !== '' };
+}
+
+/** macOS records the router's hardware address in the configuration of each connected network service. */
+async function readNetworkSignatures(run: Run): Promise<readonly ArpEntry[]> {
+  const scutil = (commands: readonly string[]) => run('/usr/sbin/scutil', [], `${commands.join('\n')}\nquit\n`);
+  const keys = (await scutil(['list State:/Network/Service/[^/]+/IPv4'])).match(/State:\S+\/IPv4$/gm);
+  const services = keys ? await scutil(keys.map((key) => `show ${key}`)) : '';
+  const entries = services.split(/^<dictionary>/m).map((service) => {
+    const [, address = '', mac = ''] = /IPv4\.Router=([\d.]+);IPv4\.RouterHardwareAddress=(\S+)/.exec(service) ?? [];
+    return { address, mac, device: /\bInterfaceName : (\S+)/.exec(service)?.[1] ?? '' };
+  });
+  return tablesOf([], entries).arp;
+}
+
+export async function readBsdTables(run: Run): Promise<RouterTables> {
+  const outputs = [run('/usr/sbin/netstat', ['-rn', '-f', 'inet']), run('/usr/sbin/arp', ['-an'])] as const;
+  const { gateways, arp } = parseOutputs(parseBsd, await Promise.all(outputs));
+  const isComplete = (gateways ?? []).every((gateway) => arp.some(({ address }) => address === gateway));
+  return { gateways, arp: isComplete ? arp : [...arp, ...(await readNetworkSignatures(run))] };
+}
+
 export async function readRouterTables(): Promise<RouterTables> {
-  if (HAS_PROC) return parseLinux(readProc('/proc/net/route'), readProc('/proc/net/arp'));
-  if (process.platform === 'win32') {
-    const system = `${process.env['SystemRoot'] ?? 'C:\\Windows'}\\System32`;
-    const outputs = [run(`${system}\\route.exe`, 'print', '-4'), run(`${system}\\arp.exe`, '-a')] as const;
-    return parseWindows(...(await Promise.all(outputs)));
-  }
-  return parseBsd(...(await Promise.all([run('/usr/sbin/netstat', '-rn', '-f', 'inet'), run('/usr/sbin/arp', '-an')])));
+  if (HAS_PROC) return parseOutputs(parseLinux, [readProc('/proc/net/route'), readProc('/proc/net/arp')]);
+  if (process.platform !== 'win32') return readBsdTables(runProgram);
+  const system = `${process.env['SystemRoot'] ?? 'C:\\Windows'}\\System32`;
+  const outputs = [
+    runProgram(`${system}\\route.exe`, ['print', '-4']),
+    runProgram(`${system}\\arp.exe`, ['-a']),
+  ] as const;
+  return parseOutputs(parseWindows, await Promise.all(outputs));
 }
 
 export function routerOf(subnet: Subnet, { gateways, arp }: RouterTables): Router | undefined {
-  const address = gateways.find((gateway) => subnet.contains(gateway));
+  const address = gateways?.find((gateway) => subnet.contains(gateway));
   if (address === undefined) return undefined;
   const entries = arp.filter((entry) => entry.address === address);
   const own = entries.find(({ device }) => device === subnet.interface || subnet.addresses.includes(device));
   // With a cable and Wi-Fi on the same LAN, the system only looks up the router on the one that it prefers.
   return { address, mac: (own ?? entries[0])?.mac };
-}
-
-/** Makes the system look up a router's hardware address, by sending it a datagram that it discards. */
-export function probeRouter(address: string): void {
-  const socket = createSocket('udp4').unref();
-  socket.on('error', () => socket.close());
-  socket.send('\0', DISCARD_PORT, address, () => socket.close());
 }

@@ -9,6 +9,10 @@ export interface Subnet {
   readonly cidr: string;
   /** This computer's addresses on the interface, IPv4 and IPv6. */
   readonly addresses: readonly string[];
+  /** This computer's address in `cidr`. */
+  readonly address: string;
+  /** That address with the interface's hardware address, which Macs and phones choose anew for each Wi-Fi network. */
+  readonly lease: string;
   /** Whether a host is reached through this interface without a router. */
   contains(host: string): boolean;
 }
@@ -49,7 +53,9 @@ function subnetOf(name: string, entries: readonly NetworkInterfaceInfo[]): Subne
   let prefixes: BlockList | undefined;
   const contains = (host: string): boolean =>
     (prefixes ??= prefixesOf(usable)).check(host, isIP(host) === 6 ? 'ipv6' : 'ipv4');
-  return [{ interface: name, cidr: cidrOf(primary), addresses: entries.map(({ address }) => address), contains }];
+  const { address, mac } = primary;
+  const addresses = entries.map((entry) => entry.address);
+  return [{ interface: name, cidr: cidrOf(primary), addresses, address, lease: `${address} ${mac}`, contains }];
 }
 
 export function listSubnets(read: ReadInterfaces = networkInterfaces): readonly Subnet[] {

@@ -17,6 +17,7 @@ import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, existingSettings } from '../options/network.ts';
 import { elsewhereLines } from '../output/copies.ts';
 import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
+import { recognitionNotices } from '../output/exposure.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
 import { plural } from '../output/text.ts';
@@ -36,13 +37,14 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
   say('Checking the network...');
   const status = await (await Client.local(folder).catch(() => undefined))?.status();
+  const usesTrust = network.open && interfaces.some(({ loopback }) => !loopback);
+  const lans = usesTrust ? await currentLans(settings?.lans, names) : [];
   const { findings, mesh } = await examine({
     network,
     self,
     group,
     interfaces: interfaces.filter(({ loopback }) => !loopback),
-    untrusted:
-      network.open && interfaces.some(({ loopback }) => !loopback) ? await lansIfAway(settings?.lans, names) : [],
+    untrusted: lans.some(({ trusted }) => trusted) ? [] : lans,
     known: status ? knownMachines(status) : await rememberedMachines(folder, { network, self }),
     distant: new Set(status?.members.flatMap(({ id, distant }) => (distant ? [id] : []))),
     unreachable: status?.unreachable ?? [],
@@ -55,6 +57,7 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
   const hints = [
+    ...lans.flatMap(recognitionNotices),
     privateNetworkHint({ open: network.open, tunnels: tunnelNames() }),
     status?.copies ? elsewhereLines(status.copies) : [],
   ].filter((hint) => hint.length > 0);
@@ -78,8 +81,8 @@ function knownMachines({ members, unreachable = [] }: StatusJson): readonly Know
   );
 }
 
-/** The current LANs if none of them is trusted. Nothing is saved. */
-async function lansIfAway(
+/** The current LANs, without VPNs. Nothing is saved. */
+async function currentLans(
   stored: readonly StoredLan[] | undefined,
   interfaces: readonly string[],
 ): Promise<readonly LanJson[]> {
@@ -88,5 +91,5 @@ async function lansIfAway(
   const lans = new TrustedLans({ watcher: new LanWatcher(interfaces), store, interfaces, advertised: [] });
   await lans.start();
   await lans.stop();
-  return lans.isAway ? lans.all.filter(({ vpn }) => !vpn) : [];
+  return lans.all.filter(({ vpn }) => !vpn);
 }

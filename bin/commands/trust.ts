@@ -1,9 +1,9 @@
 // `network trust` and `network untrust`: whether the LAN that this computer is on is a home.
-import type { NetworkJson } from '../../lib/api/network.ts';
+import type { LanJson, NetworkJson } from '../../lib/api/network.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { lanText } from '../output/exposure.ts';
+import { lanText, recognitionNotices } from '../output/exposure.ts';
 import { program } from '../program.ts';
 
 export interface TrustOptions extends DataOptions {
@@ -12,11 +12,11 @@ export interface TrustOptions extends DataOptions {
   readonly json?: boolean;
 }
 
-const chosenLans = ({ lans = [] }: NetworkJson, { interface: name }: TrustOptions): string =>
-  lans
-    .filter((lan) => (name === undefined ? !lan.vpn : lan.interface === name))
-    .map(lanText)
-    .join(' and ');
+const chosen = ({ lans = [] }: NetworkJson, { interface: name }: TrustOptions): readonly LanJson[] =>
+  lans.filter((lan) => (name === undefined ? !lan.vpn : lan.interface === name));
+
+const chosenLans = (network: NetworkJson, options: TrustOptions): string =>
+  chosen(network, options).map(lanText).join(' and ');
 
 function report(network: NetworkJson, { json }: TrustOptions, done: string, effect: string): void {
   const note = network.open ? effect : 'This has no effect while your network is private.';
@@ -34,8 +34,12 @@ export async function trust(options: TrustOptions): Promise<void> {
       );
   }
   const network = await client.api('POST /api/network/trust', { body: { interface: options.interface } });
-  const effect =
-    'Devices on it can use your library. Computers that already know this one will trust it too, unless you ran untrust on them.';
+  const notices = chosen(network, options).flatMap(recognitionNotices).flat();
+  const others =
+    notices.length === 0
+      ? 'Computers that already know this one will trust it too, unless you ran untrust on them.'
+      : "If your other computers don't trust it yet, run the same command on them.";
+  const effect = [`Devices on it can use your library. ${others}`, ...notices].join('\n');
   report(network, options, `Trusted ${chosenLans(network, options)}.`, effect);
 }
 

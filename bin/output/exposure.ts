@@ -19,6 +19,35 @@ const nameOf = ({ peer, name }: Pick<JoiningJson, 'peer' | 'name'>): string => p
 
 export const lanText = (lan: LanJson): string => `${lan.subnet} on ${printable(lan.interface)}`;
 
+/** Says where the trust in a LAN rests on less than its router's hardware address. */
+export function recognitionNotices(lan: LanJson): Notice[] {
+  if (!lan.trusted) return [];
+  const notices: Notice[] = [];
+  if (lan.identifiedBy === 'upnp') {
+    notices.push([
+      `This computer can't read the router's hardware address for ${lanText(lan)}, so it uses the router's UPnP id.`,
+    ]);
+  }
+  if (lan.identifiedBy === 'address') {
+    notices.push([
+      `This computer can't identify the router of ${lanText(lan)}, so it recognises that network by its own address there.`,
+      'If that address changes, you may have to trust the network again. Another network that assigns the same one could pass for it.',
+      `To require a login everywhere instead, run: ${program} network close`,
+    ]);
+  }
+  return [...notices, ...assumptionNotices(lan)];
+}
+
+function assumptionNotices(lan: LanJson): Notice[] {
+  if (!lan.assumed) return [];
+  return [
+    [
+      `${lanText(lan)} is assumed to be the network that you trusted before the update, but only its subnet could be compared.`,
+      `If this is your home, run '${program} network trust'. If not, run '${program} network untrust'.`,
+    ],
+  ];
+}
+
 function trustNotices({ lans = [], away }: ExposureJson): Notice[] {
   const untrusted = lans.filter(({ trusted }) => !trusted);
   if (away) {
@@ -51,8 +80,8 @@ function joiningNotice(joining: readonly JoiningJson[]): Notice {
 }
 
 export function exposureNotices(exposure: Exposure): Notice[] {
-  const { open, publicHost, privateNearby = [], joining = [] } = exposure;
-  const notices = open ? trustNotices(exposure) : [];
+  const { open, lans = [], publicHost, privateNearby = [], joining = [] } = exposure;
+  const notices = open ? [...trustNotices(exposure), ...lans.flatMap(assumptionNotices)] : [];
   if (publicHost) {
     notices.push([
       `Anyone on the internet who can reach ${printable(publicHost)} can listen and edit, because of --advertise.`,

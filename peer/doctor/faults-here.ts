@@ -1,5 +1,6 @@
 // Faults of this computer.
 import { interfaceTowards } from '../../discovery/interfaces.ts';
+import type { LanJson } from '../../lib/api/network.ts';
 import { command } from '../../lib/command.ts';
 import { quotePowerShell } from '../../lib/powershell.ts';
 import { PROBES_MIN, commandLine, isAbroad, lanOf, type Rule } from './evidence.ts';
@@ -130,10 +131,16 @@ export const foreignAddress: Rule = (evidence) => {
   };
 };
 
+function routerText({ router, identifiedBy }: LanJson): string {
+  if (router) return `router ${router}`;
+  if (identifiedBy === 'upnp') return 'a router that is identified by its UPnP id';
+  return identifiedBy === 'address' ? "a router that this computer can't identify" : 'no router';
+}
+
 export const untrustedLan: Rule = ({ untrusted: [lan] = [] }) =>
   lan && {
     cause: "This computer is on a local network that it doesn't trust, so other devices here can't use your library.",
-    evidence: `${lan.subnet} on ${lan.interface}, with ${lan.router ? `router ${lan.router}` : 'no router'}, is not a trusted network.`,
+    evidence: `${lan.subnet} on ${lan.interface}, with ${routerText(lan)}, is not a trusted network.`,
     advice: `If you are away from home, nothing is wrong. If this is your home, for example with a new router, run this on one of your computers:${commandLine(`${command()} network trust`)}`,
   };
 

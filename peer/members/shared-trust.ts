@@ -1,6 +1,7 @@
 // Makes one `network trust` enough for the whole house. While this computer is on a LAN that it doesn't trust, it asks
-// the known computers there whether a person has confirmed that LAN.
-import type { Lan } from '../../discovery/lan-watcher.ts';
+// the known computers there whether a person has confirmed that LAN. They also recognise its home for a computer that
+// can't identify the router itself.
+import { identityOf, type Lan } from '../../discovery/lan-watcher.ts';
 import { checker } from '../../lib/check.ts';
 import { everySecond } from '../../lib/every-second.ts';
 import type { PeerId } from '../../lib/ids.ts';
@@ -9,6 +10,8 @@ import type { Connection, Handler } from '../transport/stream/connection.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
 
 const TRUST_METHOD = 'trust';
+/** Sent in place of the router's hardware address. Release 0.3 answers false. */
+const UNIDENTIFIED = 'unidentified';
 const ASK_EVERY_SECONDS = 2;
 const ANSWER_MS: Millis = 2_000;
 
@@ -31,10 +34,14 @@ export class SharedTrust {
   }
 
   handlers(): ReadonlyMap<string, Handler> {
-    const { lans, isHousehold } = this.#options;
+    const { lans, connections, isHousehold } = this.#options;
     const answer: Handler = (params, { peer }) => {
       const [subnet, router] = check.list(params, 2);
-      return { kind: 'value', value: isHousehold(peer) && lans.isConfirmed(subnet, router) };
+      if (!isHousehold(peer)) return { kind: 'value', value: false };
+      if (router !== UNIDENTIFIED) return { kind: 'value', value: lans.isConfirmed(subnet, router) };
+      const link = [...connections()].find(({ purpose, hello }) => purpose === 'control' && hello.peer === peer);
+      const trust = link && lans.trustAt(subnet, link.endpoints.local);
+      return { kind: 'value', value: trust === 'setup' ? trust : trust === 'confirmed' };
     };
     return new Map([[TRUST_METHOD, answer]]);
   }
@@ -58,16 +65,25 @@ export class SharedTrust {
 
   async #ask(lan: Lan): Promise<void> {
     const { lans, connections, isHousehold } = this.#options;
+    const isUnidentified = lan.hasRouter && lan.router === null;
+    // From a café with the home's subnet, a computer that is reached through a VPN has a neighbour's address too.
+    const isNextDoor = ({ local, remote }: Connection['endpoints']): boolean =>
+      lan.contains(remote) && (!isUnidentified || lan.addresses.includes(local));
     const neighbours = [...connections()].filter(
-      ({ purpose, hello, endpoints }) =>
-        purpose === 'control' && isHousehold(hello.peer) && lan.contains(endpoints.remote),
+      ({ purpose, hello, endpoints }) => purpose === 'control' && isHousehold(hello.peer) && isNextDoor(endpoints),
     );
-    const answers = await Promise.allSettled(
-      neighbours.map((one) => one.request(TRUST_METHOD, [lan.cidr, lan.router], { timeoutMs: ANSWER_MS })),
+    const lookalikes = lans.lookalikesOf(lan);
+    // Release 0.3 can still say whether it is behind a router that this computer used to recognise.
+    const routers = isUnidentified ? [UNIDENTIFIED, ...lookalikes.flatMap(({ router }) => router ?? [])] : [lan.router];
+    const results = await Promise.allSettled(
+      neighbours.flatMap((one) =>
+        routers.map((router) => one.request(TRUST_METHOD, [lan.cidr, router], { timeoutMs: ANSWER_MS })),
+      ),
     );
-    const isConfirmed = answers.some((answer) => answer.status === 'fulfilled' && answer.value === true);
+    const answers = results.map((result) => result.status === 'fulfilled' && result.value);
     // The owner may have decided meanwhile, and their word comes first.
-    const isUndecided = lans.undecided.some(({ cidr, router }) => cidr === lan.cidr && router === lan.router);
-    if (isConfirmed && isUndecided) await lans.save([lan], 'confirmed');
+    if (!lans.undecided.some((other) => identityOf(other) === identityOf(lan))) return;
+    if (answers.includes(true)) await lans.save([lan], 'confirmed');
+    else if (answers.includes('setup') && lookalikes.length > 0) await lans.save([lan], 'setup');
   }
 }

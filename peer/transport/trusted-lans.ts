@@ -1,6 +1,7 @@
 // Decides which LANs count as home. An open network is only open to those; docs/internals/SECURITY.md has the rules.
 import { EventEmitter } from 'node:events';
 import { isIP } from 'node:net';
+import { isDeepStrictEqual } from 'node:util';
 import { isLoopback, isPrivate, isPublicHost } from '../../discovery/address.ts';
 import { isContainerNetwork } from '../../discovery/container.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
@@ -10,13 +11,9 @@ import type { LanJson } from '../../lib/api/network.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { LANS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
+import { findStored, identifiedBy, learn, matches, type StoredLan, withEvidence } from './stored-lans.ts';
 
-export interface StoredLan {
-  readonly subnet: string;
-  readonly router?: string | undefined;
-  /** `setup`: the computer was on it when it was first started. The others record `network trust` and `untrust`. */
-  readonly trust: 'setup' | 'confirmed' | 'refused';
-}
+export type { StoredLan };
 
 export interface LanStore {
   /** Undefined until the computer has been on a LAN. */
@@ -39,13 +36,6 @@ export interface TrustedLansOptions {
 export type Location = 'here' | 'trusted' | 'untrusted' | 'internet';
 
 const kindOf = (lan: Lan): ReturnType<typeof kindOfInterface> => kindOfInterface({ name: lan.interface });
-const matches = (lan: Lan, stored: StoredLan): boolean =>
-  stored.subnet === lan.cidr && (stored.router ?? null) === lan.router;
-const toStored = ({ cidr, router }: Lan, trust: StoredLan['trust']): StoredLan => ({
-  subnet: cidr,
-  router: router ?? undefined,
-  trust,
-});
 const withoutZone = (host: string): string => host.replace(/^::ffff:(?=\d+\.)|%.*$/g, '');
 
 /** Emits `change` when the computer has moved, or a LAN has gained or lost trust. */
@@ -55,8 +45,8 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   readonly #options: TrustedLansOptions;
   /** Interfaces whose networks exist only inside this computer. */
   #inside = new Set<string>();
-  /** Stands in for the store while the first LANs are being saved. */
-  #firstLans: readonly StoredLan[] | undefined;
+  /** Takes the place of the store's list, because what is learned about a LAN applies before it has been saved. */
+  #latest: readonly StoredLan[] | undefined;
   readonly #saves = new SerialQueue();
 
   constructor(options: TrustedLansOptions) {
@@ -99,6 +89,8 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
       router: lan.router,
       vpn: kindOf(lan) === 'vpn',
       trusted: this.#trusts(lan),
+      identifiedBy: identifiedBy(lan),
+      assumed: this.#trusts(lan) && this.#storedFor(lan)?.assumed === true,
     }));
   }
 
@@ -115,8 +107,27 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
 
   /** Whether the computer is on this LAN, and a person has confirmed that it is home. */
   isConfirmed(subnet: unknown, router: unknown): boolean {
-    const lan = this.#outside.find((one) => one.cidr === subnet && one.router === router);
-    return lan !== undefined && this.#storedFor(lan)?.trust === 'confirmed';
+    const isSame = (lan: Lan): boolean => lan.router === router && (router !== null || !lan.hasRouter);
+    const lan = this.#outside.find((one) => one.cidr === subnet && isSame(one));
+    return lan !== undefined && this.#certainTrust(lan) === 'confirmed';
+  }
+
+  /** What this computer can tell a neighbour that can't identify their router.
+   *  @param local the address of this computer that the neighbour is connected to */
+  trustAt(subnet: unknown, local: string): StoredLan['trust'] | undefined {
+    const lan = this.#lanWith(withoutZone(local));
+    return lan && lan.cidr === subnet && lan.hasRouter ? this.#certainTrust(lan) : undefined;
+  }
+
+  /** The trusted LANs that have the same subnet as this one. */
+  lookalikesOf({ cidr }: Lan): readonly StoredLan[] {
+    return (this.#stored ?? []).filter(({ subnet, trust }) => subnet === cidr && trust !== 'refused');
+  }
+
+  /** A guess is good enough for this computer, but must not spread to others. */
+  #certainTrust(lan: Lan): StoredLan['trust'] | undefined {
+    const stored = this.#storedFor(lan);
+    return this.isCurrent && identifiedBy(lan) !== 'address' && !stored?.assumed ? stored?.trust : undefined;
   }
 
   /** Whether the interface with this address of our own is trusted. */
@@ -165,13 +176,18 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   /** @throws PeerError DISK_FULL */
-  save(lans: readonly Lan[], trust: 'confirmed' | 'refused'): Promise<void> {
+  save(lans: readonly Lan[], trust: StoredLan['trust']): Promise<void> {
     return this.#saves.run(async () => {
       const others = (this.#stored ?? []).filter((stored) => !lans.some((lan) => matches(lan, stored)));
-      const all = [...others, ...lans.map((lan) => toStored(lan, trust))].slice(-LANS_REMEMBERED_MAX);
+      const entries = lans.map((lan) => {
+        const before = this.#storedFor(lan);
+        return withEvidence({ ...(!before?.assumed && before), subnet: lan.cidr, trust }, lan);
+      });
+      const all = [...others, ...entries].slice(-LANS_REMEMBERED_MAX);
       await this.#options.store.saveLans(all).catch((cause: unknown) => {
         throw new PeerError('DISK_FULL', 'the change could not be saved', { cause });
       });
+      this.#latest = all;
       this.emit('change');
     });
   }
@@ -181,11 +197,11 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   get #stored(): readonly StoredLan[] | undefined {
-    return this.#options.store.lans ?? this.#firstLans;
+    return this.#latest ?? this.#options.store.lans;
   }
 
   #storedFor(lan: Lan): StoredLan | undefined {
-    return this.#stored?.find((stored) => matches(lan, stored));
+    return findStored(lan, this.#stored ?? []);
   }
 
   #trusts(lan: Lan): boolean {
@@ -214,10 +230,13 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     this.#inside = new Set(watcher.lans.filter(isInside).map((lan) => lan.interface));
     // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
     const isRealLan = (lan: Lan): boolean => kindOf(lan) === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
-    if (this.#stored === undefined && this.#outside.some(isRealLan)) {
-      this.#firstLans = this.#outside.map((lan) => toStored(lan, 'setup'));
-      const recorded = store.recordLans(this.#firstLans);
-      void this.#saves.run(() => recorded);
+    const latest =
+      this.#stored === undefined && this.#outside.some(isRealLan)
+        ? this.#outside.map((lan) => withEvidence({ subnet: lan.cidr, trust: 'setup' }, lan))
+        : this.#stored && this.#outside.reduce(learn, this.#stored);
+    if (latest && !isDeepStrictEqual(latest, this.#stored)) {
+      this.#latest = latest;
+      void this.#saves.run(() => store.recordLans(this.#stored ?? latest));
     }
     this.emit('change');
   }

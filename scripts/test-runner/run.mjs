@@ -33,6 +33,8 @@ const environmentOf = ({ name, downloads }) => ({
   ...process.env,
   // Reading these certificates takes longer than the rest of Node's startup.
   ...(!downloads && { NODE_EXTRA_CA_CERTS: undefined }),
+  // Keeps peers away from this computer's real router. The lab's hosts don't inherit it.
+  SPOTIFY_PEER_NO_ROUTER_PROBES: '1',
   SPOTIFY_PEER_TEST_SUITE: name,
   TAP_TIMEOUT: String(TIMEOUT_SECONDS),
 });

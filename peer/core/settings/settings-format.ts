@@ -77,7 +77,10 @@ const listOf =
   (value) =>
     Array.isArray(value) && value.every(test);
 const isLan: Test = (value) =>
-  isObject(value) && isText(value['subnet']) && ['setup', 'confirmed', 'refused'].includes(value['trust'] as string);
+  isObject(value) &&
+  isText(value['subnet']) &&
+  ['setup', 'confirmed', 'refused'].includes(value['trust'] as string) &&
+  [value['leases'], value['upnpIds']].every((list) => list === undefined || listOf(isText)(list));
 
 /** Each optional field, with its test and what it must be. A field comes after the object that holds it. */
 const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[] = [

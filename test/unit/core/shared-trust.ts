@@ -3,7 +3,7 @@ import t, { type Test } from 'tap';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
 import { SharedTrust } from '../../../peer/members/shared-trust.ts';
 import type { Connection, RequestContext } from '../../../peer/transport/stream/connection.ts';
-import { CAFE, computerOnLan } from '../../fixtures/simulated-lan.ts';
+import { CAFE, computerOnLan, HIDDEN, type World } from '../../fixtures/simulated-lan.ts';
 
 const [LAPTOP, OTHER] = [contentId<PeerId>('laptop'), contentId<PeerId>('other')];
 
@@ -12,6 +12,10 @@ interface Situation {
   readonly otherKnowsLaptop?: boolean;
   /** Whether a person has run `network trust` on the other computer. */
   readonly isConfirmed?: boolean;
+  /** What has changed for each computer since its first start. Default: the router. */
+  readonly laptop?: Partial<World>;
+  readonly other?: Partial<World>;
+  readonly laptopAddress?: string;
   readonly otherAddress?: string;
   readonly ownerRefusesMeanwhile?: boolean;
 }
@@ -19,22 +23,28 @@ interface Situation {
 /** Two connected computers are behind a new router. @returns whether the laptop trusts that LAN after asking */
 async function trustsAfterAsking(t: Test, situation: Situation): Promise<boolean> {
   const { laptopKnowsOther = true, otherKnowsLaptop = true, isConfirmed = true } = situation;
-  const laptop = await computerOnLan(t, { eth0: '192.168.1.20' });
+  const laptop = await computerOnLan(t, { eth0: '192.168.1.20' }, { isArpReliable: false });
   const other = await computerOnLan(t, { eth0: '192.168.1.5' });
-  for (const { change } of [laptop, other]) await change({ router: CAFE });
+  await laptop.change(situation.laptop ?? { router: CAFE });
+  await other.change(situation.other ?? { router: CAFE });
   if (isConfirmed) await other.lans.decide('confirmed');
 
   const onError = (error: unknown): void => void t.error(error);
   const handlers = new SharedTrust({
     lans: other.lans,
-    connections: () => [],
+    connections: () => [
+      { purpose: 'control', hello: { peer: LAPTOP }, endpoints: { local: '192.168.1.5' } } as Connection,
+    ],
     isHousehold: (peer) => otherKnowsLaptop && peer === LAPTOP,
     onError,
   }).handlers();
   const connection = {
     purpose: 'control',
     hello: { peer: OTHER },
-    endpoints: { local: '192.168.1.20', remote: situation.otherAddress ?? '192.168.1.5' },
+    endpoints: {
+      local: situation.laptopAddress ?? laptop.world.addresses['eth0'],
+      remote: situation.otherAddress ?? '192.168.1.5',
+    },
     async request(method: string, params: unknown): Promise<unknown> {
       if (situation.ownerRefusesMeanwhile) await laptop.lans.decide('refused');
       const reply = await handlers.get(method)?.(params, { peer: LAPTOP } as RequestContext);
@@ -63,4 +73,16 @@ t.test('a computer only vouches for a LAN that a person confirmed, and only to c
 
 t.test("the owner's refusal wins over an answer that is on its way", async (t) => {
   t.equal(await trustsAfterAsking(t, { ownerRefusesMeanwhile: true }), false);
+});
+
+t.test("a known computer recognises home for one that can't identify the router", async (t) => {
+  const atHome = { laptop: { ...HIDDEN, addresses: { eth0: '192.168.1.77' } }, other: {}, isConfirmed: false };
+  const trusts = (changes: Situation) => trustsAfterAsking(t, { ...atHome, ...changes });
+  t.equal(await trusts({}), true);
+  t.equal(await trusts({ other: { router: CAFE } }), false, 'both are in a café');
+  t.equal(await trusts({ other: { router: CAFE }, isConfirmed: true }), true, 'a confirmed new router');
+  t.equal(await trusts({ laptopAddress: '10.8.0.2' }), false, 'it is reached through a VPN');
+  t.equal(await trusts({ otherKnowsLaptop: false }), false, 'a stranger asks');
+  const guessing = { ...HIDDEN, wall: 600_000 };
+  t.equal(await trusts({ other: guessing, isConfirmed: true }), false, "it can't identify the router either");
 });

@@ -15,6 +15,8 @@ for (const [pauseMs, isCurrent] of [
       },
       tables: async () => ({ gateways: [], arp: [] }),
       probe: () => undefined,
+      upnpIds: async () => [],
+      sleep: async () => {},
       wall: () => time.wall,
     });
     await watcher.settled();

@@ -37,8 +37,8 @@ function writeLibraryXml(path: string): void {
   appendFileSync(path, '</dict><key>Playlists</key><array></array></dict></plist>\n');
 }
 
-function writeHistory(path: string): void {
-  for (let i = 0; i < 200_000; i++) {
+function writeHistory(path: string, plays: number): void {
+  for (let i = 0; i < plays; i++) {
     // Nine plays in ten are of songs that the library has.
     const [title, artist, album] = (i % 10 === 0 ? listed : library)[
       (i * 7_919) % (i % 10 === 0 ? 42_000 : 21_000)
@@ -94,6 +94,9 @@ async function measure(name: string, write: (path: string) => void): Promise<voi
     console.log(
       `${name}, ${(statSync(path).size / 1e6).toFixed(0)} MB: ${state.error ?? `${state.summary?.plays.added} plays`} in ${seconds} s`,
     );
+    const undoSince = performance.now();
+    await ask(`imports/${id}/undo`, '{}');
+    console.log(`  undone in ${((performance.now() - undoSince) / 1_000).toFixed(0)} s`);
     console.log(`  extra memory ${(peak - before).toFixed(0)} MiB; other requests wait, ms: ${summary(waits)}`);
   } finally {
     isRunning = false;
@@ -103,4 +106,4 @@ async function measure(name: string, write: (path: string) => void): Promise<voi
 }
 
 await measure('Library.xml', writeLibraryXml);
-await measure('history.json', writeHistory);
+for (const plays of [50_000, 200_000]) await measure('history.json', (path) => writeHistory(path, plays));

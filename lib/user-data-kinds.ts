@@ -108,6 +108,14 @@ export const USER_DATA_KINDS = {
     keepsNetworksApart: false,
     backup: { counts: { bookmarks: ['bookmark'] } },
   }),
+  imports: declareKind({
+    registers: ['import'],
+    privacy: 'listening',
+    event: 'userData',
+    logged: [],
+    keepsNetworksApart: false,
+    backup: { counts: {} },
+  }),
   queues: declareKind({
     registers: ['session'],
     privacy: 'listening',

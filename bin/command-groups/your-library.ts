@@ -106,8 +106,11 @@ export function declareYourLibrary(program: Command): void {
   program
     .command('import')
     .description('Import playlists, likes, ratings and listening history from other programs')
-    .argument('<source...>', 'Exported file, unpacked export, music folder, or address of a Subsonic server')
+    .argument('[source...]', 'Exported file, unpacked export, music folder, or address of a Subsonic server')
     .option('--dry-run', 'Show what would be imported without changing anything')
+    .option('--list', "List past imports, newest first (everyone's, unless --profile is given)")
+    .option('--undo <id>', 'Remove what an import added, and keep what was changed since')
+    .option('--yes', 'Undo without asking for confirmation')
     .option('--user <name>', 'Your username on the Subsonic server (prompts for the password)')
     .option('--password-stdin', "Read the server's password from stdin")
     .option('--profile <name>', PROFILE)
@@ -120,9 +123,10 @@ export function declareYourLibrary(program: Command): void {
         'import Library.xml --profile Anna',
         'import ~/Music',
         'import http://nas.local:4533 --user anna',
+        'import --undo 3fa85f64',
       ),
     )
     .action(async (sources, options) =>
-      (await import('../commands/import/import.ts')).importFrom(sources, all(options)),
+      (await import('../commands/import/import.ts')).importCommand(sources, all(options)),
     );
 }

@@ -1,21 +1,26 @@
-// The summary that `import` prints.
-import type { ImportJson, ImportSummaryJson } from '../../lib/api/imports.ts';
+// What `import` prints.
+import type { ImportJson, ImportSummaryJson, PastImportJson, UndoneImportJson } from '../../lib/api/imports.ts';
+import { shortId } from '../../lib/ids.ts';
+import { IMPORT_COUNTS, type ImportCount, type ImportCounts, shownTally } from '../../lib/import-counts.ts';
+import { program } from '../program.ts';
 import { type Column, type Look, table } from './table.ts';
-import { plural, printable } from './text.ts';
+import { formatAge, plural, printable } from './text.ts';
 
 const MISSING_SHOWN = 20;
-const TALLIES = [
-  ['playlists', 'Playlists'],
-  ['playlistSongs', 'Songs in playlists'],
-  ['likes', 'Likes'],
-  ['ratings', 'Ratings'],
-  ['hidden', 'Hidden songs'],
-  ['plays', 'Plays'],
-] as const;
+const LOCAL_ONLY = 'Saved on this computer only, because no others are reachable.';
+const LABELS: Record<ImportCount, { row: string; one: string; many?: string }> = {
+  playlists: { row: 'Playlists', one: 'playlist' },
+  playlistSongs: { row: 'Songs in playlists', one: 'playlist entry', many: 'playlist entries' },
+  likes: { row: 'Likes', one: 'like' },
+  ratings: { row: 'Ratings', one: 'rating' },
+  hidden: { row: 'Hidden songs', one: 'hidden song' },
+  plays: { row: 'Plays', one: 'play' },
+};
 
 function tallyLines(summary: ImportSummaryJson, isPreview: boolean, look: Look): string[] {
-  const rows = TALLIES.flatMap(([key, label]) => {
-    const counts = [summary[key].added, summary[key].known, summary[key].missing];
+  const rows = IMPORT_COUNTS.flatMap((name) => {
+    const { added, known, missing } = shownTally(summary, name);
+    const [label, counts] = [LABELS[name].row, [added, known, missing]];
     return counts.some((count) => count > 0) ? [[label, ...counts.map((count) => count.toLocaleString('en'))]] : [];
   });
   if (rows.length === 0) return ['Found nothing to import.'];
@@ -43,7 +48,7 @@ function missingLines({ missing, missingSongs, playlistSongs, likes }: ImportSum
 }
 
 export function importText(
-  { files, profile, state, summary, acknowledged }: ImportJson,
+  { id, files, profile, state, summary, acknowledged }: ImportJson,
   { skipped, look }: { readonly skipped: number; readonly look: Look },
 ): string {
   if (summary === null) return '';
@@ -51,10 +56,9 @@ export function importText(
   const formats = [...new Set(files.flatMap((file) => file.formats))].join(', ');
   const notes = [
     skipped > 0 && `Skipped ${plural(skipped, 'file')} with nothing to import.`,
-    summary.playsBeforeClear > 0 &&
-      `Skipped ${plural(summary.playsBeforeClear, 'play')} from before you cleared your listening history.`,
     summary.arePlaylistsPrivate && summary.playlists.added > 0 && 'Imported playlists are private.',
-    acknowledged === 'local only' && 'Saved on this computer only, because no others are reachable.',
+    acknowledged === 'local only' && LOCAL_ONLY,
+    !isPreview && `To undo this import, run: ${program} import --undo ${shortId(id)}`,
     isPreview && 'Nothing was changed. To import, run the command again without --dry-run.',
   ].filter((note) => note !== false);
   return [
@@ -64,3 +68,30 @@ export function importText(
     ...(notes.length > 0 ? ['', ...notes] : []),
   ].join('\n');
 }
+
+const countsText = (counts: ImportCounts): string =>
+  IMPORT_COUNTS.filter((name) => counts[name] > 0)
+    .map((name) => plural(counts[name], LABELS[name].one, LABELS[name].many))
+    .join(', ');
+
+export const filesText = ({ files, fileCount }: PastImportJson): string =>
+  printable(files.join(', ') + (fileCount > files.length ? ` and ${fileCount - files.length} more` : ''));
+
+export function pastImportsText(all: readonly PastImportJson[]): string {
+  if (all.length === 0) return 'No imports to undo.';
+  const lines = all.flatMap((past) => [
+    `${shortId(past.id)}  ${filesText(past)}, for ${printable(past.profile)}, ${formatAge(Math.max(0, Date.now() - past.importedAtMs))} ago`,
+    `  Added ${countsText(past.added) || 'nothing new'}`,
+  ]);
+  return [...lines, '', `To undo one, run: ${program} import --undo ID`].join('\n');
+}
+
+export const undoneText = ({ profile, removed, keptPlaylists, acknowledged }: UndoneImportJson): string =>
+  [
+    `Undid the import for ${profile}. Removed ${countsText(removed) || 'nothing'}.`,
+    'Anything that was changed since, or is also in another import, was kept.',
+    ...keptPlaylists.map((name) => `Kept the playlist ${name}, because it was edited.`),
+    ...(acknowledged === 'local only' ? [LOCAL_ONLY] : []),
+  ]
+    .map(printable)
+    .join('\n');

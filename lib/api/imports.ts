@@ -1,5 +1,6 @@
 // Imports from other programs. An import is filled with files, previewed, and then applied. It stays on the computer
-// that it was created on, for half an hour after its last use.
+// that it was created on, for half an hour after its last use. Once applied, it can be listed and undone on any computer.
+import { forEachImportCount } from '../import-counts.ts';
 import { PATH_CHARACTERS_MAX, PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../limits.ts';
 import { acknowledged, count, id, profile, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
@@ -10,17 +11,17 @@ const TallySchema = object({
   known: { ...count, description: 'Already there, and left as it is' },
   missing: { ...count, description: 'About songs, albums or artists that are not in the library' },
 });
-export type TallyJson = Infer<typeof TallySchema>;
 
 const SummarySchema = object({
   playlists: TallySchema,
   playlistSongs: { ...TallySchema, description: 'Missing songs are added too, and play once the library has them' },
+  latePlaylistSongs: { ...count, description: 'Number of the added playlist entries whose songs are missing' },
   likes: { ...TallySchema, description: 'Missing songs are liked once the library has them' },
   lateLikes: { ...count, description: 'Number of those likes of missing songs that are new' },
   ratings: TallySchema,
   hidden: TallySchema,
   plays: TallySchema,
-  playsBeforeClear: { ...count, description: 'Plays that were left out because the history was cleared since' },
+  playsBeforeClear: { ...count, description: 'Always 0: clearing the history does not affect later imports' },
   arePlaylistsPrivate: flag,
   missingSongs: { ...count, description: 'Number of different songs that are not in the library' },
   missing: array(object({ artist: text, title: text, album: text, times: count }), {
@@ -41,6 +42,28 @@ const ImportSchema = object({
   acknowledged: nullable(acknowledged),
 });
 export type ImportJson = Infer<typeof ImportSchema>;
+
+const CountsSchema = object(forEachImportCount(() => count));
+
+const PastImportSchema = object({
+  id,
+  profile: text,
+  importedAtMs: count,
+  files: array(text, { description: 'Names of the first three files' }),
+  fileCount: count,
+  formats: array(text),
+  added: { ...CountsSchema, description: 'What was new at the time, including likes and entries of missing songs' },
+});
+export type PastImportJson = Infer<typeof PastImportSchema>;
+
+const UndoneImportSchema = object({
+  id,
+  profile: text,
+  removed: CountsSchema,
+  keptPlaylists: array(text, { description: 'Names of the imported playlists that remain because they were edited' }),
+  acknowledged,
+});
+export type UndoneImportJson = Infer<typeof UndoneImportSchema>;
 
 const one = { audience: 'member', params: input({ id }), response: ImportSchema } as const;
 
@@ -67,6 +90,18 @@ export const importRoutes = {
   'POST /api/imports/:id/preview': { ...one, summary: 'Start working out what the import would add' },
   'POST /api/imports/:id/apply': { ...one, summary: 'Start adding it to the library' },
   'GET /api/imports/:id': { ...one, summary: "Show an import's progress and summary" },
+  'GET /api/imports': {
+    summary: 'List past imports, newest first. An account sees only its own.',
+    audience: 'member',
+    query: input({}, { profile }),
+    response: array(PastImportSchema),
+  },
+  'POST /api/imports/:id/undo': {
+    ...one,
+    summary: 'Remove what an import added, except what was changed since or is also in another import',
+    query: input({}, { profile }),
+    response: UndoneImportSchema,
+  },
 } as const satisfies Routes;
 
 // --- single playlist files

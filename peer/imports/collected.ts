@@ -21,6 +21,8 @@ export interface Collected {
 export interface CollectedPlaylist {
   readonly name: string;
   readonly description: string;
+  readonly format: string;
+  readonly isPrivate: boolean;
   /** Keys of `songs`. */
   readonly songs: readonly string[];
 }
@@ -50,8 +52,14 @@ export class Collection {
   add({ format, record }: FormatRecord, now: WallClock): void {
     switch (record.type) {
       case 'playlist': {
-        const { name, description = '', songs } = record;
-        this.playlists.push({ name, description, songs: songs.map((song) => this.#mention(song)[0]) });
+        const { name, description = '', isPrivate = false, songs } = record;
+        this.playlists.push({
+          name,
+          description,
+          format,
+          isPrivate,
+          songs: songs.map((song) => this.#mention(song)[0]),
+        });
         this.#entries += songs.length;
         break;
       }

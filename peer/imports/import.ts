@@ -3,18 +3,24 @@ import { setImmediate } from 'node:timers/promises';
 import type { ImportJson } from '../../lib/api/imports.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { randomId, type SongId } from '../../lib/ids.ts';
+import { importCounts } from '../../lib/import-counts.ts';
 import type { SerialQueue } from '../../lib/serial-queue.ts';
 import type { WallClock } from '../../lib/time.ts';
-import { Merge, type MergeOptions } from '../recovery/backup/merge.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import { Batches } from '../user-data/imports/batches.ts';
+import type { Entry } from '../user-data/imports/entries.ts';
+import { ImportedPlays } from '../user-data/imports/imported-plays.ts';
+import { partChanges } from '../user-data/imports/past-imports.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 import { Collection } from './collected.ts';
 import { Plan } from './plan.ts';
 import type { FormatRecord } from './readers/records.ts';
+import type { PlanOptions } from './step.ts';
 
 export interface ImportOptions {
   /** Waits until the whole library is known, since a song that is not would count as missing. */
-  readonly target: () => Promise<Omit<MergeOptions, 'match'>>;
+  readonly target: () => Promise<Pick<PlanOptions, 'people' | 'library'>>;
   readonly match: (songs: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
   readonly wall: () => WallClock;
   readonly queue: SerialQueue;
@@ -24,6 +30,9 @@ export interface ImportOptions {
 const MATCHED_AT_ONCE = 5_000;
 /** Steps of a plan before other work gets its turn: a few milliseconds. */
 const STEPS_PER_TURN = 100;
+/** Every part of an import's record repeats these file names. */
+const FILES_NAMED = 3;
+const FILE_NAME_CHARACTERS = 100;
 
 export class Import {
   readonly id: string = randomId();
@@ -108,35 +117,62 @@ export class Import {
   }
 
   async #run(isPreview: boolean): Promise<void> {
-    const target = await this.#options.target();
-    const collection = this.#collection;
-    this.#matches ??= await this.#match();
-    const plan = new Plan({
-      ...target,
-      who: this.who,
-      collection,
-      matches: this.#matches,
-      now: Math.round(this.#options.wall()),
-    });
-    const merge = isPreview ? undefined : new Merge({ ...target, idOf: (song) => song, unknown: new Map() });
-    const total = collection.playlists.length + collection.songs.size + collection.likedNames.length;
-    if (merge) this.#set({ state: 'writing', done: 0, total });
-    let done = 0;
-    for (const records of plan.steps()) {
-      if (merge) for (const record of records) await merge.add(record);
-      done += 1;
-      if (done % STEPS_PER_TURN !== 0 && records[0]?.type !== 'playlist') continue;
-      if (merge) this.#set({ done: Math.min(done, total) });
-      await setImmediate();
-    }
-    await merge?.flush();
-    if (merge) await target.people.lateLikes.add(this.who, plan.lateLikes);
+    const { people, library } = await this.#options.target();
+    const matches = (this.#matches ??= await this.#match());
+    const { profile } = this.who;
+    const { files } = this.#status;
+    const header = {
+      id: this.id,
+      profile,
+      atMs: Math.round(this.#options.wall()),
+      files: files.slice(0, FILES_NAMED).map(({ name }) => name.slice(0, FILE_NAME_CHARACTERS).toWellFormed()),
+      fileCount: files.length,
+      formats: [...new Set(files.flatMap(({ formats }) => formats))],
+      clearedAt: people.plays.historyOf(profile).clearedAt,
+    };
+    const parts = await people.imports.partsOf(profile);
+    const plays = await ImportedPlays.read(people, profile, parts);
+    const options = { people, library, header, collection: this.#collection, matches, parts, plays };
+    const plan = new Plan(options);
+    const acknowledged = await (isPreview ? this.#preview(plan) : this.#write(plan, options));
     this.#set({
-      state: merge ? 'done' : 'previewed',
+      state: isPreview ? 'previewed' : 'done',
       done: this.#status.total,
       summary: plan.summary(),
-      acknowledged: merge?.acknowledged ?? null,
+      acknowledged,
     });
-    if (merge) [this.#collection, this.#matches] = [new Collection(), undefined];
+    if (!isPreview) [this.#collection, this.#matches] = [new Collection(), undefined];
+  }
+
+  async #preview(plan: Plan): Promise<null> {
+    let done = 0;
+    for (const { entries } of plan.steps())
+      if (++done % STEPS_PER_TURN === 0 || entries[0]?.type === 'playlist') await setImmediate();
+    return null;
+  }
+
+  async #write(plan: Plan, { people, header, collection }: PlanOptions): Promise<Acknowledgement | null> {
+    const total = collection.playlists.length + collection.songs.size + collection.likedNames.length;
+    this.#set({ state: 'writing', done: 0, total });
+    const { writer } = people.imports;
+    const pending: Entry[] = [];
+    let recorded = importCounts();
+    const batches = new Batches(writer, () => {
+      const before = recorded;
+      recorded = plan.added();
+      const added = importCounts((name) => recorded[name] - before[name]);
+      return partChanges({ ...header, added }, pending.splice(0));
+    });
+    await batches.add(writer.introduce(this.who));
+    await batches.flush();
+    for (const { changes, entries } of plan.steps()) {
+      for (const entry of entries) pending.push(entry);
+      await batches.add(changes);
+      // A new playlist's register names the logical time at which it is written, so nothing may be pending before it.
+      if (entries[0]?.type === 'playlist') await (changes.length > 0 ? batches.flush() : setImmediate());
+      this.#set({ done: Math.min(this.#status.done + 1, total) });
+    }
+    await batches.flush();
+    return batches.acknowledged;
   }
 }

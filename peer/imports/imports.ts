@@ -1,14 +1,16 @@
-// The imports that are under way on this computer.
+// The imports that are under way on this computer. They take turns with undoing past ones.
 import { LRUCache } from 'lru-cache';
+import type { UndoneImportJson } from '../../lib/api/imports.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Upload, Uploads } from '../../storage/uploads.ts';
 import { tidy } from '../user-data/playlists/files/entries.ts';
-import type { NamedProfile } from '../user-data/base/profile.ts';
+import type { NamedProfile, Profile } from '../user-data/base/profile.ts';
 import { Import, type ImportOptions } from './import.ts';
 import type { FormatRecord } from './readers/records.ts';
+import { Undo } from './undo.ts';
 
 export interface ImportsOptions extends Omit<ImportOptions, 'queue'> {
   readonly uploads: Uploads;
@@ -46,6 +48,18 @@ export class Imports {
     const found = this.#imports.get(id);
     if (found === undefined) throw new PeerError('NOT_FOUND', 'this import has expired; choose the files again');
     return found;
+  }
+
+  /** @param isAllowed whether the caller may undo a person's imports
+   *  @throws PeerError NOT_FOUND, the same for someone else's import as for one that doesn't exist */
+  undo(id: string, isAllowed: (profile: Profile) => boolean): Promise<UndoneImportJson> {
+    return this.#queue.run(async () => {
+      const { people } = await this.#options.target();
+      const past = people.imports.all().find((one) => one.id === id && isAllowed(one.profile));
+      if (!past) throw new PeerError('NOT_FOUND', 'there is no such import; it may have been undone already');
+      const parts = await people.imports.partsOf(past.profile);
+      return new Undo({ people, past, parts, match: this.#options.match }).run();
+    });
   }
 
   addFolders(target: Import): Promise<void> {

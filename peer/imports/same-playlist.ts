@@ -23,15 +23,16 @@ export class SameNamePlaylists {
   }
 
   /** Two lists are the same playlist if they share more than half of the shorter one. An empty list matches any. */
-  find(entries: readonly EntryIds[]): PlaylistId | undefined {
+  find(entries: readonly EntryIds[], isAllowed: (playlist: PlaylistId) => boolean): PlaylistId | undefined {
     if (entries.length === 0) return this.#sizes.keys().next().value;
     const shared = new Map<PlaylistId, number>();
     for (const entry of entries)
       for (const playlist of new Set(entry.flatMap((id) => [...(this.#holders.get(id) ?? [])])))
         shared.set(playlist, (shared.get(playlist) ?? 0) + 1);
-    const [best] = [...shared]
+    const best = [...shared]
       .filter(([playlist, count]) => 2 * count > Math.min(entries.length, this.#sizes.get(playlist) ?? 0))
-      .sort(([, a], [, b]) => b - a);
-    return best?.[0] ?? this.#empty.values().next().value;
+      .sort(([, a], [, b]) => b - a)
+      .find(([playlist]) => isAllowed(playlist));
+    return best?.[0] ?? [...this.#empty].find(isAllowed);
   }
 }

@@ -7,11 +7,12 @@ import { correctionBackup } from './correction-backup.ts';
 import { corrections } from './correction.ts';
 import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
+import { importBackup, undeletedPlayBackup } from './imports/import-backup.ts';
+import { pastImports } from './imports/past-imports.ts';
 import type { ActionsOf, Kind, Register } from './base/kind.ts';
 import { lateLikeBackup, lateLikes } from './late-likes.ts';
 import { hiddenBackup, ratingBackup, starBackup } from './mark-backup.ts';
 import { party } from './party.ts';
-import { playBackup } from './play-backup.ts';
 import { plays } from './play.ts';
 import { playlistBackup } from './playlists/playlist-backup.ts';
 import { playlists } from './playlists/playlist.ts';
@@ -33,6 +34,7 @@ export const KINDS = {
   corrections,
   plays,
   bookmarks,
+  imports: pastImports,
   queues,
   party,
   devices,
@@ -57,8 +59,10 @@ export const BACKUPS = {
   hidden: hiddenBackup,
   lateLikes: lateLikeBackup,
   corrections: correctionBackup,
-  plays: playBackup,
+  plays: undeletedPlayBackup,
   bookmarks: bookmarkBackup,
+  // These records must follow the data that they describe.
+  imports: importBackup,
 } satisfies BackupTable;
 
 export interface RegisterEntry {

@@ -1,22 +1,20 @@
 // Late likes: imported likes of songs that the library doesn't have yet. Each becomes an ordinary like when its song
 // arrives (peer/library/late-like-resolver.ts), and is then deleted. A deletion by any computer is permanent, so the like
-// doesn't come back after the person removes it.
+// doesn't come back after the person removes it. Importing it again takes a key that is derived from the deleted one.
 //
 // `late-like/<profile>/<hash of the song's names>` -> [liked-at wall ms, artist, title, album, length in ms, …]
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
-import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
+import { contentId, isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Change } from '../replication/transaction.ts';
 import { type Backup, parse, parseTags } from './base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
 import { encodeMark, markKey } from './marks.ts';
 import { isDeleted, newest, setOrDelete } from './base/merge.ts';
 import { type CalledSong, calledItem } from './playlists/playlist-records.ts';
-import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { checkProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
 export interface LateLike {
   readonly song: CalledSong;
@@ -30,7 +28,7 @@ export interface WaitingLike extends LateLike {
   readonly origins: readonly PeerId[];
 }
 
-/** By key. Null for those that have become ordinary likes. */
+/** By key. Null for those that have become ordinary likes, or whose import was undone. */
 type AllLikes = Map<string, WaitingLike | null>;
 
 /** Likes in one batch: a few milliseconds of work. */
@@ -38,7 +36,9 @@ const LIKES_PER_WRITE = 500;
 
 const check = checker('BAD_OPERATION');
 const tag = (value: unknown): string => check.text(value, TAG_CHARACTERS_MAX);
-const whole = (number: number): number => Math.min(Math.max(Math.round(number) || 0, 0), Number.MAX_SAFE_INTEGER);
+/** The nearest number that a register can hold. */
+export const whole = (number: number): number =>
+  Math.min(Math.max(Math.round(number) || 0, 0), Number.MAX_SAFE_INTEGER);
 
 function decodeLike(value: Value): LateLike {
   const [at, artist, title, album, length] = check.list(
@@ -49,15 +49,18 @@ function decodeLike(value: Value): LateLike {
   return { song, at: check.count(at) };
 }
 
-function changeFor(profile: Profile, { song, at }: LateLike): Change {
+export function storedTags(song: CalledSong): CalledSong {
   const [artist = '', title = '', album = ''] = [song.artist, song.title, song.album].map((text) =>
     text.slice(0, TAG_CHARACTERS_MAX).toWellFormed(),
   );
-  const durationMs = whole(song.durationMs);
-  return {
-    key: `late-like/${profilePart(profile)}/${calledItem({ artist, title, album, durationMs }).song}`,
-    value: encode([whole(at), artist, title, album, durationMs]),
-  };
+  return { artist, title, album, durationMs: whole(song.durationMs) };
+}
+
+export const lateLikeId = (song: CalledSong): string => calledItem(storedTags(song)).song;
+
+export function encodeLateLike({ song, at }: LateLike): Value {
+  const { artist, title, album, durationMs } = storedTags(song);
+  return encode([whole(at), artist, title, album, durationMs]);
 }
 
 function* batchesOf<T>(all: readonly T[]): Generator<readonly T[]> {
@@ -79,54 +82,43 @@ export const lateLikes = defineKind({
     }),
   },
   empty: (): AllLikes => new Map(),
-  actions: (writer, all) => {
-    /** The changes that store likes, leaving out those that are known. */
-    const changesFor = (profile: Profile, likes: readonly LateLike[]): readonly Change[] => {
-      const changes = likes.map((like) => changeFor(profile, like)).filter(({ key }) => !all().has(key));
-      return [...new Map(changes.map((change) => [change.key, change])).values()];
-    };
-    return {
-      changesFor,
+  actions: (writer, all) => ({
+    /** The key under which a like is waiting, or would be stored, and the keys that it had before. */
+    slotOf(profile: Profile, song: CalledSong): { key: string; isWaiting: boolean; deletedKeys: string[] } {
+      const deletedKeys: string[] = [];
+      for (let id = lateLikeId(song); ; id = contentId('restored', id)) {
+        const key = `late-like/${profilePart(profile)}/${id}`;
+        if (all().get(key) !== null) return { key, isWaiting: all().has(key), deletedKeys };
+        deletedKeys.push(key);
+      }
+    },
 
-      /** Everybody's likes whose songs haven't arrived, the oldest first. */
-      waiting: (): readonly WaitingLike[] =>
-        [...all().values()].filter((like) => like !== null).sort((a, b) => a.at - b.at),
+    /** Everybody's likes whose songs haven't arrived, the oldest first. */
+    waiting: (): readonly WaitingLike[] =>
+      [...all().values()].filter((like) => like !== null).sort((a, b) => a.at - b.at),
 
-      /** Stores likes until their songs arrive. Adding one again changes nothing. */
-      async add(who: NamedProfile, likes: readonly LateLike[]): Promise<Acknowledgement> {
-        let acknowledged: Acknowledgement = 'replicated';
-        for (const some of batchesOf(likes)) {
-          const written = await writer.inTurn(`star ${who.profile}`, async () => {
-            const changes = changesFor(who.profile, some);
-            return changes.length > 0 ? writer.write([...writer.introduce(who), ...changes]) : undefined;
-          });
-          if (written === 'local only') acknowledged = written;
-        }
-        return acknowledged;
-      },
-
-      /** Turns one person's late likes into ordinary ones, with their original dates. */
-      async resolve(
-        profile: Profile,
-        found: readonly { readonly like: WaitingLike; readonly song: SongId }[],
-        isLiked: (song: SongId) => boolean,
-      ): Promise<void> {
-        for (const some of batchesOf(found)) {
-          // This takes turns with the person's own likes and unlikes.
-          await writer.inTurn(`star ${profile}`, async () => {
-            const recordings = await writer.settledRecordings();
-            const changes = new Map<string, Value | null>();
-            for (const { like, song } of some.filter(({ like }) => all().get(like.key))) {
-              const key = markKey('star', { profile, what: 'song', id: recordings.idToStore(song) });
-              changes.set(like.key, null);
-              if (!isLiked(song) && !changes.has(key)) changes.set(key, encodeMark({ number: like.at, rest: [] }));
-            }
-            if (changes.size > 0) await writer.write([...changes].map(([key, value]) => ({ key, value })));
-          });
-        }
-      },
-    };
-  },
+    /** Turns one person's late likes into ordinary ones, with their original dates. */
+    async resolve(
+      profile: Profile,
+      found: readonly { readonly like: WaitingLike; readonly song: SongId }[],
+      isLiked: (song: SongId) => boolean,
+    ): Promise<void> {
+      for (const some of batchesOf(found)) {
+        // This takes turns with the person's own likes and unlikes.
+        await writer.inTurn(`star ${profile}`, async () => {
+          const recordings = await writer.settledRecordings();
+          const changes = new Map<string, Value | null>();
+          for (const { like, song } of some.filter(({ like }) => all().get(like.key))) {
+            const key = markKey('star', { profile, what: 'song', id: recordings.idToStore(song) });
+            // Undoing an import recognises the star by its following the deletion directly.
+            changes.set(like.key, null);
+            if (!isLiked(song) && !changes.has(key)) changes.set(key, encodeMark({ number: like.at, rest: [] }));
+          }
+          if (changes.size > 0) await writer.write([...changes].map(([key, value]) => ({ key, value })));
+        });
+      }
+    },
+  }),
 });
 
 interface LateLikeRecord {
@@ -148,7 +140,11 @@ export const lateLikeBackup: Backup<{ readonly lateLikes: ActionsOf<typeof lateL
   export: ({ people }) =>
     people.lateLikes.waiting().map(({ profile, song, at }) => ({ type: 'lateLike', profile, tags: song, atMs: at })),
   merger:
-    ({ people }) =>
-    ({ profile, tags, atMs }) =>
-      people.lateLikes.changesFor(profile, [{ song: tags, at: atMs }]),
+    ({ people, skip }) =>
+    ({ profile, tags, atMs }) => {
+      const { key, isWaiting, deletedKeys } = people.lateLikes.slotOf(profile, tags);
+      const wasDeleted = deletedKeys.length > 0;
+      if (wasDeleted && !isWaiting) skip('changedSince');
+      return isWaiting || wasDeleted ? [] : [{ key, value: encodeLateLike({ song: tags, at: atMs }) }];
+    },
 };

@@ -1,6 +1,6 @@
 // Plays and skips. A play says that a person listened to a song, a skip that they went on to the next one early. Each
-// has a key of its own, so no two machines write the same one. Plays and skips stay for ever, since statistics count
-// them. They are not shown once their person has cleared the history (history.ts).
+// has a key of its own, so no two machines write the same one. Plays and skips stay unless their import is undone.
+// They are not shown once their person has cleared the history (history.ts).
 //
 // Queries add up what is stored under all ids of a recording, and list it under the id that stands for the recording.
 //
@@ -133,7 +133,9 @@ export function parsePlayKey(key: string, what: PlayOrSkip = 'play'): PlayOfSong
   return profile === undefined ? undefined : { profile, song: song as SongId, play: play as PlayId };
 }
 
-export const encodePlay = ({ at, listenedMs }: PlayRecord): Value => encode([at, listenedMs]);
+/** @param clearedAt the time of a clearing that must not hide this play */
+export const encodePlay = ({ at, listenedMs }: PlayRecord, clearedAt: WallClock = 0): Value =>
+  encode(clearedAt > 0 && at <= clearedAt ? [at, listenedMs, clearedAt] : [at, listenedMs]);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodePlay(value: Value): PlayRecord {
@@ -312,7 +314,7 @@ class Plays {
     return profile !== undefined && isClearedIn(this.historyOf(profile), operation);
   }
 
-  /** Plays from backups and imports have no logical time, so those up to this time count as cleared. A clearing that is
+  /** Plays from backups have no logical time, so those up to this time count as cleared. A clearing that is
    *  dated in the future only reaches as far as the plays that it cleared. */
   clearedUpTo(profile: Profile): WallClock {
     const history = this.historyOf(profile);
@@ -429,9 +431,7 @@ class Plays {
     const key = playKey(listening, play, what);
     // Writing a repeated report again would move its play beyond the clearing.
     if (once && (await this.#wasCleared(who.profile, key))) return 'replicated';
-    const { clearedAt } = this.historyOf(who.profile);
-    const isAfterClearing = clearedAt > 0 && began <= clearedAt;
-    const value = isAfterClearing ? encode([began, listenedMs, clearedAt]) : encodePlay({ at: began, listenedMs });
+    const value = encodePlay({ at: began, listenedMs }, this.historyOf(who.profile).clearedAt);
     return this.#writer.write([...this.#writer.introduce(who), { key, value }]);
   }
 

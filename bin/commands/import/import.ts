@@ -9,11 +9,15 @@ import { importText } from '../../output/import.ts';
 import { type Progress, progressLine } from '../../output/progress-line.ts';
 import { lookOf } from '../../output/table.ts';
 import { openExport } from './files.ts';
+import { listImports, undoImport } from './past.ts';
 import { type LoginOptions, type Source, sourcesOf } from './sources.ts';
 import { readServer } from './subsonic-records.ts';
 
 export interface ImportOptions extends ProfileOptions, LoginOptions {
   readonly dryRun?: boolean;
+  readonly list?: boolean;
+  readonly undo?: string;
+  readonly yes?: boolean;
 }
 
 interface Target {
@@ -71,7 +75,7 @@ async function finished(started: ImportJson, { client, params, progress }: Targe
   return status;
 }
 
-export async function importFrom(typed: readonly string[], options: ImportOptions): Promise<void> {
+async function importFrom(typed: readonly string[], options: ImportOptions): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.local(dataFolder(options));
   const sources = await sourcesOf(typed, { ...options, musicFolders: await client.api('GET /api/folders') });
@@ -92,4 +96,14 @@ export async function importFrom(typed: readonly string[], options: ImportOption
     ? JSON.stringify({ ...result, skipped })
     : importText(result, { skipped: skipped.length, look: lookOf(process.stdout) });
   process.stdout.write(`${text}\n`);
+}
+
+export async function importCommand(sources: readonly string[], options: ImportOptions): Promise<void> {
+  const { list, undo, dryRun } = options;
+  if ([sources.length > 0, list, undo !== undefined].filter(Boolean).length !== 1)
+    throw new PeerError('BAD_USAGE', 'give either a source to import, --list, or --undo ID');
+  if (undo === undefined) return list ? listImports(options) : importFrom(sources, options);
+  if (dryRun)
+    throw new PeerError('BAD_USAGE', '--dry-run cannot be used with --undo; --list shows what an import added');
+  return undoImport(undo, options);
 }

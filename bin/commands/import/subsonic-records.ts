@@ -79,9 +79,10 @@ async function* playlists(call: Call, user: string): AsyncGenerator<ImportRecord
     ({ owner }) => (textOf(owner) || user).toLowerCase() === user.toLowerCase(),
   );
   checkCount(own.length, IMPORT_PLAYLISTS_MAX, 'playlist');
-  for (const { id, name, comment } of own) {
+  for (const { id, name, comment, public: isPublic } of own) {
     const songs = listIn((await call('getPlaylist', { id: textOf(id) }))['playlist'], 'entry').map(songOf);
-    yield { type: 'playlist', name: textOf(name), description: textOf(comment), songs };
+    const isPrivate = isPublic !== true && isPublic !== 'true';
+    yield { type: 'playlist', name: textOf(name), description: textOf(comment), isPrivate, songs };
   }
 }
 

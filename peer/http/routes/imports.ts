@@ -1,6 +1,8 @@
 // Routes for imports from other programs.
 import type { importRoutes } from '../../../lib/api/imports.ts';
 import type { Import } from '../../imports/import.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
+import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 
 type Call = Pick<RouteCall<(typeof importRoutes)['GET /api/imports/:id']>, 'access' | 'core' | 'params' | 'request'>;
@@ -11,6 +13,13 @@ async function importOf({ core, params, access, request }: Call): Promise<Import
   const found = core.imports.get(params.id);
   await access.checkProfile(request, found.who);
   return found;
+}
+
+/** Whose past imports a request is about. They are personal, even if the person shares their listening. */
+async function scopeOf(call: Omit<Call, 'params'>, name: string | undefined): Promise<(profile: Profile) => boolean> {
+  const viewer = await viewerOf(call);
+  const wanted = name === undefined ? undefined : (await call.core.person(name)).profile;
+  return (profile) => profile === (wanted ?? profile) && (viewer.isUnrestricted || viewer.profile === profile);
 }
 
 export const importHandlers: Handlers<typeof importRoutes> = {
@@ -38,4 +47,25 @@ export const importHandlers: Handlers<typeof importRoutes> = {
   'POST /api/imports/:id/apply': async (call) => (await importOf(call)).start({ isPreview: false }),
 
   'GET /api/imports/:id': async (call) => (await importOf(call)).toJson(),
+
+  'GET /api/imports': async (call) => {
+    const isInScope = await scopeOf(call, call.query.profile);
+    return call.core.people(({ imports, profiles }) =>
+      imports
+        .all()
+        .filter(({ profile }) => isInScope(profile))
+        .map(({ id, profile, atMs, files, fileCount, formats, added }) => ({
+          id,
+          profile: profiles.nameOf(profile),
+          importedAtMs: atMs,
+          files,
+          fileCount,
+          formats,
+          added,
+        })),
+    );
+  },
+
+  'POST /api/imports/:id/undo': async (call) =>
+    call.core.imports.undo(call.params.id, await scopeOf(call, call.query.profile)),
 };

@@ -52,7 +52,14 @@ function recordOf(fields: Fields): ImportRecord {
     case 'playlist': {
       const description = rawText(fields['description']).slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed();
       const songs = check.list(fields['songs']).map(songOf);
-      return { type, name: text(fields['name']), ...(description && { description }), songs };
+      const isPrivate = Boolean(fields['isPrivate']);
+      return {
+        type,
+        name: text(fields['name']),
+        ...(description && { description }),
+        ...(isPrivate && { isPrivate }),
+        songs,
+      };
     }
     case 'like':
     case 'hide':

@@ -15,6 +15,8 @@ export type ImportRecord =
       readonly type: 'playlist';
       readonly name: string;
       readonly description?: string;
+      /** Set if the other program says so. */
+      readonly isPrivate?: boolean;
       readonly songs: readonly ImportedSong[];
     }
   | { readonly type: 'like' | 'hide'; readonly song: ImportedSong; readonly at?: WallClock }

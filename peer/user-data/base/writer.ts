@@ -27,7 +27,7 @@ export interface WriterOptions {
   /** Writes all changes as one batch. The batch is on this machine's disk when this resolves. */
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
   /** Registers whose keys begin with `prefix`. */
-  readonly registers: (prefix: string) => AsyncIterable<readonly Operation[]>;
+  readonly registers: (prefix: string) => AsyncGenerator<Operation[]>;
   /** Only called once the catalog has settled. */
   readonly knowsSong: (song: SongId) => boolean;
   /** Ids that an album had before its tags were put right. Marks may lie under these. Default: none. */
@@ -73,7 +73,11 @@ export class Writer {
     return this.#options.write(changes);
   }
 
-  registers(prefix: string): AsyncIterable<readonly Operation[]> {
+  settled(): Promise<void> {
+    return this.#options.settled();
+  }
+
+  registers(prefix: string): AsyncGenerator<Operation[]> {
     return this.#options.registers(prefix);
   }
 

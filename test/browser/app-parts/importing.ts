@@ -28,7 +28,7 @@ const history = [
   },
 ];
 
-appTest('a Spotify export is previewed and imported, without its IP addresses', async (t, watch) => {
+appTest('a Spotify export is previewed, imported and undone, without its IP addresses', async (t, watch) => {
   const where = await home(t);
   await addAlbums(where, [SALT]);
   const peer = await startPeerOf(t, where);
@@ -45,7 +45,7 @@ appTest('a Spotify export is previewed and imported, without its IP addresses', 
   await choose([...files, fileOf('Cut off.json', JSON.stringify(playlists).slice(0, -20))]);
   await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();
   t.match(await page.getByRole('alert').textContent(), /Cut off\.json/);
-  t.same(await cells('Songs in playlists'), ['3', '0', '1']);
+  t.same(await cells('Songs in playlists'), ['2', '0', '1']);
   t.same(await cells('Plays'), ['1', '0', '0']);
   t.equal(await page.locator('.side').getByRole('link', { name: 'Seaside' }).count(), 0);
 
@@ -65,6 +65,14 @@ appTest('a Spotify export is previewed and imported, without its IP addresses', 
   await page.locator('.side').getByRole('link', { name: 'Seaside' }).click();
   await page.locator('.song-title', { hasText: 'Driftwood' }).waitFor();
   t.same(await page.locator('main .song-title').allTextContents(), ['Low Tide', 'Cliff', 'Driftwood']);
+
+  await page.goBack();
+  await page.getByRole('button', { name: 'Undo import of Playlist1.json, History.json' }).click();
+  await page.getByRole('button', { name: 'Undo import', exact: true }).click();
+  await page.getByRole('status').getByText('Playlists: 1 · Songs in playlists: 3 · Plays: 1').waitFor();
+  await page.locator('.side').getByRole('link', { name: 'Seaside' }).waitFor({ state: 'detached' });
+  await page.locator('.import-past li').waitFor({ state: 'detached' });
+  t.same(await cells('Plays'), ['1', '0', '0'], 'the open preview is brought up to date');
   await page.context().close();
 
   await peer.stop();

@@ -35,7 +35,7 @@ t.test('import', async (t) => {
       await writeFile(other, '{"card":"1234"}');
       t.match(
         await run('import', good, '--dry-run'),
-        /Songs in playlists +2 +0 +1\n[^]*1 song is not in your library:\n {2}Nora Feld - Nowhere\n[^]*Nothing was changed/,
+        /Songs in playlists +1 +0 +1\n[^]*1 song is not in your library:\n {2}Nora Feld - Nowhere\n[^]*Nothing was changed/,
       );
       t.match(await attempt('import', good, other), { code: 1, stderr: /Payments\.json/ });
       t.match(await attempt('import', good, bad), { code: 4, stderr: /doesn't exist/ });
@@ -74,6 +74,14 @@ t.test('import', async (t) => {
     const responses: Record<string, object> = {
       search3: { status: 'failed', error: { code: 10 } },
       getAlbumList2: { albumList2: { album: [{ id: 'a' }] } },
+      getPlaylists: {
+        playlists: {
+          playlist: [
+            { id: 1, name: 'Diary', public: false },
+            { id: 2, name: 'Party', public: true },
+          ],
+        },
+      },
       getAlbum: { album: { song: delta } },
     };
     const requests: string[] = [];
@@ -94,6 +102,8 @@ t.test('import', async (t) => {
       carryOut({ args: ['import', address, '--user', 'anna', '--password-stdin', '--data', data], input });
 
     t.match(await from(`http://${host}/app/#/album`), { code: 0, stdout: /Ratings +1 .*\nPlays +3 / });
+    const visibilityOf = (name: string) => peer.core.people(({ playlists }) => playlists.named(name)[0]?.visibility);
+    t.strictSame([await visibilityOf('Diary'), await visibilityOf('Party')], ['private', 'collaborative']);
     t.match(await from(`http://${host}`, 'wrong\n'), { code: 1, stderr: /rejected the login/ });
     t.match(await from(`http://${host}/blog`), { code: 1, stderr: /did not respond like a Subsonic server/ });
     t.match(await from(`http://${host}/moved`), { code: 2, stderr: `redirects to http://${host}/new;` });

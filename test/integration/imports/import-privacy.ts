@@ -5,8 +5,10 @@ import { Readable } from 'node:stream';
 import t from 'tap';
 import type { Import } from '../../../peer/imports/import.ts';
 import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
+import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { addPeople } from '../../fixtures/closed-house.ts';
+import { addPeople, asMachine, browserOf, closedPeer } from '../../fixtures/closed-house.ts';
+import { type Exports, runImport } from '../../fixtures/imports.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
@@ -50,4 +52,46 @@ t.test('imported playlists are private once there are accounts', async (t) => {
   await core.network.close({ newKey: false });
   await addPeople(peer, { Anna: 'owner' });
   t.equal(await imported('With accounts'), 'private');
+});
+
+const mix = (titles: string[], isPrivate = false): Exports => ({
+  'Subsonic server': [{ type: 'playlist', name: 'Mix', isPrivate, songs: titles.map((title) => ({ title })) }],
+});
+const playlistsOn = (one: Peer) =>
+  one.core.people(({ playlists }) => playlists.all().map(({ name, visibility, songs }) => [name, visibility, songs]));
+
+t.test('an import adds no songs to a playlist that was shared', async (t) => {
+  const attic = await closedPeer(t, { Anna: 'owner' });
+  await runImport(attic, 'Anna', mix(['Pier']));
+  await attic.core.people(({ playlists }) =>
+    playlists.changeDetails(playlists.all()[0]!.id, { visibility: 'visible' }),
+  );
+  await runImport(attic, 'Anna', mix(['Pier']));
+  t.strictSame(await playlistsOn(attic), [['Mix', 'visible', 1]]);
+  for (const _ of [1, 2]) await runImport(attic, 'Anna', mix(['Pier', 'Secret']));
+  t.strictSame(await playlistsOn(attic), [
+    ['Mix', 'visible', 1],
+    ['Mix (Subsonic)', 'private', 2],
+  ]);
+});
+
+t.test('a private playlist is stored as private without accounts too, even after it was deleted', async (t) => {
+  const attic = await startPeerOf(t, await home(t));
+  await runImport(attic, 'Anna', mix(['Pier'], true));
+  await attic.core.people(({ playlists }) => playlists.delete(playlists.all()[0]!.id));
+  await runImport(attic, 'Anna', mix(['Pier']));
+  t.strictSame(await playlistsOn(attic), [['Mix', 'private', 1]]);
+});
+
+t.test("only the person and the computer's login list or undo an import", async (t) => {
+  const attic = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
+  const { id } = await runImport(attic, 'Ben', mix(['Pier']));
+  const [owner, ben] = [await browserOf(attic, 'Anna'), await browserOf(attic, 'Ben')];
+  for (const path of ['/api/imports', '/api/imports?profile=Ben']) {
+    t.strictSame((await owner.ask(path)).json, []);
+    t.match((await ben.ask(path)).json, [{ id }]);
+    t.match((await asMachine(attic, path)).json, [{ id }]);
+  }
+  t.equal((await owner.ask(`/api/imports/${id}/undo`, {})).status, 404);
+  t.match((await ben.ask(`/api/imports/${id}/undo`, {})).json, { removed: { playlists: 1 } });
 });

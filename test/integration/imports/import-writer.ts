@@ -2,11 +2,11 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import type { ImportJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { FormatRecord, ImportRecord } from '../../../peer/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { type Exports, runImport } from '../../fixtures/imports.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -37,15 +37,8 @@ t.test('imports', async (t) => {
   async function* recordsOf(format: string, records: readonly ImportRecord[]): AsyncGenerator<FormatRecord> {
     for (const record of records) yield { format, record };
   }
-  async function run(name: string, files: Record<string, readonly ImportRecord[]>, isPreview = false) {
-    const created = core.imports.create(profileNamed(name));
-    for (const [format, records] of Object.entries(files)) await created.add(format, recordsOf(format, records));
-    created.start({ isPreview });
-    const isOver = ({ summary, error }: ImportJson): boolean => summary !== null || error !== null;
-    const { value } = await until('the import is over', SOON_MS, async () => created.toJson(), isOver);
-    t.equal(value.error, null);
-    return value.summary!;
-  }
+  const run = async (name: string, files: Exports, isPreview = false) =>
+    (await runImport(peer, name, files, isPreview)).summary;
   const timesOf = (name: string, id: SongId) =>
     core.people(({ plays }) => plays.timesOfRecording(profileNamed(name).profile, id));
   const play = (minutes: number): ImportRecord => ({ type: 'play', song: song('Pier'), at: MARCH + minutes * MINUTE });
@@ -161,9 +154,29 @@ t.test('imports', async (t) => {
     t.equal(new Set(await timesOf('Clara', pier)).size, 33);
   });
 
-  await t.test('plays from before a cleared history are left out, and reported', async (t) => {
-    await core.people(({ plays }) => plays.clear(profileNamed('Dora')));
-    t.has(await run('Dora', { spotify: [play(0)] }), { plays: { added: 0 }, playsBeforeClear: 1 });
+  await t.test("a play count includes scrobbles, but not Spotify's plays", async (t) => {
+    await run('Dora', { 'Spotify history': [0, 60].map(play), 'Last.fm': [1, 120].map(play) });
+    await run('Dora', { itunes: [{ type: 'playCount', song: song('Pier'), count: 5, lastAt: MARCH + 200 * MINUTE }] });
+    t.equal((await timesOf('Dora', pier)).length, 7);
+  });
+
+  await t.test('a playlist whose name is taken is named after its source', async (t) => {
+    const jan = profileNamed('Jan');
+    await core.people(({ playlists }) => playlists.create(jan, { name: 'Road trip' }));
+    for (const title of ['Pier', 'Pier', 'Dunes'])
+      await run('Jan', { 'Spotify playlists': list('Road trip', [title]) });
+    const names = await core.people(({ playlists }) => playlists.all(jan.profile).map(({ shownName }) => shownName));
+    t.strictSame(names, ['Road trip', 'Road trip (Spotify 2)', 'Road trip (Spotify)']);
+  });
+
+  await t.test('long names and histories fit into the record of an import', async (t) => {
+    const [name, long] = ['🎵'.repeat(16), '音'.repeat(512)];
+    const records: ImportRecord[] = [
+      ...Array.from({ length: 2_000 }, (_, i) => play(i)),
+      { type: 'like', song: { artist: long, title: long, album: long } },
+    ];
+    const { id } = await runImport(peer, name, { [long.slice(0, 200)]: records });
+    t.has(await core.imports.undo(id, () => true), { removed: { plays: 2_000, likes: 1 } });
   });
 
   await t.test('a file that fails halfway, or is too large, adds none of its records', async (t) => {

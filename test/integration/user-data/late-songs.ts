@@ -4,6 +4,7 @@ import t from 'tap';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
+import { runImport } from '../../fixtures/imports.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
@@ -14,7 +15,8 @@ const LIKES = ['Icicle - 2011 Remaster', 'Puddle - Live'].map((title) => ({
 }));
 const anna = profileNamed('Anna');
 
-const addLikes = ({ peer }: Computer) => peer.core.people(({ lateLikes }) => lateLikes.add(anna, LIKES));
+const addLikes = ({ peer }: Computer) =>
+  runImport(peer, 'Anna', { likes: LIKES.map((like) => ({ type: 'like', ...like })) });
 const likesOf = ({ peer }: Computer) => peer.core.people(({ stars }) => stars.of(anna.profile));
 const waitingOf = ({ peer }: Computer) =>
   peer.core.people(({ lateLikes }) => lateLikes.waiting().map(({ song }) => song.title));
@@ -31,6 +33,8 @@ t.test('entries and likes find their songs when these arrive, and an unlike is f
   await addLikes(before);
   await addLikes(before);
   t.equal((await waitingOf(before)).length, 2);
+  const earlier = join(dirname(folders.music), 'earlier.jsonl.gz');
+  await before.run('backup', earlier);
   await before.peer.stop();
 
   await writeAlbum(folders.music, THAW);
@@ -45,7 +49,7 @@ t.test('entries and likes find their songs when these arrive, and an unlike is f
   t.same(await likesOf(attic), [{ song: icicle?.id, at: LIKES[0]?.at }]);
 
   await attic.api.act('stars', { songs: [icicle?.id], starred: false });
-  await addLikes(attic);
+  t.match(await attic.run('restore', '--backup', earlier), { code: 0 });
   t.same([await waitingOf(attic), await likesOf(attic)], [['Puddle - Live'], []]);
 
   const file = join(dirname(folders.music), 'backup.jsonl.gz');

@@ -3,6 +3,7 @@ import t, { type Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Backup } from '../../../peer/user-data/base/backup.ts';
 import { type Profile, profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { encodeLateLike } from '../../../peer/user-data/late-likes.ts';
 import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from '../../fixtures/backups.ts';
 import type { PeopleInMemory } from '../../fixtures/people.ts';
 
@@ -47,7 +48,9 @@ t.test("a one-person backup has nobody else's records, names, covers or songs", 
     await corrections.correct(who, [song], { year: 1999 });
     await plays.played(who, song, { listenedMs: 60_000 });
     await plays.skipped(who, song, { listenedMs: 1_000 });
-    await lateLikes.add(who, [{ song: { artist: who.name, title: 'Later', album: '', durationMs: 0 }, at: 1 }]);
+    const later = { artist: who.name, title: 'Later', album: '', durationMs: 0 };
+    const { key } = lateLikes.slotOf(who.profile, later);
+    await here.people.imports.writer.write([{ key, value: encodeLateLike({ song: later, at: 1 }) }]);
   }
   const [own, all] = [linesOf(await backupOf(here, anna)), linesOf(await backupOf(here))];
   for (const trace of [ben.name, ben.profile, btoa(ben.name), punt, 'Punt'])

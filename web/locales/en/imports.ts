@@ -23,7 +23,18 @@ export const imports = {
   apply: 'Import',
   cancel: 'Cancel',
   close: 'Done',
-  noUndo: 'An import can’t be undone.',
+  canUndo: 'You can undo an import later, on this page.',
+  past: 'Past imports',
+  nothingAdded: 'Added nothing new',
+  undo: 'Undo',
+  undoLabel: (files: string): string => `Undo import of ${files}`,
+  undoTitle: 'Undo this import?',
+  undoMore: (files: string): string =>
+    `This removes the plays, likes, ratings and playlists that came from ${files}. Anything that you have changed since, or that is also in another import, stays.`,
+  undoAction: 'Undo import',
+  undone: 'Import removed',
+  nothingRemoved: 'Everything in it was already here, has changed since, or is also in another import.',
+  keptPlaylists: (names: string): string => `Playlists kept because they were edited: ${names}`,
   stillBusy: 'Nothing was added, because the import is still busy. Try again when it has finished.',
   toPlaylists: 'Show playlists',
   toAdd: 'To add',
@@ -40,7 +51,6 @@ export const imports = {
   },
   privatePlaylists: 'Imported playlists are private until you share them.',
   sharedPlaylists: 'Everyone on this network can see and edit imported playlists, because it has no accounts.',
-  beforeClear: (plays: string): string => `Plays from before you cleared your history are left out: ${plays}.`,
   missingSongs: (songs: number): string =>
     plural(songs, { one: '1 song is not in your library', other: `${number(songs)} songs are not in your library` }),
   missingMore:

@@ -23,7 +23,18 @@ export const imports: Texts['imports'] = {
   apply: 'Importar',
   cancel: 'Cancelar',
   close: 'Listo',
-  noUndo: 'Una importación no se puede deshacer.',
+  canUndo: 'Puedes deshacer una importación más tarde, en esta página.',
+  past: 'Importaciones anteriores',
+  nothingAdded: 'No añadió nada nuevo',
+  undo: 'Deshacer',
+  undoLabel: (files) => `Deshacer la importación de ${files}`,
+  undoTitle: '¿Deshacer esta importación?',
+  undoMore: (files) =>
+    `Se eliminarán las reproducciones, los me gusta, las valoraciones y las listas procedentes de ${files}. Se conserva lo que hayas cambiado después y lo que también esté en otra importación.`,
+  undoAction: 'Deshacer importación',
+  undone: 'Importación eliminada',
+  nothingRemoved: 'Todo su contenido ya estaba aquí, ha cambiado después o también está en otra importación.',
+  keptPlaylists: (names) => `Listas conservadas porque se editaron: ${names}`,
   stillBusy: 'No se ha añadido nada porque la importación sigue en curso. Vuelve a intentarlo cuando termine.',
   toPlaylists: 'Ver listas',
   toAdd: 'Se añadirán',
@@ -40,7 +51,6 @@ export const imports: Texts['imports'] = {
   },
   privatePlaylists: 'Las listas importadas son privadas hasta que las compartas.',
   sharedPlaylists: 'Cualquiera en esta red puede ver y editar las listas importadas, porque no tiene cuentas.',
-  beforeClear: (plays) => `Se omiten las reproducciones anteriores al borrado de tu historial: ${plays}.`,
   missingSongs: (songs) =>
     plural(songs, {
       one: '1 canción no está en tu biblioteca',

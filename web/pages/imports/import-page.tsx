@@ -3,12 +3,14 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { ImportJson } from '../../../lib/api/imports.ts';
-import { hasName, isGuest, session } from '../../api/session.ts';
+import { hasName, isGuest, profile as ownName, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { chooseProfile } from '../../widgets/profiles/account-button.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import '../../components/forms/forms.css';
 import './import-page.css';
+import { PastImports } from './past-imports.tsx';
 import { addFiles, addMusicFolders, apply, current, isBusy, problems, reading, startOver } from './session.ts';
 import { hasAnythingNew, Summary } from './summary.tsx';
 import { imports as words } from '../../locales/later-texts.ts';
@@ -66,7 +68,7 @@ function Result({ state: { id, state, profile, files, summary } }: { readonly st
         ))}
       </ul>
       <Summary summary={summary} isDone={isDone} />
-      {!isDone && isNew && <p class="soft small">{words.noUndo}</p>}
+      {!isDone && isNew && <p class="soft small">{words.canUndo}</p>}
       <div class="line wrap">
         {!isDone && isNew && (
           <Button class="main" onClick={() => void apply(id)}>
@@ -114,12 +116,14 @@ export function ImportPage(): VNode {
         </p>
       )}
       {mayImport && <DropZone />}
+      {mayImport && <LoginGate needs="owner" to="importFolders" />}
       {problems.value.map((problem) => (
         <p key={problem} class="setting-fault" role="alert" dir="auto">
           {problem}
         </p>
       ))}
       {isBusy.value ? <Progress /> : current.value && <Result state={current.value} />}
+      {mayImport && <PastImports key={ownName.value} />}
       <details>
         <summary>{words.how}</summary>
         <ul>

@@ -101,6 +101,13 @@ export const addMusicFolders = (): Promise<void> =>
 
 export const apply = (id: string): Promise<void> => busyWith(() => run(id, 'apply'));
 
+/** After an undo, a result is out of date, and a preview has to be worked out again. */
+export async function refresh(): Promise<void> {
+  const shown = current.peek();
+  if (shown?.state === 'previewed') await busyWith(() => run(shown.id, 'preview'));
+  else if (shown?.state === 'done') startOver();
+}
+
 // An unfinished import is picked up after a reload, so that a large file needn't be uploaded again.
 const unfinished = stored(STORAGE_KEY, 'sessionStorage');
 if (unfinished)

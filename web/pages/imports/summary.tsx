@@ -1,14 +1,13 @@
 // The preview or result of an import, and the songs that the library doesn't have.
 import type { VNode } from 'preact';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
+import { IMPORT_COUNTS, shownTally } from '../../../lib/import-counts.ts';
 import { number } from '../../locales/format.ts';
 import { imports as words } from '../../locales/later-texts.ts';
 
-const KINDS = ['playlists', 'playlistSongs', 'likes', 'ratings', 'hidden', 'plays'] as const;
-
 /** Likes of missing songs are stored too, to take effect later. */
 export const hasAnythingNew = (summary: ImportSummaryJson): boolean =>
-  KINDS.some((kind) => summary[kind].added > 0) || summary.lateLikes > 0;
+  IMPORT_COUNTS.some((kind) => summary[kind].added > 0) || summary.lateLikes > 0;
 
 function Missing({ summary: { missing, missingSongs } }: { readonly summary: ImportSummaryJson }): VNode {
   return (
@@ -30,7 +29,7 @@ function Missing({ summary: { missing, missingSongs } }: { readonly summary: Imp
 }
 
 export function Summary({ summary, isDone }: { readonly summary: ImportSummaryJson; readonly isDone: boolean }): VNode {
-  const kinds = KINDS.filter((kind) => Object.values(summary[kind]).some((count) => count > 0));
+  const kinds = IMPORT_COUNTS.filter((kind) => Object.values(summary[kind]).some((count) => count > 0));
   return (
     <>
       {kinds.length > 0 && (
@@ -47,8 +46,8 @@ export function Summary({ summary, isDone }: { readonly summary: ImportSummaryJs
             {kinds.map((kind) => (
               <tr key={kind}>
                 <th scope="row">{words.kinds[kind]}</th>
-                <td class="number">{number(summary[kind].added)}</td>
-                <td class="number">{number(summary[kind].known)}</td>
+                <td class="number">{number(shownTally(summary, kind).added)}</td>
+                <td class="number">{number(shownTally(summary, kind).known)}</td>
                 <td class="number">{kind === 'playlists' ? '' : number(summary[kind].missing)}</td>
               </tr>
             ))}
@@ -58,7 +57,6 @@ export function Summary({ summary, isDone }: { readonly summary: ImportSummaryJs
       {summary.playlists.added > 0 && (
         <p>{summary.arePlaylistsPrivate ? words.privatePlaylists : words.sharedPlaylists}</p>
       )}
-      {summary.playsBeforeClear > 0 && <p>{words.beforeClear(number(summary.playsBeforeClear))}</p>}
       {summary.missingSongs > 0 && <Missing summary={summary} />}
     </>
   );

@@ -1,0 +1,29 @@
+// The things that an import counts, in the order in which they are shown.
+
+export const IMPORT_COUNTS = ['playlists', 'playlistSongs', 'likes', 'ratings', 'hidden', 'plays'] as const;
+export type ImportCount = (typeof IMPORT_COUNTS)[number];
+export type ImportCounts = Record<ImportCount, number>;
+
+export interface Tally {
+  added: number;
+  known: number;
+  missing: number;
+}
+
+export const forEachImportCount = <T>(valueOf: (name: ImportCount) => T): Record<ImportCount, T> =>
+  Object.fromEntries(IMPORT_COUNTS.map((name) => [name, valueOf(name)])) as Record<ImportCount, T>;
+
+export const importCounts = (countOf: (name: ImportCount) => number = () => 0): ImportCounts =>
+  forEachImportCount(countOf);
+
+/** A row of the summary, with each thing in exactly one column. The API counts the missing songs of playlists as added
+ *  or known too. */
+export function shownTally(
+  summary: Readonly<Record<ImportCount, Tally>> & { readonly latePlaylistSongs?: number },
+  name: ImportCount,
+): Tally {
+  const { added, known, missing } = summary[name];
+  const late = summary.latePlaylistSongs;
+  if (name !== 'playlistSongs' || late === undefined) return summary[name];
+  return { added: added - late, known: known - (missing - late), missing };
+}

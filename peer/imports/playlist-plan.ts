@@ -1,0 +1,206 @@
+// Works out which playlists an import creates, and which it adds to.
+import { contentId, type ItemId, type PlaylistId, type SongId } from '../../lib/ids.ts';
+import type { Tally } from '../../lib/import-counts.ts';
+import { PLAYLIST_COMMENT_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import { restoredId } from '../user-data/playlists/deleted.ts';
+import { calledBy, tidy } from '../user-data/playlists/files/entries.ts';
+import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../user-data/playlists/playlist-backup.ts';
+import { calledItem, calledSongOf, decodeItem, parseItemKey } from '../user-data/playlists/playlist-records.ts';
+import type { Item, Playlist } from '../user-data/playlists/playlist.ts';
+import { type Position, positionsBetween } from '../user-data/playlists/position.ts';
+import type { CollectedPlaylist } from './collected.ts';
+import { halfId, itemEntries, playlistFingerprint, recordedPlaylists } from './recorded-playlists.ts';
+import { type EntryIds, SameNamePlaylists } from './same-playlist.ts';
+import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
+
+/** Groups playlists by name. A list that is too long for one playlist continues in another. */
+function byName(playlists: readonly CollectedPlaylist[]): Map<string, CollectedPlaylist[]> {
+  const groups = new Map<string, CollectedPlaylist[]>();
+  for (const playlist of playlists)
+    for (let part = 0; part === 0 || part * PLAYLIST_ITEMS_MAX < playlist.songs.length; part += 1) {
+      const suffix = part === 0 ? '' : ` (${part + 1})`;
+      const name =
+        (tidy(playlist.name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX - suffix.length)) || 'Imported playlist') + suffix;
+      const group = groups.get(name) ?? [];
+      groups.set(name, group);
+      group.push({
+        ...playlist,
+        songs: playlist.songs.slice(part * PLAYLIST_ITEMS_MAX, (part + 1) * PLAYLIST_ITEMS_MAX),
+      });
+    }
+  return groups;
+}
+
+function appended(items: readonly ItemRecord[], more: readonly ItemRecord[]): ItemRecord[] {
+  const positions = positionsBetween(items.at(-1)?.position ?? null, null, more.length) ?? [];
+  return [...items, ...more.map((item, i) => ({ ...item, position: positions[i] as Position }))];
+}
+
+const sourceOf = (format: string): string =>
+  format === 'Exportify' ? 'Spotify' : (/^(Spotify|iTunes|Subsonic)/.exec(format)?.[0] ?? 'imported');
+
+export class PlaylistPlan {
+  readonly playlists: Tally = { added: 0, known: 0, missing: 0 };
+  readonly songs: Tally = { added: 0, known: 0, missing: 0 };
+  /** New entries whose songs the library doesn't have. */
+  lateSongs = 0;
+  /** With accounts, someone's playlists are not shown to the others unasked. */
+  readonly arePrivate: boolean;
+  readonly #options: PlanOptions;
+  readonly #takenNames: Set<string>;
+  readonly #suffixes = counter();
+  /** The playlists of earlier imports, by their names in the exports. */
+  readonly #recorded = new Map<string, Set<PlaylistId>>();
+
+  constructor(options: PlanOptions) {
+    const { people, header, parts } = options;
+    this.#options = options;
+    this.arePrivate = people.accounts.all().length > 0;
+    this.#takenNames = new Set(people.playlists.all(header.profile).map(({ shownName }) => comparable(shownName)));
+    for (const { playlist, entries } of recordedPlaylists(people, header.profile, parts).flat())
+      for (const { name } of entries)
+        this.#recorded.set(name, (this.#recorded.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
+  }
+
+  *steps(): Generator<Step> {
+    for (const [name, lists] of byName(this.#options.collection.playlists))
+      for (const record of yield* this.#playlistsNamed(name, lists)) yield this.#step(name, record);
+  }
+
+  #step(name: string, record: PlaylistRecord): Step {
+    const { people, library } = this.#options;
+    const { changes, isNew } = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
+    const added = changes.flatMap(({ key, value }) => (value && parseItemKey(key) ? decodeItem(value) : []));
+    this.playlists[isNew ? 'added' : 'known'] += 1;
+    this.songs.added += added.length;
+    this.songs.known += record.items.length - added.length;
+    this.songs.missing += record.items.filter(({ tags }) => tags !== undefined).length;
+    this.lateSongs += added.filter(calledSongOf).length;
+    const playlist = record.id;
+    const fingerprint = playlistFingerprint({ ...record, createdAt: record.createdAtMs });
+    return {
+      changes,
+      entries: [
+        { type: 'playlist', playlist, name, fingerprint, isPrivate: record.visibility === 'private', isOwned: isNew },
+        ...itemEntries({ playlist, isOwned: true }, added),
+        ...itemEntries({ playlist, isOwned: false }, this.#alreadyThere(record)),
+      ],
+    };
+  }
+
+  /** The playlist's items that stand for the record's: those with the same id, and then those with the same recording. */
+  #alreadyThere(record: PlaylistRecord): Item[] {
+    const { people, library } = this.#options;
+    const present = people.playlists.items(record.id);
+    const [presentIds, wantedIds] = [new Set(present.map(({ id }) => id)), new Set(record.items.map(({ id }) => id))];
+    const numbered = (song: SongId, count: (key: string) => number): string =>
+      `${library.recordings.idOf(song)} ${count(library.recordings.idOf(song))}`;
+    const [inRecord, inPlaylist] = [counter(), counter()];
+    const others = new Set(
+      record.items.flatMap(({ id, song }) => (presentIds.has(id) ? [] : numbered(song, inRecord))),
+    );
+    return present.filter(({ id, song }) => wantedIds.has(id) || others.has(numbered(song, inPlaylist)));
+  }
+
+  /** What was imported under a name before. Ids derive from the name, so that every computer chooses the same ones. */
+  #earlier(name: string): { existing: Map<PlaylistId, Playlist>; wasPrivate: boolean; freeId: () => PlaylistId } {
+    const { playlists } = this.#options.people;
+    const { profile } = this.#options.header;
+    const idAt = (index: number): PlaylistId => contentId('import', JSON.stringify([profile, name, index]));
+    const isDeleted = (id: PlaylistId): boolean => playlists.currentId(id) !== id;
+    const isUsed = (id: PlaylistId): boolean => isDeleted(id) || playlists.find(id) !== undefined;
+    const ids = new Set(this.#recorded.get(name));
+    let [used, wasPrivate] = [0, false];
+    for (; isUsed(idAt(used)); used += 1) {
+      let id = idAt(used);
+      for (; isDeleted(id); id = restoredId(id)) wasPrivate ||= !playlists.wasShared(id);
+      ids.add(id);
+    }
+    // After households have merged, a namesake's playlist may have one of these ids.
+    const own = [...ids].flatMap((id) => playlists.find(id) ?? []).filter((playlist) => playlist.profile === profile);
+    const freeId = (): PlaylistId => {
+      while (isUsed(idAt(used))) used += 1;
+      return idAt(used++);
+    };
+    return { existing: new Map(own.map((playlist) => [playlist.id, playlist])), wasPrivate, freeId };
+  }
+
+  /** Returns one record for each playlist, however many files list it. */
+  *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistRecord>> {
+    const { people, library, header } = this.#options;
+    const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, library.recordings.idOf(song)];
+    const { existing, wasPrivate, freeId } = this.#earlier(name);
+    const namesakes = new SameNamePlaylists();
+    for (const id of existing.keys()) namesakes.add(id, people.playlists.items(id).map(idsOf));
+    const isPrivate = this.arePrivate || wasPrivate || lists.some((list) => list.isPrivate);
+    const wouldExpose = (id: PlaylistId): boolean =>
+      isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';
+    const records = new Map<PlaylistId, PlaylistRecord>();
+    for (const { description, songs, format } of lists) {
+      const items = this.#items(songs);
+      const lackedBy = (id: PlaylistId): ItemRecord[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
+      const found = namesakes.find(items.map(idsOf), (id) => !wouldExpose(id) || lackedBy(id).length === 0);
+      const fresh = found === undefined ? items : lackedBy(found);
+      const earlier = found && records.get(found);
+      const listed = new Set(earlier?.items.flatMap(idsOf));
+      const more = items.filter((item) => !idsOf(item).some((one) => listed.has(one)));
+      const fits = (earlier?.items.length ?? 0) + more.length <= PLAYLIST_ITEMS_MAX;
+      const id = found !== undefined && fits ? found : freeId();
+      namesakes.add(id, (id === found ? fresh : items).map(idsOf));
+      const playlist = existing.get(id);
+      records.set(
+        id,
+        earlier && fits
+          ? { ...earlier, items: appended(earlier.items, more) }
+          : {
+              type: 'playlist',
+              id,
+              profile: header.profile,
+              name: playlist?.name ?? this.#freeName(name, format),
+              createdAtMs: playlist?.createdAt ?? header.atMs,
+              visibility: playlist?.visibility ?? (isPrivate ? 'private' : 'collaborative'),
+              comment: playlist?.comment ?? description.slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed(),
+              cover: playlist?.cover ?? '',
+              rules: null,
+              items,
+            },
+      );
+      yield NO_STEP;
+    }
+    return records.values();
+  }
+
+  /** A name that is taken becomes "Road trip (Spotify)", then "Road trip (Spotify 2)". */
+  #freeName(wanted: string, format: string): string {
+    let name = wanted;
+    while (this.#takenNames.has(comparable(name))) {
+      const number = this.#suffixes(`${wanted}\n${sourceOf(format)}`) + 1;
+      const suffix = ` (${sourceOf(format)}${number > 1 ? ` ${number}` : ''})`;
+      name = tidy(wanted.slice(0, PLAYLIST_NAME_CHARACTERS_MAX - suffix.length)) + suffix;
+    }
+    this.#takenNames.add(comparable(name));
+    return name;
+  }
+
+  #items(keys: readonly string[]): ItemRecord[] {
+    const { collection, matches, library, header } = this.#options;
+    const positions = positionsBetween(null, null, keys.length) ?? [];
+    const repeats = counter();
+    return keys.map((key, i) => {
+      const item = {
+        id: halfId<ItemId>(key, String(repeats(key))),
+        position: positions[i] as Position,
+        addedAtMs: header.atMs,
+        addedBy: header.profile,
+      };
+      const track = matches.get(key);
+      if (track === undefined) {
+        const tags = calledBy(collection.songs.get(key)?.song ?? {});
+        return { ...item, song: calledItem(tags).song, tags };
+      }
+      const song = library.recordings.idToStore(track);
+      return { ...item, song, track: song === track ? undefined : track };
+    });
+  }
+}

@@ -1,0 +1,60 @@
+// How an import's record refers to playlists and their items. Restores and merges may give them new ids, so it holds
+// fingerprints, which only a person's edit changes.
+import { contentId, type PlaylistId } from '../../lib/ids.ts';
+import type { Profile } from '../user-data/base/profile.ts';
+import { type ItemsEntry, LISTED_PER_ENTRY, type PlaylistEntry, slices } from '../user-data/imports/entries.ts';
+import type { Part } from '../user-data/imports/past-imports.ts';
+import { copiedId } from '../user-data/playlists/playlist-backup.ts';
+import type { Item, Playlist } from '../user-data/playlists/playlist.ts';
+import type { People } from '../user-data/user-data.ts';
+
+type Placed = Pick<Item, 'addedAt' | 'position'>;
+
+/** What one import has recorded about a playlist. */
+export interface RecordedPlaylist {
+  readonly playlist: Playlist;
+  readonly from: Part;
+  readonly entries: PlaylistEntry[];
+  /** Whether the import owns each of its items, by fingerprint. */
+  readonly items: Map<string, boolean>;
+}
+
+export const halfId = <T extends string>(...parts: (string | number)[]): T =>
+  contentId('import', JSON.stringify(parts)).slice(0, 16) as T;
+
+export const playlistFingerprint = (playlist: Pick<Playlist, 'createdAt' | 'name' | 'comment' | 'cover'>): string =>
+  halfId(playlist.createdAt, playlist.name, playlist.comment.trim(), playlist.cover);
+
+export const itemFingerprint = ({ addedAt, position }: Placed): string => halfId(addedAt, position);
+
+export const itemEntries = (of: Pick<ItemsEntry, 'playlist' | 'isOwned'>, items: readonly Placed[]): ItemsEntry[] =>
+  slices(items.map(itemFingerprint), LISTED_PER_ENTRY).map((fingerprints) => ({ type: 'items', ...of, fingerprints }));
+
+/** For each of a person's playlists that came from imports, what each import has recorded. The oldest is first. */
+export function recordedPlaylists(people: People, profile: Profile, parts: readonly Part[]): RecordedPlaylist[][] {
+  const own = people.playlists.all(profile);
+  const byId = new Map(own.map((playlist) => [playlist.id, playlist]));
+  const withId = (id: PlaylistId): Playlist | undefined => byId.get(people.playlists.currentId(id));
+  const byFingerprint = new Map(own.map((playlist) => [playlistFingerprint(playlist), playlist]));
+  const all = new Map<PlaylistId, Map<string, RecordedPlaylist>>();
+  const byRecordedId = new Map<string, RecordedPlaylist>();
+  for (const from of parts)
+    for (const entry of from.entries) {
+      if (entry.type !== 'playlist') continue;
+      const playlist =
+        withId(entry.playlist) ?? withId(copiedId(entry.playlist, profile)) ?? byFingerprint.get(entry.fingerprint);
+      if (!playlist) continue;
+      const byImport = all.get(playlist.id) ?? new Map<string, RecordedPlaylist>();
+      const recorded: RecordedPlaylist = byImport.get(from.id) ?? { playlist, from, entries: [], items: new Map() };
+      recorded.entries.push(entry);
+      all.set(playlist.id, byImport.set(from.id, recorded));
+      byRecordedId.set(from.id + entry.playlist, recorded);
+    }
+  for (const { id, entries } of parts)
+    for (const entry of entries) {
+      if (entry.type !== 'items') continue;
+      const items = byRecordedId.get(id + entry.playlist)?.items;
+      for (const item of entry.fingerprints) items?.set(item, items.get(item) || entry.isOwned);
+    }
+  return Array.from(all.values(), (byImport) => [...byImport.values()]);
+}

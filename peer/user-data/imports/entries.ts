@@ -1,0 +1,117 @@
+// The entries of an import's record. They list everything that the import contained, including what the library had
+// already, because undoing another import must leave that in place.
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
+import { IMPORT_PLAYS_MAX } from '../../../lib/limits.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import { type Fields, parse, parseTags } from '../base/backup.ts';
+import { PARTY } from '../base/profile.ts';
+import { markKey, type Thing } from '../marks.ts';
+import type { CalledSong } from '../playlists/playlist-records.ts';
+import { checkRating } from '../rating.ts';
+
+interface Owned {
+  /** Whether this import added it, or took it over from an import that was undone. */
+  readonly isOwned: boolean;
+}
+
+export interface HistoryEntry {
+  readonly type: 'plays';
+  readonly song: SongId;
+  readonly format: string;
+  /** The start and the length of each play, in turn. */
+  readonly times: readonly number[];
+}
+
+export interface CountEntry {
+  readonly type: 'playCount';
+  readonly song: SongId;
+  readonly count: number;
+  readonly lastAt: WallClock | undefined;
+}
+
+export interface MarkEntry extends Required<Thing>, Owned {
+  readonly type: 'star' | 'rating' | 'hidden';
+  /** The rating, or the time at which it was liked or hidden. */
+  readonly value: number;
+}
+
+export interface LateLikeEntry extends Owned {
+  readonly type: 'lateLike';
+  readonly tags: CalledSong;
+  readonly at: WallClock;
+}
+
+export interface PlaylistEntry extends Owned {
+  readonly type: 'playlist';
+  readonly playlist: PlaylistId;
+  /** Its name in the export. */
+  readonly name: string;
+  readonly fingerprint: string;
+  readonly isPrivate: boolean;
+}
+
+export interface ItemsEntry extends Owned {
+  readonly type: 'items';
+  readonly playlist: PlaylistId;
+  readonly fingerprints: readonly string[];
+}
+
+export type PlayEntry = HistoryEntry | CountEntry;
+export type Entry = PlayEntry | MarkEntry | LateLikeEntry | PlaylistEntry | ItemsEntry;
+
+/** Plays or playlist items in one entry, which has to fit into a register. */
+export const LISTED_PER_ENTRY = 200;
+
+export function slices<T>(all: readonly T[], size: number): T[][] {
+  return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
+}
+
+export const isPlayEntry = (entry: Entry): entry is PlayEntry => 'song' in entry;
+export const isMarkEntry = (entry: Entry): entry is MarkEntry => 'what' in entry;
+
+function parseMark(type: MarkEntry['type'], { what, id, name, value, isOwned }: Fields): MarkEntry {
+  const thing = { what: parse.tag(what) as Thing['what'], id: parse.tag(id), name: parse.label(name) };
+  // This refuses an ID that doesn't fit its kind.
+  markKey(type, { ...thing, profile: PARTY.profile });
+  const checked = type === 'rating' ? checkRating(value) : parse.count(value);
+  return { type, ...thing, value: checked, isOwned: parse.flag(isOwned) };
+}
+
+function parseEntry(fields: Fields): Entry | undefined {
+  const { type, song, playlist, isOwned } = fields;
+  switch (type) {
+    case 'plays': {
+      const times = parse.list(fields['times']).map((time) => parse.count(time));
+      return { type, song: parse.id(song), format: parse.tag(fields['format']), times };
+    }
+    case 'playCount': {
+      const count = Math.min(parse.count(fields['count']), IMPORT_PLAYS_MAX);
+      return { type, song: parse.id(song), count, lastAt: parse.optional(fields['lastAt'], parse.count) };
+    }
+    case 'star':
+    case 'rating':
+    case 'hidden':
+      return parseMark(type, fields);
+    case 'lateLike':
+      return { type, tags: parseTags(fields['tags']), at: parse.count(fields['at']), isOwned: parse.flag(isOwned) };
+    case 'playlist':
+      return {
+        type,
+        playlist: parse.id(playlist),
+        name: parse.tag(fields['name']),
+        fingerprint: parse.halfId(fields['fingerprint']),
+        isPrivate: parse.flag(fields['isPrivate']),
+        isOwned: parse.flag(isOwned),
+      };
+    case 'items': {
+      const fingerprints = parse.list(fields['fingerprints']).map(parse.halfId);
+      return { type, playlist: parse.id(playlist), fingerprints, isOwned: parse.flag(isOwned) };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Skips the types that a later version has added. @throws PeerError */
+export const parseEntries = (value: unknown): Entry[] =>
+  parse.list(value).flatMap((entry) => parseEntry(parse.object(entry)) ?? []);

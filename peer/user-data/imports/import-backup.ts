@@ -1,0 +1,115 @@
+// Backs up the records of imports, so that they can still be undone after a restore.
+import type { SongId } from '../../../lib/ids.ts';
+import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { type Backup, type Fields, type MergeContext, parse, winnersByKey } from '../base/backup.ts';
+import { isDeleted } from '../base/merge.ts';
+import { checkProfile, type Profile } from '../base/profile.ts';
+import { playBackup } from '../play-backup.ts';
+import { playKey } from '../play.ts';
+import { Batches } from './batches.ts';
+import { type Entry, isMarkEntry, isPlayEntry, parseEntries } from './entries.ts';
+import { isStillOwned, readMarks, type StoredMarks } from './imported-marks.ts';
+import { hasClearedPlays, ImportedPlays, type PlayKinds } from './imported-plays.ts';
+import { encodePart, parseCounts, parseHeader, type Part, partKey } from './past-imports.ts';
+
+interface ImportRecord extends Omit<Part, 'clearedAt'> {
+  readonly type: 'import';
+  /** Whether it is the person's last record in the file. */
+  readonly isLast: boolean;
+}
+
+function parseImport(line: Fields): ImportRecord {
+  const part: Part = {
+    ...parseHeader(line),
+    profile: checkProfile(line['profile']),
+    id: parse.id(line['id']),
+    part: parse.halfId(line['part']),
+    added: parseCounts(line['added']),
+    entries: parseEntries(line['entries']),
+  };
+  if (encodePart({ ...part, clearedAt: Number.MAX_SAFE_INTEGER }).byteLength > VALUE_BYTES_MAX) parse.fail('too large');
+  return { type: 'import', ...part, isLast: parse.flag(line['isLast']) };
+}
+
+function songIn(entry: Entry): SongId | [] {
+  if (isPlayEntry(entry)) return entry.song;
+  return isMarkEntry(entry) && entry.what === 'song' ? (entry.id as SongId) : [];
+}
+
+/** The backup's imports and the library's may list the same plays. */
+async function recount(profile: Profile, { people, count }: MergeContext<PlayKinds>, batches: Batches): Promise<void> {
+  const plays = await ImportedPlays.read(people, profile, await people.imports.partsOf(profile));
+  let total = 0;
+  for (const { changes, gain } of plays.recount()) {
+    await batches.add(changes);
+    total += gain;
+  }
+  await batches.flush();
+  count('plays', Math.max(0, total));
+}
+
+export const importBackup: Backup<PlayKinds, ImportRecord> = {
+  parsers: { import: parseImport },
+  async *export({ people }) {
+    const { imports } = people;
+    for (const profile of new Set(imports.all().map((past) => past.profile))) {
+      const [parts, marks] = [await imports.partsOf(profile), await readMarks(imports.writer, profile)];
+      for (const part of parts) {
+        const { lamport, clearedAt: _, ...fields } = part;
+        const entries = part.entries
+          .filter((entry) => !isPlayEntry(entry) || !hasClearedPlays(part, people))
+          .map((entry) => (isMarkEntry(entry) ? { ...entry, isOwned: isStillOwned(entry, lamport, marks) } : entry));
+        yield { type: 'import', ...fields, entries, isLast: part === parts.at(-1) };
+      }
+    }
+  },
+  merger: (context) => {
+    const { people, idOf } = context;
+    const { writer } = people.imports;
+    const startedAt = writer.lamport();
+    const batches = new Batches(writer);
+    const marksOf = new Map<Profile, StoredMarks>();
+    return async (record) => {
+      const { profile } = record;
+      await context.flush();
+      const marks = marksOf.get(profile) ?? (await readMarks(writer, profile));
+      marksOf.set(profile, marks);
+      const entries = record.entries.flatMap((entry): Entry | [] => {
+        if (isPlayEntry(entry))
+          return record.atMs > people.plays.clearedUpTo(profile) ? { ...entry, song: idOf(entry.song) } : [];
+        if (!isMarkEntry(entry)) return entry;
+        const mark = entry.what === 'song' ? { ...entry, id: idOf(entry.id as SongId) } : entry;
+        // A mark that the library had before the restore is not this import's.
+        return { ...mark, isOwned: mark.isOwned && (marks(mark)?.lamport ?? 0) > startedAt };
+      });
+      const part = { ...record, entries, clearedAt: people.plays.historyOf(profile).clearedAt };
+      if (!people.imports.has(part)) await batches.add([{ key: partKey(part), value: encodePart(part) }]);
+      if (!record.isLast) return [];
+      await batches.flush();
+      await recount(profile, context, batches);
+      if (batches.acknowledged) context.acknowledge(batches.acknowledged);
+      return [];
+    };
+  },
+  songsIn: ({ entries }) => entries.flatMap(songIn),
+};
+
+type SavedPlay = ReturnType<typeof playBackup.parsers.play>;
+
+/** Only imports delete plays, and a deleted key can't be used again. `recount` adds those that should return. */
+export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
+  ...playBackup,
+  merger: (context) => {
+    const merge = playBackup.merger(context);
+    let deleted: Set<string> | undefined;
+    return async (record) => {
+      if (deleted === undefined) {
+        deleted = new Set();
+        for await (const [key, winners] of winnersByKey(context.people.imports.writer, 'play'))
+          if (isDeleted(winners)) deleted.add(key);
+      }
+      const key = playKey({ profile: record.profile, song: context.idOf(record.song) }, record.id, record.type);
+      return deleted.has(key) ? [] : merge(record);
+    };
+  },
+};

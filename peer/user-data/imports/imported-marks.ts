@@ -1,0 +1,33 @@
+// Tells imported likes, ratings and hidden flags from those that the person has set since.
+import type { Lamport } from '../../../lib/lamport.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { winnersByKey } from '../base/backup.ts';
+import { newest, type Stamped } from '../base/merge.ts';
+import { type Profile, profilePart } from '../base/profile.ts';
+import type { Writer } from '../base/writer.ts';
+import { decodeMark, encodeMark, type Mark, markKey } from '../marks.ts';
+import type { MarkEntry } from './entries.ts';
+
+export const MARK_COUNTS = { star: 'likes', rating: 'ratings', hidden: 'hidden' } as const;
+export const MARK_TYPES = Object.keys(MARK_COUNTS) as readonly MarkEntry['type'][];
+
+export type StoredMarks = (entry: Pick<MarkEntry, 'type' | 'what' | 'id'>) => Stamped<Mark> | undefined;
+
+export const markChange = (profile: Profile, { type, what, id, name, value }: MarkEntry): Change => ({
+  key: markKey(type, { profile, what, id }),
+  value: encodeMark({ number: value, rest: what === 'song' && type !== 'hidden' ? [] : [name] }),
+});
+
+export async function readMarks(writer: Writer, profile: Profile, types = MARK_TYPES): Promise<StoredMarks> {
+  const marks = new Map<string, Stamped<Mark> | undefined>();
+  for (const type of types)
+    for await (const [key, winners] of winnersByKey(writer, `${type}/${profilePart(profile)}`))
+      marks.set(key, newest(winners, decodeMark));
+  return ({ type, what, id }) => marks.get(markKey(type, { profile, what, id }));
+}
+
+/** An entry is written after its mark, so a mark that is newer was set again, even if to the same value. */
+export function isStillOwned(entry: MarkEntry, recordedAt: Lamport, marks: StoredMarks): boolean {
+  const mark = marks(entry);
+  return entry.isOwned && mark?.record.number === entry.value && mark.lamport < recordedAt;
+}

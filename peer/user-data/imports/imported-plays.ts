@@ -1,0 +1,121 @@
+// Keeps a person's imported plays equal to what their imports add up to. Importing, undoing and restoring all use it.
+// Imported plays are ordinary registers, so older releases see them come and go.
+import { contentId, type PlayId, type SongId } from '../../../lib/ids.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { winnersByKey } from '../base/backup.ts';
+import type { ActionsOf } from '../base/kind.ts';
+import { isDeleted, newest } from '../base/merge.ts';
+import { type Profile, profilePart } from '../base/profile.ts';
+import { decodePlay, encodePlay, parsePlayKey, playKey, type plays, UNDATED_BEFORE } from '../play.ts';
+import { combinePlays, explainedBy, type Listed } from './combine-plays.ts';
+import { isPlayEntry } from './entries.ts';
+import type { Part, pastImports } from './past-imports.ts';
+
+export interface PlayKinds {
+  readonly imports: ActionsOf<typeof pastImports>;
+  readonly plays: ActionsOf<typeof plays>;
+}
+
+export interface PlayUpdate {
+  readonly changes: readonly Change[];
+  /** How much the recording's total grows. */
+  readonly gain: number;
+  /** The same for plays with a date. */
+  readonly datedGain: number;
+}
+
+interface Recording {
+  readonly stored: { readonly song: SongId; readonly play: PlayId; readonly at: WallClock }[];
+  readonly listed: (Listed & { readonly isCleared: boolean })[];
+}
+
+/** An imported play's id is a hash of its time, which tells it from the person's own, and then a counter. A deletion is
+ *  permanent, so a play that is imported again takes the next number. */
+const idPrefix = (at: WallClock): string => contentId('import', String(at)).slice(0, 12);
+
+export const hasClearedPlays = ({ profile, clearedAt }: Part, people: PlayKinds): boolean =>
+  clearedAt !== people.plays.historyOf(profile).clearedAt;
+
+/** A snapshot, so update each recording only once. */
+export class ImportedPlays {
+  readonly #people: PlayKinds;
+  readonly #profile: Profile;
+  readonly #clearedAt: WallClock;
+  readonly #recordings = new Map<SongId, Recording>();
+  /** The keys of deleted and cleared plays. */
+  readonly #spent = new Set<string>();
+
+  private constructor(people: PlayKinds, profile: Profile) {
+    this.#people = people;
+    this.#profile = profile;
+    this.#clearedAt = people.plays.historyOf(profile).clearedAt;
+  }
+
+  static async read(people: PlayKinds, profile: Profile, parts: readonly Part[]): Promise<ImportedPlays> {
+    const all = new ImportedPlays(people, profile);
+    for await (const [key, winners] of winnersByKey(people.imports.writer, `play/${profilePart(profile)}`)) {
+      const isHidden = isDeleted(winners) || winners.some((winner) => people.plays.isCleared(winner));
+      const [named, at] = [parsePlayKey(key), !isHidden && newest(winners, decodePlay)?.record.at];
+      if (named && at) all.#of(named.song).stored.push({ song: named.song, play: named.play, at });
+      else all.#spent.add(key);
+    }
+    for (const from of parts)
+      for (const entry of from.entries.filter(isPlayEntry))
+        all.#of(entry.song).listed.push({ entry, from, isCleared: hasClearedPlays(from, people) });
+    return all;
+  }
+
+  /** Adds a new import's entries about one recording. */
+  add(song: SongId, more: readonly Listed[]): PlayUpdate {
+    const { stored, listed } = this.#of(song);
+    return this.#update(stored, [...listed.filter(({ isCleared }) => !isCleared), ...more]);
+  }
+
+  *undo(id: string): Generator<PlayUpdate> {
+    for (const { stored, listed } of this.#recordings.values()) {
+      const undone = listed.filter(({ from }) => from.id === id);
+      const kept = listed.filter(({ from, isCleared }) => from.id !== id && !isCleared);
+      if (undone.length > 0) yield this.#update(stored, kept, undone);
+    }
+  }
+
+  *recount(): Generator<PlayUpdate> {
+    for (const song of this.#recordings.keys()) yield this.add(song, []);
+  }
+
+  #of(song: SongId): Recording {
+    const id = this.#people.imports.writer.recordings.idOf(song);
+    const recording = this.#recordings.get(id) ?? { stored: [], listed: [] };
+    this.#recordings.set(id, recording);
+    return recording;
+  }
+
+  #update(stored: Recording['stored'], kept: readonly Listed[], undone: readonly Listed[] = []): PlayUpdate {
+    // A play whose import has no record here counts as the person's own, so nothing removes it.
+    const isExplained = explainedBy([...kept, ...undone]);
+    const imported = new Set(stored.filter(({ at, play }) => isExplained(at) && play.startsWith(idPrefix(at))));
+    const own = new Set(stored.filter((one) => !imported.has(one)).map(({ at }) => at));
+    const wanted = new Map(combinePlays(kept, [...own]).map((play) => [play.at, play]));
+    const removed = [...imported].filter(({ at }) => !wanted.delete(at));
+    const added = [...wanted.values()];
+    const dated = (some: readonly { at: WallClock }[]): number => some.filter(({ at }) => at >= UNDATED_BEFORE).length;
+    const target = kept.at(-1)?.entry.song as SongId;
+    return {
+      changes: [
+        ...removed.map(({ song, play }) => ({ key: playKey({ profile: this.#profile, song }, play), value: null })),
+        ...added.map((play) => ({ key: this.#freeKey(target, play.at), value: encodePlay(play, this.#clearedAt) })),
+      ],
+      gain: added.length - removed.length,
+      datedGain: dated(added) - dated(removed),
+    };
+  }
+
+  #freeKey(song: SongId, at: WallClock): string {
+    const prefix = idPrefix(at);
+    for (let number = 0; ; number += 1) {
+      const key = playKey({ profile: this.#profile, song }, (prefix + number.toString(16).padStart(4, '0')) as PlayId);
+      if (!this.#spent.has(key)) return key;
+    }
+  }
+}

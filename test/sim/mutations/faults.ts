@@ -115,6 +115,29 @@ const RECOVERY: readonly Mutation[] = [
 
 const PRIVACY: readonly Mutation[] = [
   {
+    name: 'computer-login-outlives-account',
+    why: "A browser whose account login has expired sees everyone's private data.",
+    patches: [
+      {
+        file: 'peer/http/auth/computer-login.js',
+        find: 'return grant.boundTo === undefined;',
+        replace: 'return true;',
+      },
+    ],
+    trace: {
+      file: 'http/computer-login',
+      claim: 'the computer login stops working when the login of its account ends',
+    },
+  },
+  {
+    name: 'computer-login-inherited',
+    why: "A child who logs in on a parent's browser can download everyone's data.",
+    patches: [
+      { file: 'peer/http/auth/computer-login.js', find: 'account?.id === boundTo', replace: 'account !== undefined' },
+    ],
+    trace: { file: 'http/computer-login', claim: 'the next person to log in does not inherit the computer login' },
+  },
+  {
     name: 'rename-takes-first-name',
     why: 'A rename takes a name from the person whose data is stored under it.',
     patches: [
@@ -234,9 +257,26 @@ const TRUST: readonly Mutation[] = [
     name: 'router-ignored',
     why: "Every LAN with the home's subnet counts as home.",
     patches: [
-      { file: 'peer/transport/trusted-lans.js', find: ' && (stored.router ?? null) === lan.router', replace: '' },
+      { file: 'peer/transport/stored-lans.js', find: 'return router === lan.router;', replace: 'return true;' },
     ],
     trace: { file: 'transport/trusted-lans', claim: 'after sleep, nothing is trusted until the router' },
+  },
+  {
+    name: 'hidden-router-ignored',
+    why: "A computer that can't identify routers trusts every LAN with the home's subnet.",
+    patches: [
+      { file: 'peer/transport/stored-lans.js', find: 'return leases.includes(lan.lease);', replace: 'return true;' },
+    ],
+    trace: {
+      file: 'transport/unidentified-routers',
+      claim: "a computer that can't identify its router trusts its home",
+    },
+  },
+  {
+    name: 'edit-publishes',
+    why: 'An app that sends public=true with every edit publishes a private playlist.',
+    patches: [{ file: 'peer/http/subsonic/playlists.js', find: ' && (wasPublic || mayPublish)', replace: '' }],
+    trace: { file: 'http/privacy', claim: 'an edit that comes with' },
   },
   {
     name: 'strangers-admitted',

@@ -8,7 +8,6 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import { makeFolder } from '../../../storage/database.ts';
 import { rename } from '../../../storage/rename.ts';
-import { safeName } from '../file-names.ts';
 
 const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)\.jsonl\.gz$/;
 const WEEK_MS: Millis = 7 * 86_400_000;
@@ -20,7 +19,7 @@ const CHECK_MS: Millis = 3_600_000;
 
 /** @param person whose data it holds, unless it is everyone's */
 export function backupName(at: WallClock, person?: string): string {
-  const whose = person === undefined ? '' : `${safeName(person, 'profile')}-`;
+  const whose = person === undefined ? '' : `${person.replace(/[^\p{L}\p{M}\p{N}-]/gu, '_')}-`;
   return `spotify-peer-${whose}${new Date(at).toISOString().slice(0, 10)}.jsonl.gz`;
 }
 

@@ -13,7 +13,7 @@ export interface SavedPerson {
   laterNames: readonly string[];
   fingerprint?: string | undefined;
   hasPrivateData: boolean;
-  readonly playlists: Pick<PlaylistRecord, 'id' | 'createdAtMs'>[];
+  readonly playlists: Pick<PlaylistRecord, 'id' | 'name' | 'createdAtMs'>[];
 }
 
 export interface Contents {
@@ -37,7 +37,8 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
   };
   persons.set(profile, person);
   person.hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
-  if (record.type === 'playlist') person.playlists.push({ id: record.id, createdAtMs: record.createdAtMs });
+  if (record.type === 'playlist')
+    person.playlists.push({ id: record.id, name: record.name, createdAtMs: record.createdAtMs });
   if (record.type !== 'profile') return;
   person.firstName = record.name;
   person.laterNames = record.laterNames ?? [];

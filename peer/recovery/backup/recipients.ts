@@ -5,6 +5,7 @@ import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { type NamedProfile, PARTY, type Profile } from '../../user-data/base/profile.ts';
 import { copiedId } from '../../user-data/playlists/playlist-backup.ts';
+import { strictestSince, visibilityByName } from '../../user-data/playlists/restored-visibility.ts';
 import { fingerprintOf } from '../../user-data/profile-backup.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { type Contents, currentNameOf, type SavedPerson } from './contents.ts';
@@ -128,6 +129,21 @@ export function accountsGettingPrivateData(recipients: Recipients, { accounts, p
   return [...recipients.values()]
     .filter(({ person, profile, isCertain }) => person.hasPrivateData && !isCertain && profiles.isUsed(profile))
     .map(({ profile }) => profiles.nameOf(profile));
+}
+
+/** Without accounts, everyone sees what is private in the backup, and also what has been made private since. */
+export function exposesPrivateData(recipients: Recipients, { accounts, playlists, privacy }: People): boolean {
+  if (accounts.all().length > 0) return false;
+  const ofNamesake = visibilityByName(playlists);
+  return [...recipients.values()].some(
+    ({ person, profile, hasPrivateNamesake }) =>
+      person.hasPrivateData ||
+      hasPrivateNamesake ||
+      [profile, person.profile].some((one) => privacy.isListeningPrivate(one)) ||
+      person.playlists.some(({ id, name }) =>
+        [strictestSince(playlists, id), ofNamesake({ profile, name })].includes('private'),
+      ),
+  );
 }
 
 /** A record as it is stored here. */

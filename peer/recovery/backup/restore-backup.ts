@@ -11,6 +11,7 @@ import { Merge, type MergeOptions } from './merge.ts';
 import {
   accountsGettingPrivateData,
   chosenRecipient,
+  exposesPrivateData,
   findRecipients,
   isAmbiguous,
   reassigned,
@@ -66,12 +67,12 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
     );
   }
   const privateAccounts = accountsGettingPrivateData(recipients, people);
-  const exposed = contents.persons.some(({ hasPrivateData }) => hasPrivateData) && people.accounts.all().length === 0;
+  const exposed = exposesPrivateData(recipients, people);
   const risk = ambiguous ? 'profile' : exposed ? 'exposed' : privateAccounts.length > 0 ? 'accounts' : null;
   const question = ask ? risk : null;
 
   const songs = await findSongs(question ? [] : contents.missing, options);
-  const merge = new Merge({ ...options, ...songs, isRestore: true });
+  const merge = new Merge({ ...options, ...songs });
   if (!question) await mergeRecords(file, merge, recipients);
   const { added, addedOther, skipped, acknowledged } = merge;
   const isComplete = !question && songs.unknown.size === 0 && Object.values(skipped).every((count) => count === 0);

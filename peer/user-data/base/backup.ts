@@ -4,7 +4,7 @@ import { checker } from '../../../lib/check.ts';
 import { isHalfId, isId, type SongId } from '../../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import type { SkipReason } from '../../../lib/restore-skips.ts';
+import type { SkipReason } from '../../../lib/reports/restore-skips.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { RestoreCount } from '../../../lib/user-data-kinds.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -67,8 +67,6 @@ export interface MergeTarget<People> {
   readonly idOf: (song: SongId) => SongId;
   /** The tags of the songs that this library doesn't know. */
   readonly unknown: ReadonlyMap<SongId, SongTags>;
-  /** The privacy settings in a backup were chosen by someone. Those of an import are only defaults. */
-  readonly isRestore?: boolean;
   /** Whether every computer understands renames. */
   readonly canRename?: boolean;
 }

@@ -175,14 +175,14 @@ const hasDetailsOf = (playlist: Playlist, { name, comment, cover, rules }: Playl
   isDeepStrictEqual(playlist.rules, rules);
 
 function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord) => Promise<readonly Change[]> {
-  const { people, isRestore, count, skip } = context;
+  const { people, count, skip } = context;
   const ofNamesake = visibilityByName(people.playlists);
   return async (record) => {
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
     const merged = mergePlaylist({ ...record, visibility: strictest(record.visibility, ofNamesake(record)) }, context);
     const visibility = strictest(record.visibility, merged.visibility);
-    if (isRestore && visibility !== merged.visibility) {
+    if (visibility !== merged.visibility) {
       // This is written first, so that no computer shows the returning songs to others.
       context.acknowledge(await people.playlists.changeDetails(merged.id, { visibility }));
       count('settings');

@@ -92,3 +92,14 @@ t.test('a shared playlist becomes private before the songs of a private backup r
   );
   t.strictSame(shown(here), ['private']);
 });
+
+t.test('without accounts, a restore asks before it shows what was made private after the backup', async (t) => {
+  for (const hidden of ['nothing', 'playlist', 'listening']) {
+    const { here, playlists, id, backup } = await backedUp(t);
+    if (hidden === 'playlist') await playlists.changeDetails(id, { visibility: 'private' });
+    if (hidden === 'listening') await here.people.privacy.setListeningPrivate(ben, true);
+    await playlists.delete(id);
+    const { question } = await restore(here, backup, { ask: true });
+    t.strictSame([question, shown(here)], hidden === 'nothing' ? [null, ['collaborative']] : ['exposed', []], hidden);
+  }
+});

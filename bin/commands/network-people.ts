@@ -120,6 +120,8 @@ export function peopleLines({ namesakes = [], leftOut }: NetworkJson): string {
   const lines = namesakes.map(({ name, newName, namesake }) =>
     printable(`Copied ${name} as ${newName}, separately from this network's ${namesake}.`),
   );
+  if (namesakes.some(({ account }) => account !== 'none'))
+    lines.push('Accounts are not copied. An owner can add one under each new name.');
   if (leftOut) {
     lines.push(
       `Left out the private playlists and private listening of: ${listed(leftOut)}`,

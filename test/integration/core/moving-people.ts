@@ -1,4 +1,6 @@
 // Whose data goes where when a computer joins another household, moves out, or opens its network.
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import t, { type Test } from 'tap';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
 import { type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
@@ -10,12 +12,13 @@ import type { NamedProfile } from '../../../peer/user-data/base/profile.ts';
 import { encodeHistory } from '../../../peer/user-data/history.ts';
 import type { NewPlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
-import { carryOut } from '../../fixtures/command.ts';
+import { carryOut, PROGRAM } from '../../fixtures/command.ts';
 import { home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = 3;
 
+const script = spawnSync('script', ['--version']).stdout?.includes('util-linux');
 const PASSWORD = 'seven red boats';
 const NEW_PASSPHRASE = 'a lantern in the kitchen window';
 const PRIVATE = { visibility: 'private' } as const;
@@ -46,6 +49,14 @@ class Computer {
     return this;
   }
 
+  post = (path: string, login: string, body?: object) =>
+    fetch(`${this.peer.httpUrl}/api/${path}`, {
+      method: 'POST',
+      headers: { authorization: `Bearer ${login}`, ...(body && { 'content-type': 'application/json' }) },
+      body: JSON.stringify(body),
+    });
+  logIn = async (name: string) =>
+    (await this.as(name, (people) => this.peer.core.logins.logIn(people, name, PASSWORD))).token;
   code = async () => (await this.network.show()).code as string;
   run = (args: readonly string[], input = '') =>
     carryOut({ args: ['network', ...args, '--data', this.home.data], input });
@@ -123,7 +134,7 @@ async function family(t: Test): Promise<Computer> {
   await one.create('Mum', 'Dinner');
   const own = await one.create('Ben', 'Mine', PRIVATE);
   await one.as('Ben', ({ playlists }) => playlists.changeCover(own, Buffer.from('his cover')));
-  const keys = [`session/mum/${randomId()}/source`, 'kind-of-a-later-version/mum'];
+  const keys = [`session/mum/${randomId()}/source`, 'import/mum/1/1', 'kind-of-a-later-version/mum'];
   await (await one.peer.core.session()).replica.write(keys.map((key) => ({ key, value: Buffer.from('secret') })));
   return one;
 }
@@ -197,6 +208,76 @@ t.test('a namesake who was offline gets nothing private later', async (t) => {
   t.strictSame(await theirs.listening('Anna'), [0, false]);
 });
 
+for (const isOnline of [true, false]) {
+  t.test(`playlists with one id stay apart if the namesake is ${isOnline ? 'online' : 'offline'}`, async (t) => {
+    const [ours, theirs] = [await household(t, 'Anna'), await household(t, 'Anna')];
+    const id = randomId<PlaylistId>();
+    for (const [name, one] of Object.entries({ ours, theirs })) {
+      const changes = await one.as('Anna', ({ playlists }, { profile }) =>
+        playlists.recreation(id, { ...PRIVATE, profile, name, createdAt: 1, rest: [], comment: '', cover: '' }, []),
+      );
+      await (await one.peer.core.session()).replica.write(changes);
+    }
+    const [own, code] = [await ours.code(), await theirs.code()];
+    if (!isOnline) await theirs.peer.stop();
+    await ours.network.join(code, { bring: true });
+    if (!isOnline) await theirs.start();
+    await theirs.syncsWith(ours);
+    t.strictSame(await theirs.lists(), ['Anna-2: ours (private)', 'Anna: theirs (private)']);
+    await ours.network.join(own, { bring: true, profile: 'Anna-2' });
+    t.strictSame(await ours.lists(), ['Anna: ours (private)'], 'it is not duplicated on the way back');
+  });
+}
+
+t.test("an account's own login is its consent, and nobody else's is", async (t) => {
+  const { ours, theirs, code } = await twoAnnas(t);
+  await theirs.addAccount('Fred');
+  await ours.network.join(code);
+  await ours.syncsWith(theirs);
+  const body = { bring: true, same: [{ name: 'Anna' }] };
+  t.equal((await ours.post('network/join', ours.peer.core.token, body)).status, 403);
+  t.equal((await ours.post('network/join', await ours.logIn('Fred'), body)).status, 403);
+  t.strictSame(await ours.lists(), ['Anna: Gym']);
+  await ours.post('network/join', await ours.logIn('Anna'), body);
+  t.strictSame(await ours.lists(), ['Anna: Diary (private)', 'Anna: Gym']);
+});
+
+t.test("the request of release 0.3, which has no body, opens the network with the caller's private data", async (t) => {
+  const one = await family(t);
+  t.match(await (await one.post('network/open', await one.logIn('Ben'))).json(), { open: true, accountsStayed: 2 });
+  t.strictSame(await one.lists(), ['Ben: Mine (private)', 'Mum: Dinner']);
+});
+
+t.test('a terminal is asked before anything is exposed or copied', { skip: !script && 'needs script' }, async (t) => {
+  const { ours, code } = await twoAnnas(t);
+  const answer = async (words: string, ...answers: string[]): Promise<string> => {
+    const command = `'${process.execPath}' '${PROGRAM}' network ${words} --data '${ours.home.data}'`;
+    const child = spawn('script', ['--quiet', '--command', command, '/dev/null']);
+    t.teardown(() => child.kill());
+    const closed = once(child, 'close');
+    let screen = '';
+    child.stdout.on('data', (text) => (screen += text));
+    for (const [i, text] of answers.entries()) {
+      await until(
+        'it asks',
+        SOON_MS,
+        async () => screen,
+        (shown) => shown.split(/N\] |network: /).length > i + 1,
+      );
+      child.stdin.write(`${text}\n`);
+    }
+    await closed;
+    return screen;
+  };
+  t.match(await answer('open --profile Ben', ''), /private listening: Anna.*nothing was changed/s);
+  t.equal(ours.peer.core.open, false);
+  await answer('open --profile Ben', 'l');
+  t.strictSame(await ours.lists(), []);
+  await ours.network.back();
+  t.match(await answer(`join ${code} --bring`, 'y', PASSWORD), 'Both networks have these names: Anna');
+  t.strictSame(await ours.lists(), ['Anna: Diary (private)', 'Anna: Gym']);
+});
+
 t.test('a child moves out with only their own data, and comes home as the same person', async (t) => {
   const parents = await family(t);
   const before = await parents.lists();
@@ -231,7 +312,7 @@ t.test("opening leaves other people's private data out, and it returns", async (
 
   await one.setPrivate('Mum', false);
   t.match(await one.run(['back']), { code: 0 });
-  t.notMatch(await one.shared(), 'session/mum', 'a queue may show a private playlist');
+  t.notMatch(await one.shared(), /(session|import)\/mum/, 'these may show a private playlist');
   await one.network.close({ newKey: false });
   t.strictSame(await one.lists(), before);
   t.match(JSON.parse((await one.run(['open', '--yes', '--json'])).stdout), { open: true, leftOut: undefined });

@@ -13,6 +13,7 @@ import { REGISTERS } from '../../../user-data/kinds.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
 import type { Arrival } from './arrivals.ts';
+import { newPlaylistIds } from './playlist-ids.ts';
 import { ownerOf, type PrivateData, privateDataOf } from './private-data.ts';
 import type { NetworkData } from './stored-people.ts';
 import { elementsOf, isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
@@ -26,12 +27,20 @@ export interface TransferOptions {
     readonly people: People;
     readonly arrivals: readonly Arrival[];
     readonly only: Profile | undefined;
+    readonly namesKnown: boolean;
   };
 }
 
 type Rule = (operation: Operation) => Operation | undefined;
 
+/** Queues and the records of imports hold the names and songs of playlists, including private ones. */
+const NAMING_PLAYLISTS: ReadonlySet<string> = new Set(['session', 'import']);
+
 const subjectOf = ({ key }: Operation): string => key.split('/')[1] ?? '';
+const withSubject = (operation: Operation, subject: string): Operation => ({
+  ...operation,
+  key: operation.key.split('/').with(1, subject).join('/'),
+});
 const isPlay = ({ key }: Operation): boolean => key.startsWith('play/') || key.startsWith('skip/');
 
 /** Replaces one element of a value. */
@@ -48,18 +57,27 @@ export class Transfer {
   readonly #private: PrivateData;
   readonly #settings: PrivacySettings;
   readonly #arrivals: ReadonlyMap<Profile | undefined, Arrival>;
+  readonly #newIds: ReadonlyMap<PlaylistId, PlaylistId> | undefined;
   readonly #clearedPlays = new Set<string>();
   readonly #pictures = new Set<unknown>();
   /** Whether everyone's data goes along under the same profiles. */
   readonly #isUnchanged: boolean;
 
   private constructor(options: TransferOptions, settings: PrivacySettings) {
-    const { arrivals = [], only } = options.household ?? {};
+    const { arrivals = [], only, namesKnown, people: target } = options.household ?? {};
     this.#options = options;
     this.#people = options.source.people;
     this.#private = privateDataOf(this.#people);
     this.#settings = settings;
     this.#arrivals = new Map(arrivals.map((arrival) => [arrival.from.profile, arrival]));
+    this.#newIds =
+      target &&
+      newPlaylistIds({
+        source: this.#people,
+        target,
+        newProfile: (profile) => this.#newProfile(profile),
+        isAtRisk: (id) => !namesKnown && this.#private.playlists.has(id),
+      });
     this.#isUnchanged =
       only === undefined &&
       [...this.#private.owners].every((owner) => this.#exposes(owner)) &&
@@ -168,8 +186,7 @@ export class Transfer {
     if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
       return undefined;
     if (profile === PARTY.profile) return this.#withinHousehold(operation);
-    // A queue holds the name and the songs of the playlist that it was started from.
-    const mayReveal = kindOf(operation.key) === 'session' && this.#private.owners.has(profile);
+    const mayReveal = NAMING_PLAYLISTS.has(kindOf(operation.key)) && this.#private.owners.has(profile);
     return mayReveal && !this.#exposes(profile) ? undefined : this.#rekeyed(operation, profile);
   }
 
@@ -187,10 +204,11 @@ export class Transfer {
     const [register, id, part] = operation.key.split('/') as [string, PlaylistId, string?];
     if (!this.takesPlaylist(id)) return undefined;
     if (!this.#options.household) return operation;
-    if (register === 'item') return replaced(operation, 4, this.#credit);
-    if (part === 'when') return replaced(operation, 1, this.#credit);
-    if (register !== 'playlist' && part !== 'playlist') return operation;
-    return replaced(operation, 0, (owner) => this.#newOwnerOf(id) ?? this.#newProfile(owner as Profile));
+    const moved = withSubject(operation, this.#newIds?.get(id) ?? id);
+    if (register === 'item') return replaced(moved, 4, this.#credit);
+    if (part === 'when') return replaced(moved, 1, this.#credit);
+    if (register !== 'playlist' && part !== 'playlist') return moved;
+    return replaced(moved, 0, (owner) => this.#newOwnerOf(id) ?? this.#newProfile(owner as Profile));
   }
 
   #correction(operation: Operation): Operation | undefined {
@@ -207,9 +225,7 @@ export class Transfer {
   };
 
   #rekeyed(operation: Operation, profile: Profile): Operation {
-    const next = this.#newProfile(profile);
-    if (next === profile) return operation;
-    return { ...operation, key: operation.key.split('/').with(1, profilePart(next)).join('/') };
+    return withSubject(operation, profilePart(this.#newProfile(profile)));
   }
 
   #exposes(profile: Profile | undefined): boolean {
@@ -228,6 +244,6 @@ export class Transfer {
   #newOwnerOf(id: PlaylistId): Profile | undefined {
     const { household } = this.#options;
     const owner = ownerOf(this.#people, id);
-    return (household && ownerOf(household.people, id)) ?? (owner && this.#newProfile(owner));
+    return (household && ownerOf(household.people, this.#newIds?.get(id) ?? id)) ?? (owner && this.#newProfile(owner));
   }
 }

@@ -1,0 +1,53 @@
+// The network dialogs name the people whose data a change of networks affects.
+import type { Test } from 'tap';
+import type { Peer } from '../../../peer/peer.ts';
+import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { REFUSED, visit } from './visitor.ts';
+
+async function household(t: Test, playlist: string): Promise<Peer> {
+  const peer = await startPeerOf(t, await home(t));
+  await peer.core.network.close({ newKey: false });
+  await peer.core.people(async ({ accounts, playlists }) => {
+    for (const name of ['Anna', 'Dad']) {
+      const account = await accounts.add({ name, rank: 'owner', password: PASSWORD });
+      await playlists.create(account, { name: playlist, visibility: 'private' });
+    }
+  });
+  return peer;
+}
+
+appTest('opening a network and moving in with namesakes ask about the people first', async (t, watch) => {
+  const [ours, theirs] = [await household(t, 'Ours'), await household(t, 'Theirs')];
+  const lists = () =>
+    ours.core.people(({ playlists }) => playlists.all().map(({ owner, name }) => `${owner}: ${name}`));
+  const page = await watch.open();
+  const dialog = page.getByRole('dialog');
+  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+  const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
+  await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
+  await page.goto(`${ours.httpUrl}/settings`);
+
+  await press('Make open');
+  await dialog.getByText('private listening: Anna, Dad.').waitFor();
+  await agree('Make open');
+  await page.getByText('Private data was left in the previous network for: Anna, Dad.').waitFor();
+  t.strictSame(await lists(), []);
+  await press('Return to previous network');
+  await page.getByRole('button', { name: 'Make open' }).waitFor();
+
+  await press('Join another network');
+  await dialog.getByLabel('Join code or passphrase').fill((await theirs.core.network.show()).code as string);
+  await agree('Join');
+  await press('Copy them to this network');
+  await dialog.getByLabel('Anna on this network is the same person').check();
+  watch.expect(REFUSED);
+  await dialog.getByLabel('Password for Anna').fill('not her password');
+  await agree('Copy');
+  await dialog.getByText('Nothing was copied.').waitFor();
+  await dialog.getByLabel('Password for Anna').fill(PASSWORD);
+  await agree('Copy');
+  await dialog.waitFor({ state: 'detached' });
+  t.strictSame(await lists(), ['Anna: Ours', 'Anna: Theirs', 'Dad: Theirs', 'Dad-2: Ours']);
+});

@@ -1,7 +1,7 @@
 // What `import` prints.
 import type { ImportJson, ImportSummaryJson, PastImportJson, UndoneImportJson } from '../../lib/api/imports.ts';
 import { shortId } from '../../lib/ids.ts';
-import { IMPORT_COUNTS, type ImportCount, type ImportCounts, shownTally } from '../../lib/import-counts.ts';
+import { IMPORT_COUNTS, type ImportCount, type ImportCounts, shownTally } from '../../lib/reports/import-counts.ts';
 import { program } from '../program.ts';
 import { type Column, type Look, table } from './table.ts';
 import { formatAge, plural, printable } from './text.ts';

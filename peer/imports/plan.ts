@@ -7,11 +7,11 @@ import {
   type ImportCounts,
   importCounts,
   type Tally,
-} from '../../lib/import-counts.ts';
+} from '../../lib/reports/import-counts.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type AlbumId, artistIdOf, plainName, withoutEdition } from '../../storage/library/names.ts';
 import { LISTED_PER_ENTRY, type MarkEntry, type PlayEntry, slices } from '../user-data/imports/entries.ts';
-import { MARK_COUNTS, markChange } from '../user-data/imports/imported-marks.ts';
+import { MARK_COUNTS, markChange } from '../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../user-data/late-likes.ts';
 import { calledBy } from '../user-data/playlists/files/entries.ts';
 import type { CalledSong } from '../user-data/playlists/playlist-records.ts';

@@ -3,7 +3,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { Entry } from '../user-data/imports/entries.ts';
-import type { ImportedPlays } from '../user-data/imports/imported-plays.ts';
+import type { ImportedPlays } from '../user-data/imported-plays.ts';
 import type { Part, PastImport } from '../user-data/imports/past-imports.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Collection } from './collected.ts';

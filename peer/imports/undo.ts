@@ -2,7 +2,7 @@
 // record is deleted last, so an interrupted undo can be repeated.
 import type { UndoneImportJson } from '../../lib/api/imports.ts';
 import type { SongId } from '../../lib/ids.ts';
-import { importCounts } from '../../lib/import-counts.ts';
+import { importCounts } from '../../lib/reports/import-counts.ts';
 import { profilePart } from '../user-data/base/profile.ts';
 import { Batches } from '../user-data/imports/batches.ts';
 import type { Entry, MarkEntry, PlaylistEntry } from '../user-data/imports/entries.ts';
@@ -13,8 +13,8 @@ import {
   markChange,
   readMarks,
   type StoredMarks,
-} from '../user-data/imports/imported-marks.ts';
-import { ImportedPlays } from '../user-data/imports/imported-plays.ts';
+} from '../user-data/imported-marks.ts';
+import { ImportedPlays } from '../user-data/imported-plays.ts';
 import { partChanges, partKey, type PastImport, type StoredPart } from '../user-data/imports/past-imports.ts';
 import { lateLikeId } from '../user-data/late-likes.ts';
 import type { People } from '../user-data/user-data.ts';

@@ -7,7 +7,7 @@ import { correctionBackup } from './correction-backup.ts';
 import { corrections } from './correction.ts';
 import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
-import { importBackup, undeletedPlayBackup } from './imports/import-backup.ts';
+import { importBackup, undeletedPlayBackup } from './import-backup.ts';
 import { pastImports } from './imports/past-imports.ts';
 import type { ActionsOf, Kind, Register } from './base/kind.ts';
 import { lateLikeBackup, lateLikes } from './late-likes.ts';

@@ -29,6 +29,7 @@ import {
   DEFAULT_HISTORY,
   parseHistoryKey,
 } from './history.ts';
+import { UNDATED_BEFORE } from './imports/combine-plays.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './base/merge.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import type { SongRelations } from './base/song-relations.ts';
@@ -40,8 +41,7 @@ export interface PlayRecord {
   readonly listenedMs: Millis;
 }
 
-/** Plays from an imported play count have no date, and are stored with times on the first day of 1970. */
-export const UNDATED_BEFORE: WallClock = 86_400_000;
+export { UNDATED_BEFORE };
 
 export interface Count {
   readonly times: number;

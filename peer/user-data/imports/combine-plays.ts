@@ -1,6 +1,5 @@
 // Combines what several imports say about one recording. The result doesn't depend on the order of the imports.
 import type { Millis, WallClock } from '../../../lib/time.ts';
-import { type PlayRecord, UNDATED_BEFORE } from '../play.ts';
 import type { CountEntry, PlayEntry } from './entries.ts';
 
 /** An entry, and the import that it belongs to. */
@@ -17,6 +16,8 @@ interface History {
   readonly lengths: ReadonlyMap<WallClock, Millis>;
 }
 
+/** Plays from an imported play count have no date, and are stored with times on the first day of 1970. */
+export const UNDATED_BEFORE: WallClock = 86_400_000;
 /** Services disagree on when a play began: some note only the minute, and Spotify notes the end, pauses included. */
 const SAME_PLAY_MS: Millis = 3 * 60_000;
 
@@ -69,7 +70,10 @@ function countsIn(listed: readonly Listed[]): (CountEntry & { readonly importedA
 }
 
 /** The plays that imports add to a person's own. What was played after an import is never taken to be part of it. */
-export function combinePlays(listed: readonly Listed[], own: readonly WallClock[]): PlayRecord[] {
+export function combinePlays(
+  listed: readonly Listed[],
+  own: readonly WallClock[],
+): { at: WallClock; listenedMs: Millis }[] {
   const added = new Map<WallClock, Millis>();
   const knownUpTo = (end: WallClock): WallClock[] => sorted([...own, ...added.keys()].filter((at) => at <= end));
   let streamed: WallClock[] = [];

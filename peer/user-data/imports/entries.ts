@@ -4,10 +4,7 @@ import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import { IMPORT_PLAYS_MAX } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { type Fields, parse, parseTags } from '../base/backup.ts';
-import { PARTY } from '../base/profile.ts';
-import { markKey, type Thing } from '../marks.ts';
 import type { CalledSong } from '../playlists/playlist-records.ts';
-import { checkRating } from '../rating.ts';
 
 interface Owned {
   /** Whether this import added it, or took it over from an import that was undone. */
@@ -29,8 +26,11 @@ export interface CountEntry {
   readonly lastAt: WallClock | undefined;
 }
 
-export interface MarkEntry extends Required<Thing>, Owned {
+export interface MarkEntry extends Owned {
   readonly type: 'star' | 'rating' | 'hidden';
+  readonly what: 'song' | 'album' | 'artist';
+  readonly id: string;
+  readonly name: string;
   /** The rating, or the time at which it was liked or hidden. */
   readonly value: number;
 }
@@ -70,11 +70,17 @@ export const isPlayEntry = (entry: Entry): entry is PlayEntry => 'song' in entry
 export const isMarkEntry = (entry: Entry): entry is MarkEntry => 'what' in entry;
 
 function parseMark(type: MarkEntry['type'], { what, id, name, value, isOwned }: Fields): MarkEntry {
-  const thing = { what: parse.tag(what) as Thing['what'], id: parse.tag(id), name: parse.label(name) };
-  // This refuses an ID that doesn't fit its kind.
-  markKey(type, { ...thing, profile: PARTY.profile });
-  const checked = type === 'rating' ? checkRating(value) : parse.count(value);
-  return { type, ...thing, value: checked, isOwned: parse.flag(isOwned) };
+  const [, prefix] = /^(|al-|ar-)[0-9a-f]{32}$/.exec(parse.tag(id)) ?? parse.fail('an ID');
+  const thing = prefix === '' ? 'song' : prefix === 'al-' ? 'album' : 'artist';
+  if (what !== thing || (type === 'rating' && parse.count(value, 1) > 5)) parse.fail('a mark');
+  return {
+    type,
+    what: thing,
+    id: parse.tag(id),
+    name: parse.label(name),
+    value: parse.count(value),
+    isOwned: parse.flag(isOwned),
+  };
 }
 
 function parseEntry(fields: Fields): Entry | undefined {

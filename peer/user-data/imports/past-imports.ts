@@ -4,7 +4,7 @@
 // `import/<profile>/<import>/<part>` -> [header, counts of what was added, encoded entries, …]
 import { decode, encode } from '../../../lib/codec.ts';
 import { isHalfId, isId, randomHalfId } from '../../../lib/ids.ts';
-import { type ImportCounts, importCounts } from '../../../lib/import-counts.ts';
+import { type ImportCounts, importCounts } from '../../../lib/reports/import-counts.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
@@ -14,7 +14,7 @@ import { parse, winnersByKey } from '../base/backup.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
 import { newest, readable, setWithin } from '../base/merge.ts';
 import { parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
-import { type Entry, parseEntries } from './entries.ts';
+import { type Entry, isPlayEntry, parseEntries } from './entries.ts';
 
 export interface Header {
   readonly atMs: WallClock;
@@ -72,12 +72,23 @@ export function parseHeader(value: unknown): Header {
 export const parseCounts = (value: unknown): ImportCounts =>
   importCounts((name) => parse.count(parse.object(value)[name]));
 
-export const encodePart = (part: Part): Value => encode([parseHeader(part), part.added, encode(part.entries)]);
+export const encodePart = (part: Omit<Part, keyof PartKey>): Value =>
+  encode([parseHeader(part), part.added, encode(part.entries)]);
 
 function decodePart(value: Value) {
   const [header, added, entries] = parse.list(decodeValue(value), 3);
   const about = { ...parseHeader(header), added: parseCounts(added) };
   return { about, entries: parse.bytes(entries, { atMost: VALUE_BYTES_MAX }) };
+}
+
+/** A part as another network gets it: without cleared plays, and unaffected by an earlier clearing there.
+ *  @throws PeerError */
+export function movedPart(value: Value, clearedAt: { readonly from: WallClock; readonly to: WallClock }): Value {
+  const { about, entries } = decodePart(value);
+  const isCleared = about.clearedAt !== clearedAt.from;
+  if (!isCleared && clearedAt.from === clearedAt.to) return value;
+  const kept = parseEntries(decodeValue(entries)).filter((entry) => !isCleared || !isPlayEntry(entry));
+  return encodePart({ ...about, clearedAt: clearedAt.to, entries: kept });
 }
 
 /** The changes that add entries and counts to an import's record. They must follow the changes that they describe. */

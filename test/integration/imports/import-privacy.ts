@@ -8,6 +8,7 @@ import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { addPeople, asMachine, browserOf, closedPeer } from '../../fixtures/closed-house.ts';
+import { computer } from '../../fixtures/computer.ts';
 import { type Exports, runImport } from '../../fixtures/imports.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
@@ -94,4 +95,13 @@ t.test("only the person and the computer's login list or undo an import", async 
   }
   t.equal((await owner.ask(`/api/imports/${id}/undo`, {})).status, 404);
   t.match((await ben.ask(`/api/imports/${id}/undo`, {})).json, { removed: { playlists: 1 } });
+});
+
+t.test("opening the network leaves out the imports that name someone else's private playlists", async (t) => {
+  const attic = await computer(t, 'attic');
+  await attic.peer.core.network.close({ newKey: false });
+  await addPeople(attic.peer, { Anna: 'owner', Ben: 'member' });
+  for (const name of ['Anna', 'Ben']) await runImport(attic.peer, name, mix(['Pier']));
+  t.match(await attic.run('network', 'open', '--profile', 'Anna'), { code: 0 });
+  t.strictSame(await attic.peer.core.people(({ imports }) => imports.all().map(({ profile }) => profile)), ['anna']);
 });

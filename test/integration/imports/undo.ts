@@ -166,13 +166,31 @@ t.test('an import can be undone after a restore, which counts no play twice', as
   t.strictSame(await dataOf(fresh), { ...NOTHING, likes: 1, ratings: [4] });
 
   await add(attic, [play(60)]);
-  await restore(attic);
+  t.has(await attic.peer.core.backups.merge(file), { added: { plays: 0 }, skipped: { undoneImports: 1 } });
   t.equal((await dataOf(attic)).plays, 3);
   await undo(attic, id);
   await restore(attic);
   t.strictSame(await dataOf(attic), { ...IMPORTED, likes: 3, waiting: 0 }, 'an earlier backup brings the import back');
   await undo(attic, id);
   t.strictSame(await dataOf(attic), { ...NOTHING, likes: 1, plays: 1 });
+});
+
+t.test("an import follows its person into a namesake's household, without its cleared plays", async (t) => {
+  const { attic: theirs } = await withMusic(t);
+  await theirs.peer.core.network.close({ newKey: false });
+  await add(theirs, EVERYTHING);
+  const { attic: ours } = await withMusic(t, `${networkOf(t)}-ours`);
+  await ours.peer.core.network.close({ newKey: false });
+  await add(ours, [count(9)]);
+  await ours.peer.core.people(({ plays }) => plays.clear(anna));
+  const id = await add(ours, EVERYTHING);
+  await add(ours, [play(0)]);
+  const { code } = await theirs.peer.core.network.show();
+  t.match(await ours.run('network', 'join', code!, '--bring'), { code: 0, stdout: /Anna-2/ });
+  t.strictSame(await dataOf(ours, profileNamed('Anna-2')), IMPORTED);
+  await undo(ours, id);
+  t.strictSame(await dataOf(ours, profileNamed('Anna-2')), { ...NOTHING, plays: 1 });
+  t.strictSame(await dataOf(ours), IMPORTED);
 });
 
 t.test('plays are the same in any order, and an undone import might never have happened', async (t) => {

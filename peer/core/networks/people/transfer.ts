@@ -9,6 +9,7 @@ import { readable } from '../../../user-data/base/merge.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { parseCorrectionKey } from '../../../user-data/correction.ts';
 import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
+import { movedPart } from '../../../user-data/imports/past-imports.ts';
 import { REGISTERS } from '../../../user-data/kinds.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
@@ -186,8 +187,17 @@ export class Transfer {
     if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
       return undefined;
     if (profile === PARTY.profile) return this.#withinHousehold(operation);
-    const mayReveal = NAMING_PLAYLISTS.has(kindOf(operation.key)) && this.#private.owners.has(profile);
-    return mayReveal && !this.#exposes(profile) ? undefined : this.#rekeyed(operation, profile);
+    const register = kindOf(operation.key);
+    const mayReveal = NAMING_PLAYLISTS.has(register) && this.#private.owners.has(profile);
+    if (mayReveal && !this.#exposes(profile)) return undefined;
+    return register === 'import' ? this.#import(operation, profile) : this.#rekeyed(operation, profile);
+  }
+
+  #import(operation: Operation, profile: Profile): Operation | undefined {
+    const from = this.#people.plays.historyOf(profile).clearedAt;
+    const to = this.#options.household ? this.#newHistoryOf(profile).clearedAt : from;
+    const value = operation.value && readable(operation.value, (part) => movedPart(part, { from, to }));
+    return value === undefined ? undefined : this.#rekeyed({ ...operation, value }, profile);
   }
 
   /** Keeps a clearing in the other household from hiding a play that it has never had.

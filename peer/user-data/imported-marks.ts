@@ -1,12 +1,12 @@
 // Tells imported likes, ratings and hidden flags from those that the person has set since.
-import type { Lamport } from '../../../lib/lamport.ts';
-import type { Change } from '../../replication/transaction.ts';
-import { winnersByKey } from '../base/backup.ts';
-import { newest, type Stamped } from '../base/merge.ts';
-import { type Profile, profilePart } from '../base/profile.ts';
-import type { Writer } from '../base/writer.ts';
-import { decodeMark, encodeMark, type Mark, markKey } from '../marks.ts';
-import type { MarkEntry } from './entries.ts';
+import type { Lamport } from '../../lib/lamport.ts';
+import type { Change } from '../replication/transaction.ts';
+import { winnersByKey } from './base/backup.ts';
+import { newest, type Stamped } from './base/merge.ts';
+import { type Profile, profilePart } from './base/profile.ts';
+import type { Writer } from './base/writer.ts';
+import { decodeMark, encodeMark, type Mark, markKey } from './marks.ts';
+import type { MarkEntry } from './imports/entries.ts';
 
 export const MARK_COUNTS = { star: 'likes', rating: 'ratings', hidden: 'hidden' } as const;
 export const MARK_TYPES = Object.keys(MARK_COUNTS) as readonly MarkEntry['type'][];

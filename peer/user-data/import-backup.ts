@@ -1,16 +1,16 @@
 // Backs up the records of imports, so that they can still be undone after a restore.
-import type { SongId } from '../../../lib/ids.ts';
-import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
-import { type Backup, type Fields, type MergeContext, parse, winnersByKey } from '../base/backup.ts';
-import { isDeleted } from '../base/merge.ts';
-import { checkProfile, type Profile } from '../base/profile.ts';
-import { playBackup } from '../play-backup.ts';
-import { playKey } from '../play.ts';
-import { Batches } from './batches.ts';
-import { type Entry, isMarkEntry, isPlayEntry, parseEntries } from './entries.ts';
+import type { SongId } from '../../lib/ids.ts';
+import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { type Backup, type Fields, type MergeContext, parse, winnersByKey } from './base/backup.ts';
+import { isDeleted } from './base/merge.ts';
+import { checkProfile, type Profile } from './base/profile.ts';
+import { playBackup } from './play-backup.ts';
+import { playKey } from './play.ts';
+import { Batches } from './imports/batches.ts';
+import { type Entry, isMarkEntry, isPlayEntry, parseEntries } from './imports/entries.ts';
 import { isStillOwned, readMarks, type StoredMarks } from './imported-marks.ts';
 import { hasClearedPlays, ImportedPlays, type PlayKinds } from './imported-plays.ts';
-import { encodePart, parseCounts, parseHeader, type Part, partKey } from './past-imports.ts';
+import { encodePart, parseCounts, parseHeader, type Part, partKey } from './imports/past-imports.ts';
 
 interface ImportRecord extends Omit<Part, 'clearedAt'> {
   readonly type: 'import';
@@ -101,6 +101,14 @@ export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
   ...playBackup,
   merger: (context) => {
     const merge = playBackup.merger(context);
+    const lacking = new Map<string, SavedPlay[]>();
+    const report = (): void => {
+      for (const records of lacking.values()) {
+        const { profile, song } = records[0] as SavedPlay;
+        const times = new Set(context.people.plays.timesOfRecording(profile, context.idOf(song)));
+        context.skip('undoneImports', records.filter(({ atMs }) => !times.has(atMs)).length);
+      }
+    };
     let deleted: Set<string> | undefined;
     return async (record) => {
       if (deleted === undefined) {
@@ -109,7 +117,12 @@ export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
           if (isDeleted(winners)) deleted.add(key);
       }
       const key = playKey({ profile: record.profile, song: context.idOf(record.song) }, record.id, record.type);
-      return deleted.has(key) ? [] : merge(record);
+      if (!deleted.has(key)) return merge(record);
+      if (lacking.size === 0) context.atEnd(report);
+      const ofSong = lacking.get(record.song + record.profile) ?? [];
+      lacking.set(record.song + record.profile, ofSong);
+      ofSong.push(record);
+      return [];
     };
   },
 };

@@ -1,16 +1,16 @@
 // Keeps a person's imported plays equal to what their imports add up to. Importing, undoing and restoring all use it.
 // Imported plays are ordinary registers, so older releases see them come and go.
-import { contentId, type PlayId, type SongId } from '../../../lib/ids.ts';
-import type { WallClock } from '../../../lib/time.ts';
-import type { Change } from '../../replication/transaction.ts';
-import { winnersByKey } from '../base/backup.ts';
-import type { ActionsOf } from '../base/kind.ts';
-import { isDeleted, newest } from '../base/merge.ts';
-import { type Profile, profilePart } from '../base/profile.ts';
-import { decodePlay, encodePlay, parsePlayKey, playKey, type plays, UNDATED_BEFORE } from '../play.ts';
-import { combinePlays, explainedBy, type Listed } from './combine-plays.ts';
-import { isPlayEntry } from './entries.ts';
-import type { Part, pastImports } from './past-imports.ts';
+import { contentId, type PlayId, type SongId } from '../../lib/ids.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { Change } from '../replication/transaction.ts';
+import { winnersByKey } from './base/backup.ts';
+import type { ActionsOf } from './base/kind.ts';
+import { isDeleted, newest } from './base/merge.ts';
+import { type Profile, profilePart } from './base/profile.ts';
+import { decodePlay, encodePlay, parsePlayKey, playKey, type plays, UNDATED_BEFORE } from './play.ts';
+import { combinePlays, explainedBy, type Listed } from './imports/combine-plays.ts';
+import { isPlayEntry } from './imports/entries.ts';
+import type { Part, pastImports } from './imports/past-imports.ts';
 
 export interface PlayKinds {
   readonly imports: ActionsOf<typeof pastImports>;

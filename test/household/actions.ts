@@ -5,11 +5,35 @@ import { DEPARTURE_ACTIONS } from './actions/departures.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
+import { BACKUP_ACTIONS } from './people/actions/backups.ts';
+import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
+import { IMPORT_ACTIONS } from './people/actions/imports.ts';
+import { MOVE_ACTIONS } from './people/actions/moves.ts';
+import { OWN_DATA_ACTIONS } from './people/actions/own-data.ts';
 
-export const ACTIONS: Readonly<Record<string, Action>> = {
+export type Actions = Readonly<Record<string, Action>>;
+
+export const SONG_ACTIONS: Actions = {
   ...COMPUTER_ACTIONS,
   ...DEPARTURE_ACTIONS,
   ...FILE_ACTIONS,
   ...LISTENING_ACTIONS,
   ...RECOVERY_ACTIONS,
 };
+
+const { restart, restartAll, switchOff, switchOn, passMonth } = COMPUTER_ACTIONS;
+
+export const PEOPLE_ACTIONS: Actions = {
+  restart,
+  restartAll,
+  switchOff,
+  switchOn,
+  passMonth,
+  ...BACKUP_ACTIONS,
+  ...HOUSEHOLD_ACTIONS,
+  ...IMPORT_ACTIONS,
+  ...MOVE_ACTIONS,
+  ...OWN_DATA_ACTIONS,
+};
+
+export const ACTIONS: Actions = { ...SONG_ACTIONS, ...PEOPLE_ACTIONS };

@@ -57,6 +57,10 @@ export class House {
     return codeOf(this.#networks[network] as Network);
   }
 
+  newJoinCode(): string {
+    return codeOf(closeNetwork((this.#networks[0] as Network).name));
+  }
+
   /** Sets up a new computer. */
   install(computer: string, network: number): Promise<void> {
     mkdirSync(this.homeOf(computer).music, { recursive: true });

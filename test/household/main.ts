@@ -7,10 +7,12 @@ import { SOON_MS } from '../lab/until.ts';
 import { makeMutant } from '../sim/mutation.ts';
 import { ACTIONS } from './actions.ts';
 import { MUTANTS } from './mutants.ts';
+import { PLOTS, topicOf } from './plots.ts';
 import { type RunOptions, runSeeds } from './runner.ts';
 import type { Report } from './worker.ts';
 
 const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
+  --about TOPIC       play only the stories about songs (even seeds) or people (odd seeds)
   --jobs N            seeds to play at the same time (default: one for each core, up to 4)
   --shrink SECONDS    time to spend on shortening each failing story (default: 90)
   --patience SECONDS  time that the computers get to put something right (default: 30)
@@ -34,6 +36,7 @@ function parse() {
       allowPositionals: true,
       options: {
         jobs: { type: 'string', default: String(Math.min(4, availableParallelism())) },
+        about: { type: 'string' },
         shrink: { type: 'string' },
         steps: { type: 'string' },
         without: { type: 'string' },
@@ -59,7 +62,11 @@ function parse() {
       shrinkMs: 1_000 * whole(values.shrink ?? (values.steps || values.mutants ? '0' : '90')),
       isVerbose: values.verbose,
     };
-    return { seeds: Array.from({ length: count }, (_, i) => first + i), mutants, options };
+    const seeds = Array.from({ length: count }, (_, i) => first + i).filter(
+      (seed) => !values.about || topicOf(seed) === values.about,
+    );
+    if (seeds.length === 0) throw new Error(`none of these seeds is about ${values.about}`);
+    return { seeds, mutants, options };
   } catch (error) {
     console.error(`${(error as Error).message}\n${USAGE}`);
     return process.exit(2);
@@ -95,16 +102,19 @@ async function huntMutants(): Promise<boolean> {
   // The command line's modules read the package's version from above their build.
   cpSync('package.json', 'build/mutants/package.json');
   const escaped = new Set(mutants.map(({ name }) => name));
-  for (const { name, why, patches } of mutants) {
+  for (const { name, why, patches, topic } of mutants) {
     console.log(`== ${name}: ${why}`);
     const build = makeMutant({ name: `household-${name}`, patches }, MUTANT_PARTS);
     const onReport = (seed: number, report: Report): boolean => {
       print(seed, report);
       // A step that crashes or hangs may have nothing to do with the mutant.
-      if (report.rule === 'loss' || report.rule === 'protection') escaped.delete(name);
+      if (report.rule && PLOTS[topic].rules.includes(report.rule)) escaped.delete(name);
       return escaped.has(name);
     };
-    await runSeeds(seeds, { ...options, build, onReport });
+    await runSeeds(
+      seeds.filter((seed) => topicOf(seed) === topic),
+      { ...options, build, onReport },
+    );
   }
   console.log(escaped.size > 0 ? `Not found: ${[...escaped].join(', ')}` : 'Every mutant was found.');
   return escaped.size === 0;

@@ -1,5 +1,6 @@
 // The household as its people understand it: their songs, computers, playlists and likes, and what they did to them.
 // It imports nothing from the product, so that it can't share the product's mistakes.
+import { type Household, People } from './people/model.ts';
 
 export interface Song {
   readonly title: string;
@@ -75,6 +76,8 @@ export class Model {
   holdings: readonly Holding[] = [];
   backup: Pick<Network, 'likes' | 'playlists'> | undefined;
   readonly usedPlaylistNames = new Set<string>();
+  /** Empty in a story about songs. */
+  readonly people = new People();
   readonly #unnoticedDamage = new Set<string>();
   readonly #spares = new Set<string>();
 
@@ -88,6 +91,10 @@ export class Model {
 
   networkOf(computer: string): Network {
     return (this.networks[this.computer(computer).network] ??= emptyNetwork());
+  }
+
+  householdOf(computer: string): Household {
+    return this.people.households[this.computer(computer).network] as Household;
   }
 
   get online(): Computer[] {

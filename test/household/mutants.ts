@@ -4,7 +4,7 @@ import { FAULTS } from '../sim/mutations/faults.ts';
 
 const fault = (name: string): Mutation => FAULTS.find((each) => each.name === name) as Mutation;
 
-export const MUTANTS: readonly Mutation[] = [
+const SONG_MUTANTS: readonly Mutation[] = [
   fault('last-copy-swept'),
   {
     name: 'copies-not-brought',
@@ -43,4 +43,44 @@ export const MUTANTS: readonly Mutation[] = [
     ],
   },
   fault('trash-trusts-deleting-clock'),
+];
+
+const PEOPLE_MUTANTS: readonly Mutation[] = [
+  {
+    name: 'bring-unites-namesakes',
+    why: '--bring takes two people with the same name for one.',
+    patches: [
+      {
+        file: 'peer/core/networks/people/arrivals.js',
+        find: 'recognised(from)',
+        replace: 'residents.find(({ profile }) => profile === from.profile)',
+      },
+    ],
+  },
+  {
+    name: 'restore-takes-old-visibility',
+    why: 'A playlist that was made private and deleted returns from a backup as shared.',
+    patches: [
+      {
+        file: 'peer/user-data/playlists/playlist-backup.js',
+        find: 'strictest(record.visibility, ...earlier)',
+        replace: 'record.visibility',
+      },
+    ],
+  },
+  {
+    name: 'open-needs-no-consent',
+    why: "network open takes everyone's private data along.",
+    patches: [{ file: 'peer/core/networks/people/transfer.js', find: "exposed === 'everyone'", replace: 'true' }],
+  },
+  {
+    name: 'app-publishes-playlist',
+    why: 'An edit that comes with public=true publishes a private playlist.',
+    patches: [{ file: 'peer/http/subsonic/playlists.js', find: ' && (wasPublic || mayPublish)', replace: '' }],
+  },
+];
+
+export const MUTANTS = [
+  ...SONG_MUTANTS.map((mutant) => ({ ...mutant, topic: 'songs' as const })),
+  ...PEOPLE_MUTANTS.map((mutant) => ({ ...mutant, topic: 'people' as const })),
 ];

@@ -6,6 +6,7 @@ import { ACTIONS } from './actions.ts';
 import { checkAfterStep } from './checks.ts';
 import { House } from './house.ts';
 import { Model } from './model.ts';
+import { checkPeople } from './people/checks.ts';
 import { type Breach, BreachError } from './rules.ts';
 import { choose, type Step } from './story.ts';
 import { HouseTime } from './time.ts';
@@ -38,7 +39,7 @@ export async function play(story: readonly Step[], options: PlayOptions = {}): P
       const outcome = await action.run(world, choice);
       if (outcome) line.text += ` ${outcome}`;
       if (step.isHurried) line.text += ' Nobody waits for copies.';
-      await checkAfterStep(world, step);
+      await (world.model.people.households.length > 0 ? checkPeople(world, told.length) : checkAfterStep(world, step));
     }
     return { told, breach: null };
   } catch (error) {

@@ -15,7 +15,7 @@ export interface View {
 
 export interface Breach {
   /** The shrinker keeps a shorter story only if it breaks the same rule. */
-  readonly rule: 'protection' | 'loss' | 'agreement' | 'progress';
+  readonly rule: 'protection' | 'loss' | 'privacy' | 'agreement' | 'progress';
   readonly text: string;
 }
 

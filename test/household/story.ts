@@ -2,7 +2,8 @@
 // of a story is a valid story too.
 import { integerBetween, type Random, seededRandom } from '../../lib/random.ts';
 import { fnv1a, mix, pick } from '../sim/chance.ts';
-import type { Action, Choice } from './action.ts';
+import type { Choice } from './action.ts';
+import { type Plot, PLOTS, topicOf } from './plots.ts';
 
 export interface Step {
   readonly action: string;
@@ -12,38 +13,31 @@ export interface Step {
   readonly isHurried: boolean;
 }
 
-/** About a quarter of these can't happen when their turn comes, which leaves about 40 steps with the ends. */
-const RANDOM_STEPS = 44;
 const FOLLOW_UP_CHANCE = 0.65;
-const HURRY_CHANCE = 0.15;
-/** Every story ends by getting everything back, also after the waiting periods have run out. */
-const ENDING = ['switchOn', 'restoreDeleted', 'passMonth', 'restartAll', 'restoreCopies', 'playEverything'];
 
-type Actions = Readonly<Record<string, Pick<Action, 'followUps' | 'weight'>>>;
-
-function drawAction(random: Random, actions: Actions): string {
+function drawAction(random: Random, actions: Plot['actions']): string {
   const entries = Object.entries(actions);
   let left = random() * entries.reduce((sum, [, { weight }]) => sum + weight, 0);
   return entries.find(([, { weight }]) => (left -= weight) < 0)?.[0] as string;
 }
 
-export function storyOf(seed: number, actions: Actions): Step[] {
+export function storyOf(seed: number): Step[] {
+  const { actions, beginnings, randomSteps, hurryChance, ending } = PLOTS[topicOf(seed)];
   const random = seededRandom(seed);
   const drawTaste = (): number => integerBetween(random, 0, 2 ** 31);
   const calm = (action: string): Step => ({ action, taste: drawTaste(), isHurried: false });
-  const computers = Array.from({ length: pick(random, [1, 2, 2, 2, 3, 3]) }, () => 'addComputer');
-  const beginning = [...computers, 'addAlbum', 'addAlbum'].map(calm);
+  const beginning = pick(random, beginnings).map(calm);
   const middle: Step[] = [];
-  while (middle.length < RANDOM_STEPS) {
+  while (middle.length < randomSteps) {
     const previous = middle.at(-1);
-    const followUps = (previous && actions[previous.action]?.followUps) ?? [];
+    const followUps = (previous && actions[previous.action]?.followUps?.filter((name) => name in actions)) ?? [];
     const step =
       previous && followUps.length > 0 && random() < FOLLOW_UP_CHANCE
         ? { action: pick(random, followUps), taste: previous.taste }
         : { action: drawAction(random, actions), taste: drawTaste() };
-    middle.push({ ...step, isHurried: random() < HURRY_CHANCE });
+    middle.push({ ...step, isHurried: random() < hurryChance });
   }
-  return [...beginning, ...middle, ...ENDING.map(calm)];
+  return [...beginning, ...middle, ...ending.map(calm)];
 }
 
 /**

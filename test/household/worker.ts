@@ -1,6 +1,5 @@
 // Plays the seeds that main.ts sends, one at a time, and shrinks those that fail.
 import type { Millis } from '../../lib/time.ts';
-import { ACTIONS } from './actions.ts';
 import { type Outcome, play, storyText } from './play.ts';
 import type { Breach } from './rules.ts';
 import { shrink } from './shrink.ts';
@@ -54,7 +53,7 @@ async function explain(
 
 async function carryOut(order: Order): Promise<Report> {
   const { seed, only, without, patienceMs, isVerbose } = order;
-  const story = storyOf(seed, ACTIONS);
+  const story = storyOf(seed);
   const [startedAt, cpuBefore] = [performance.now(), process.cpuUsage()];
   const log = (line: string): void => {
     if (isVerbose) console.log(`${Math.round(performance.now() - startedAt)} ms ${line}`);

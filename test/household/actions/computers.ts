@@ -18,6 +18,12 @@ const CLOCK_ERRORS_MS: Readonly<Record<string, number>> = {
 export const dispensable = (model: Model): { computer: string }[] =>
   computersThat(model, ({ name }) => model.onlineOthersOf(name).length > 0);
 
+export function unusedComputers(model: Model): { computer: string }[] {
+  const existing = [...model.computers.values()].filter(({ state }) => state !== 'gone');
+  if (existing.length >= COMPUTERS_MAX) return [];
+  return NAMES.filter((name) => !model.computers.has(name)).map((computer) => ({ computer }));
+}
+
 export async function switchOn(world: World, computer: string): Promise<void> {
   await world.house.start(computer);
   world.model.computer(computer).state = 'on';
@@ -36,12 +42,10 @@ const passDays = async ({ house, model }: World, days: number): Promise<void> =>
 export const COMPUTER_ACTIONS = {
   addComputer: action({
     weight: 4,
-    choices(model) {
-      const existing = [...model.computers.values()].filter(({ state }) => state !== 'gone');
-      if (existing.length >= COMPUTERS_MAX) return [];
-      const unused = NAMES.filter((name) => !model.computers.has(name)).map((computer) => ({ computer }));
-      return withEach(unused, 'neighbour', () => (existing.length > 0 ? model.online.map(({ name }) => name) : ['']));
-    },
+    choices: (model) =>
+      withEach(unusedComputers(model), 'neighbour', () =>
+        model.online.length > 0 ? model.online.map(({ name }) => name) : [''],
+      ),
     tell: ({ computer, neighbour }) =>
       neighbour ? `A new computer, ${computer}, joins the network of ${neighbour}.` : `${computer} is set up.`,
     async run(world, { computer, neighbour }) {

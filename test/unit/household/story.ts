@@ -7,12 +7,12 @@ import { choose, storyOf } from '../../household/story.ts';
 const seeds = Array.from({ length: 50 }, (_, seed) => seed);
 
 t.test('a seed always gives the same story, and other seeds give other ones', async (t) => {
-  t.strictSame(storyOf(7, ACTIONS), storyOf(7, ACTIONS));
-  t.equal(new Set(seeds.map((seed) => JSON.stringify(storyOf(seed, ACTIONS)))).size, seeds.length);
+  t.strictSame(storyOf(7), storyOf(7));
+  t.equal(new Set(seeds.map((seed) => JSON.stringify(storyOf(seed)))).size, seeds.length);
 });
 
 t.test('stories use every action, and name no others', async (t) => {
-  const used = new Set(seeds.flatMap((seed) => storyOf(seed, ACTIONS).map(({ action }) => action)));
+  const used = new Set(seeds.flatMap((seed) => storyOf(seed).map(({ action }) => action)));
   t.strictSame([...used].sort(), Object.keys(ACTIONS).sort());
   const followUps = Object.values(ACTIONS).flatMap((action) => action.followUps ?? []);
   t.strictSame(

@@ -1,0 +1,73 @@
+// Importing a Spotify export, and undoing that.
+import { action, withEach } from '../../action.ts';
+import { stuck } from '../../checks.ts';
+import { actAs, peopleWho, profileOf, subject } from '../actors.ts';
+import { hasAccounts } from '../model.ts';
+import { SONGS, TAGS } from '../shelf.ts';
+import { PLAYLISTS } from './own-data.ts';
+
+function exportOf({ playlist, song }: { readonly playlist: string; readonly song: string }): Record<string, unknown> {
+  const track = { trackName: song, artistName: TAGS.artist, albumName: TAGS.album };
+  return {
+    'Playlist1.json': { playlists: [{ name: playlist, items: [{ track }] }] },
+    'YourLibrary.json': { tracks: [{ ...TAGS, track: song }], bannedTracks: [] },
+    'StreamingHistory0.json': [{ endTime: '2020-03-01 12:00', ...track, msPlayed: 60_000 }],
+  };
+}
+
+export const IMPORT_ACTIONS = {
+  importExport: action({
+    weight: 4,
+    followUps: ['undoImport', 'editInApp', 'listen', 'saveBackup', 'rename', 'moveIn'],
+    choices: (model) =>
+      withEach(
+        withEach(peopleWho(model), 'playlist', () => model.people.unused('playlist', PLAYLISTS)),
+        'song',
+        () => model.people.unused('play', SONGS).slice(0, 1),
+      ),
+    tell: (choice) =>
+      `${subject(choice)} imports the playlist "${choice.playlist}", and a play and a like of "${choice.song}".`,
+    async run(world, choice) {
+      const { house, model } = world;
+      const [visitor, profile] = [await actAs(world, choice), profileOf(model, choice)];
+      const { id } = await visitor.api('POST /api/imports', { body: { profile: choice.name } });
+      const params = { id };
+      for (const [name, content] of Object.entries(exportOf(choice)))
+        (
+          await visitor.send('POST /api/imports/:id/files', { params, query: { name } }, JSON.stringify(content))
+        ).resume();
+      await visitor.api('POST /api/imports/:id/apply', { params });
+      const finished = async () => {
+        const { state, error } = await visitor.api('GET /api/imports/:id', { params });
+        return state === 'done' ? [] : stuck(`The import doesn't finish: ${error ?? state}`);
+      };
+      await house.time.until(finished, { isRealTime: true });
+      const isPrivate = hasAccounts(model.householdOf(choice.computer));
+      model.people.addItem(profile, { kind: 'playlist', name: choice.playlist, isPrivate, importId: id });
+      for (const kind of ['play', 'like'] as const)
+        model.people.addItem(profile, { kind, name: choice.song, importId: id });
+    },
+  }),
+
+  undoImport: action({
+    weight: 4,
+    followUps: ['loadBackup', 'restart', 'goBack'],
+    choices: (model) =>
+      withEach(peopleWho(model), 'song', (actor) =>
+        [...profileOf(model, actor).items.values()].flatMap(({ kind, name, state, importId }) =>
+          kind === 'play' && state === 'kept' && importId ? name : [],
+        ),
+      ),
+    tell: (choice) => `${subject(choice)} undoes the import with "${choice.song}".`,
+    async run(world, choice) {
+      const items = [...profileOf(world.model, choice).items.values()];
+      const id = items.find(({ name }) => name === choice.song)?.importId as string;
+      await (
+        await actAs(world, choice)
+      ).api('POST /api/imports/:id/undo', { params: { id }, query: { profile: choice.name } });
+      for (const item of items)
+        if (item.importId === id && item.state === 'kept')
+          item.state = item.kind === 'playlist' && item.isEdited ? 'optional' : 'removed';
+    },
+  }),
+};

@@ -1,0 +1,18 @@
+// The music in a story about people: a few tiny songs that every computer has, so that nothing needs to be copied.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { SongId } from '../../../lib/ids.ts';
+import { wav } from '../../lab/music.ts';
+import type { World } from '../action.ts';
+
+export const SONGS = 'Alder Beech Elm Fir Hazel Larch Maple Oak Pine Rowan Spruce Teak Willow Yew'.split(' ');
+export const TAGS = { artist: 'The Foresters', album: 'Trees' };
+const SOUND_BYTES = 2_000;
+
+export function writeShelf(music: string): void {
+  mkdirSync(music, { recursive: true });
+  for (const title of SONGS) writeFileSync(join(music, `${title}.wav`), wav({ ...TAGS, title }, title, SOUND_BYTES));
+}
+
+export const songIdOf = async ({ house }: World, computer: string, title: string): Promise<SongId> =>
+  (await house.client(computer).search('', SONGS.length)).songs.find((song) => song.title === title)?.id as SongId;

@@ -49,6 +49,7 @@ async function exposesOthers(names: readonly string[], options: MoveOptions): Pr
 /** @throws PeerError CANCELLED */
 export async function chooseExposure(client: Client, action: 'open' | 'back', options: MoveOptions) {
   const self = profileOf(options);
+  if (!mayAsk(options)) return { self, exposeOthers: options.yes };
   const { othersPrivate } = await client.api('GET /api/network/preview', { query: { action, self } });
   return { self, exposeOthers: await exposesOthers(othersPrivate, options) };
 }

@@ -145,6 +145,11 @@ export class NetworkApi {
     const separate = arrivals.filter((one) => !same.some((pair) => pair.from === one.from.profile));
     const namesakes = namesakesAmong(separate, target.people);
     await this.#options.current.takeAlong([{ ...move, same }]);
+    if (this.#options.settings.moves.some((pending) => pending.copy && pending.from === move.from))
+      throw new PeerError(
+        'BUSY',
+        'the copy could not be finished, and will continue at the next start; check that the disk has space',
+      );
     return {
       ...(await this.show()),
       ...(await this.#accountsIn(move.from)),

@@ -17,7 +17,7 @@ import { Suggestions } from '../../recommendations/suggestions.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
 import type { Replica } from '../../replication/replica.ts';
-import { Merging } from '../networks/people/merging.ts';
+import { Merging } from './merging.ts';
 import { Streaming } from './streaming.ts';
 import { openCopies, type CopyParts } from './copies.ts';
 import { type Diagnostics, openDiagnostics } from './diagnostics.ts';

@@ -16,7 +16,7 @@ import { Regrouping } from '../../user-data/regrouping.ts';
 import { Summaries } from '../../user-data/summaries.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
 import { recordDeletedPlaylists, recordDeletions } from '../compat/missing-deletion-records.ts';
-import { fromKnownComputers } from '../networks/people/own-clearings.ts';
+import { fromKnownComputers } from './own-clearings.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
 

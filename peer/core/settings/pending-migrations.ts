@@ -21,7 +21,7 @@ export interface BringChoices {
 }
 
 export interface NetworkMove extends Move, BringChoices {
-  /** Set for a move into an open network, which its hash doesn't reveal. Releases up to 0.3 didn't set it. */
+  /** Only for a move into an open network. Default: nobody. */
   readonly exposed?: Exposed;
   /** Only what people made goes along, and it stays there too: the other network is another house's. */
   readonly copy?: boolean;

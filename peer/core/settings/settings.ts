@@ -191,9 +191,9 @@ export class Settings {
     if (this.#unwritten) await this.#record({});
   }
 
-  #changeTo(network: Network, along: Network | undefined, exposed: Exposed = []): Stored {
+  #changeTo(network: Network, along: Network | undefined, exposed?: Exposed): Stored {
     const { name, key, open } = network;
-    const moved = along ? [{ from: hex(networkHash(along)), to: hex(networkHash(network)), ...(open && { exposed }) }] : [];
+    const moved = along ? [{ from: hex(networkHash(along)), to: hex(networkHash(network)), ...(exposed && { exposed }) }] : [];
     const stored = { name, key: open ? undefined : Buffer.from(key).toString('hex') };
     const before = this.#stored.network;
     const isOther = before !== undefined && (before.name !== stored.name || before.key !== stored.key);

@@ -1,16 +1,16 @@
 // Prepares the merge of two open networks, which exchange no data until they are one.
 //
 // `network.people` null -> [[name, …], [[key of a privacy setting, level, logical time], …]]
-import { checker } from '../../../../lib/check.ts';
-import type { NetworkId, PeerId } from '../../../../lib/ids.ts';
-import type { Lamport } from '../../../../lib/lamport.ts';
-import { KEY_BYTES_MAX, PROFILE_CHARACTERS_MAX } from '../../../../lib/limits.ts';
-import { comparable, UNNAMED_PROFILE } from '../../../../lib/typed-names.ts';
-import type { Replica } from '../../../replication/replica.ts';
-import type { Handler } from '../../../transport/stream/connection.ts';
-import type { MemberParts } from '../../session/members.ts';
-import type { NetworkData } from './stored-people.ts';
-import { keepStrictest, privacySettingsIn } from './strictest.ts';
+import { checker } from '../../../lib/check.ts';
+import type { NetworkId, PeerId } from '../../../lib/ids.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import { KEY_BYTES_MAX, PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { comparable, UNNAMED_PROFILE } from '../../../lib/typed-names.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { Handler } from '../../transport/stream/connection.ts';
+import type { MemberParts } from './members.ts';
+import type { NetworkData } from '../networks/people/stored-people.ts';
+import { keepStrictest, privacySettingsIn } from '../networks/people/strictest.ts';
 
 const METHOD = 'network.people';
 const TIMEOUT_MS = 5_000;

@@ -13,9 +13,9 @@ import { imports as words } from '../../locales/later-texts.ts';
 import { isBusy, refresh } from './session.ts';
 
 const countsText = (counts: ImportCounts): string =>
-  IMPORT_COUNTS.flatMap((name) => (counts[name] > 0 ? `${words.kinds[name]}: ${number(counts[name])}` : [])).join(
-    ' · ',
-  );
+  IMPORT_COUNTS.filter((name) => counts[name] > 0)
+    .map((name) => `${words.kinds[name]}:\u00a0${number(counts[name])}`)
+    .join(' · ');
 
 const filesText = ({ files, fileCount }: PastImportJson): string =>
   files.join(', ') + (fileCount > files.length ? ` ${words.andMore(number(fileCount - files.length))}` : '');

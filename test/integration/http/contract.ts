@@ -209,6 +209,13 @@ t.test('every JSON route answers, as its schema says', async (t) => {
     ({ summary }) => summary !== null,
   );
   await api('POST /api/imports/:id/apply', imported);
+  await until(
+    'the import is listed',
+    SOON_MS,
+    () => api('GET /api/imports', { query: { profile } }),
+    ({ length }) => length > 0,
+  );
+  await api('POST /api/imports/:id/undo', imported);
   await api('POST /api/devices/:id', { params: { id: device }, body: { name: 'Kitchen', volume: 50 } });
   await api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs: 1.5 } });
   await api('GET /api/devices/:id', { params: { id: device } });
@@ -288,6 +295,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await asAnna('POST /api/party/remove', { body: { songs: [other] } });
   await asAnna('POST /api/party/end');
   await asAnna('POST /api/logout');
+  await api('GET /api/network/preview', { query: { action: 'open' } });
   await api('POST /api/network/open');
   // The computer that runs this test may not be on a LAN. test/lab/scenarios/away.ts makes real decisions.
   t.capture(peer.core.lans, 'decide', async () => {});

@@ -55,6 +55,7 @@ const API: Readonly<Record<string, Row>> = {
 
   // Managing computers and the network.
   'GET /api/network': ['owner'],
+  'GET /api/network/preview': ['owner', { query: { action: 'open' } }],
   'POST /api/network/close': ['owner', DRY],
   'POST /api/network/open': ['owner', DRY],
   'POST /api/network/back': ['owner', DRY],
@@ -96,6 +97,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/restore': ['machine', DRY],
   'POST /api/restore/cancel': ['machine'],
   'GET /api/backup': ['machine'],
+  'GET /api/backup/profile': ['member', own],
   'GET /api/backups': ['machine'],
   'POST /api/backup/restore': ['machine', DRY],
   'POST /api/backup/upload': ['machine', DRY],
@@ -142,6 +144,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/imports/:id/folders': ['owner', DRY],
   'POST /api/imports/:id/preview': ['member', DRY],
   'POST /api/imports/:id/apply': ['member', DRY],
+  'POST /api/imports/:id/undo': ['member', DRY],
+  'GET /api/imports': ['member'],
   'GET /api/imports/:id': ['member', ofSong],
   'GET /api/songs/ids': ['guest'],
   'GET /api/songs/:id': ['guest', ofSong],

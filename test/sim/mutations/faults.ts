@@ -115,6 +115,24 @@ const RECOVERY: readonly Mutation[] = [
 
 const PRIVACY: readonly Mutation[] = [
   {
+    name: 'namesakes-joined',
+    why: "--bring gives a person's private data to their namesake.",
+    patches: [
+      {
+        file: 'peer/core/networks/people/transfer.js',
+        find: 'this.#arrivals.get(profile)?.to.profile ?? ',
+        replace: '',
+      },
+    ],
+    trace: { file: 'core/moving-people', claim: 'a namesake who was offline gets nothing private later' },
+  },
+  {
+    name: 'opening-exposes-everyone',
+    why: "Opening a network exposes other people's private data without being told to.",
+    patches: [{ file: 'peer/core/networks/people/transfer.js', find: "exposed === 'everyone'", replace: 'true' }],
+    trace: { file: 'core/moving-people', claim: 'private data stays out of an open network' },
+  },
+  {
     name: 'computer-login-outlives-account',
     why: "A browser whose account login has expired sees everyone's private data.",
     patches: [
@@ -158,6 +176,42 @@ const PRIVACY: readonly Mutation[] = [
     trace: { file: 'http/renames', claim: 'a renamed account keeps its data' },
   },
   {
+    name: 'backup-shares-deleted-playlist',
+    why: 'A playlist that was made private and deleted returns as shared.',
+    patches: [
+      {
+        file: 'peer/user-data/playlists/playlist-backup.js',
+        find: 'strictest(record.visibility, ...earlier)',
+        replace: 'record.visibility',
+      },
+    ],
+    trace: { file: 'recovery/backup-privacy', claim: 'a restored playlist has the stricter' },
+  },
+  {
+    name: 'personal-backup-has-everyone',
+    why: 'A one-person backup holds the data of other people.',
+    patches: [
+      {
+        file: 'peer/recovery/backup/export.js',
+        find: 'ownerOf(record) === only',
+        replace: 'true',
+      },
+    ],
+    trace: { file: 'recovery/backup-people', claim: 'a one-person backup has nobody' },
+  },
+  {
+    name: 'personal-backup-to-namesake',
+    why: 'A one-person backup goes to the account of a namesake.',
+    patches: [
+      {
+        file: 'peer/recovery/backup/restore-backup.js',
+        find: 'ambiguous && !ask',
+        replace: 'false',
+      },
+    ],
+    trace: { file: 'recovery/backup-people', claim: 'a one-person backup does' },
+  },
+  {
     name: 'backup-exposes-listening',
     why: 'A restored backup makes private listening public.',
     patches: [
@@ -174,12 +228,24 @@ const PRIVACY: readonly Mutation[] = [
     why: 'Everyone with an account can see and edit an imported playlist.',
     patches: [
       {
-        file: 'peer/imports/plan.js',
-        find: "this.#arePlaylistsPrivate ? 'private' : 'collaborative'",
+        file: 'peer/imports/playlist-plan.js',
+        find: "isPrivate ? 'private' : 'collaborative'",
         replace: "'collaborative'",
       },
     ],
     trace: { file: 'imports/import-privacy', claim: 'imported playlists are private once there are accounts' },
+  },
+  {
+    name: 'import-into-shared-playlist',
+    why: 'An import adds private songs to a shared playlist.',
+    patches: [{ file: 'peer/imports/playlist-plan.js', find: '!wouldExpose(id)', replace: 'true' }],
+    trace: { file: 'imports/import-privacy', claim: 'an import adds no songs to a playlist that was shared' },
+  },
+  {
+    name: 'imports-of-others',
+    why: "A member sees and undoes other people's imports.",
+    patches: [{ file: 'peer/http/routes/imports.js', find: 'viewer.profile === profile', replace: 'true' }],
+    trace: { file: 'imports/import-privacy', claim: "only the person and the computer's login list or undo an import" },
   },
   {
     name: 'upload-kept',

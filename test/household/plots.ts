@@ -38,9 +38,9 @@ export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
     beginnings: [
       [...PRIVATE, ...PRIVATE, ...SECRETS],
       [...PRIVATE_WITH_LAPTOP, ...PRIVATE, ...SECRETS],
-      [...PRIVATE_WITH_LAPTOP, ...SECRETS],
-      [...PRIVATE, ...SECRETS, ...OPEN],
-      [...OPEN, ...OPEN, 'rename'],
+      [...PRIVATE_WITH_LAPTOP, ...SECRETS, 'dropPlaylist'],
+      [...PRIVATE, ...SECRETS, 'dropPlaylist', ...OPEN],
+      [...OPEN, ...OPEN, 'rename', 'rename', 'uniteNetworks'],
     ],
     randomSteps: 34,
     hurryChance: 0,

@@ -11,7 +11,7 @@ const LOG_EVENTS = 20;
 
 /** A playlist gets a suffix if its name is taken. */
 const sighting = (kind: Item['kind'], shown = '', names: readonly string[] = []): Sighting => ({
-  label: labelOf({ kind, name: shown.split(' ')[0] as string }),
+  label: labelOf({ kind, name: shown.split(/[ -]/)[0] as string }),
   names,
 });
 

@@ -50,7 +50,11 @@ export function restoreProfile({ joinCode }: Household, { from, to }: Transfer, 
 /** A profile as `network open` shows it to everyone. */
 export function opened(profile: Profile, hasConsent: boolean): Profile {
   const copy = { ...structuredClone(profile), account: undefined };
-  for (const item of copy.items.values()) if (!hasConsent && isSecret(copy, item)) item.state = 'withheld';
+  for (const item of hasConsent ? [] : copy.items.values()) {
+    if (isSecret(copy, item)) item.state = 'withheld';
+    // The list of imports names private playlists, so it may stay at home too.
+    item.importId = undefined;
+  }
   return copy;
 }
 

@@ -25,6 +25,10 @@ export function declareNetwork(program: Command): void {
     .description('Make the network private, so that computers need a code to join')
     .option('--new-key', 'Generate a new join code, which disconnects all other computers until they rejoin')
     .option('--passphrase <words...>', 'Use your own passphrase instead of a generated code')
+    .option(
+      '--restore-private',
+      'Bring back accounts and private data, although other computers joined while the network was open',
+    )
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network close'))
     .action(async (options) => (await import('../commands/network.ts')).close(all(options)));

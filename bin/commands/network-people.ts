@@ -21,6 +21,8 @@ export interface BringOptions extends MoveOptions {
 const NETWORK_ID = /^[0-9a-f]{8,32}$/i;
 
 const mayAsk = ({ yes }: MoveOptions): boolean => process.stdin.isTTY && !yes;
+/** The default profile may be a previous owner's, so a terminal asks about that person too. */
+const selfOf = (options: MoveOptions): string | undefined => (mayAsk(options) ? options.profile : profileOf(options));
 const listed = (names: readonly string[]): string => printable(names.join(', '));
 const isSameName = (a: string, b: string): boolean => comparable(folded(a)) === comparable(folded(b));
 
@@ -39,7 +41,8 @@ async function exposesOthers(names: readonly string[], options: MoveOptions): Pr
   if (!mayAsk(options) || names.length === 0) return options.yes === true;
   process.stderr.write(
     `These people have private playlists or private listening: ${listed(names)}\n` +
-      'In an open network, anyone on the local network could see and copy them.\n',
+      'In an open network, anyone on the local network could see and copy them.\n' +
+      (options.profile === undefined ? 'To include only your own, cancel and add --profile NAME.\n' : ''),
   );
   const answer = await ask('Include them (y), leave them out (l), or cancel (n)? [y/l/N] ');
   if (!/^(y|yes|l|leave.*)$/.test(answer)) throw new PeerError('CANCELLED', 'nothing was changed');
@@ -48,7 +51,7 @@ async function exposesOthers(names: readonly string[], options: MoveOptions): Pr
 
 /** @throws PeerError CANCELLED */
 export async function chooseExposure(client: Client, action: 'open' | 'back', options: MoveOptions) {
-  const self = profileOf(options);
+  const self = selfOf(options);
   if (!mayAsk(options)) return { self, exposeOthers: options.yes };
   const { othersPrivate } = await client.api('GET /api/network/preview', { query: { action, self } });
   return { self, exposeOthers: await exposesOthers(othersPrivate, options) };
@@ -96,7 +99,7 @@ async function askAndBring(client: Client, code: string | undefined, options: Br
     await client.api('POST /api/network/join', { body: { code } });
     process.stderr.write('Switched networks. Comparing names before copying…\n');
   }
-  const who = { self: profileOf(options), profile: options.profile };
+  const who = { self: selfOf(options), profile: options.profile };
   const preview = await client.api('GET /api/network/preview', { query: { action: 'bring', ...who } });
   const exposeOthers = await exposesOthers(preview.othersPrivate, options);
   const same = await chooseSame(preview.namesakes, options);
@@ -131,3 +134,9 @@ export function peopleLines({ namesakes = [], leftOut }: NetworkJson): string {
   }
   return lines.map((line) => `${line}\n`).join('');
 }
+
+export const heldBackLines = ({ heldBack }: NetworkJson): string =>
+  heldBack
+    ? `Other computers joined while the network was open, so the earlier accounts haven't returned, nor has the private data of: ${listed(heldBack)}\n` +
+      `If all computers belong to that household, run: ${program} network close --restore-private\n`
+    : '';

@@ -14,7 +14,7 @@ import { userDataCountsText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { program, startLine } from '../program.ts';
 import { handOverLastCopies } from './hand-over.ts';
-import { bringData, type BringOptions, chooseExposure, confirmMerge, type MoveOptions, peopleLines } from './network-people.ts';
+import { bringData, type BringOptions, chooseExposure, confirmMerge, heldBackLines, type MoveOptions, peopleLines } from './network-people.ts';
 import { makeFirstOwner } from './user.ts';
 
 const MEET_MS = 4_000;
@@ -27,15 +27,18 @@ export interface NetworkOptions extends DataOptions {
 export const show = (options: NetworkOptions): Promise<void> => print(options, (client) => client.api('GET /api/network'));
 
 /** Machines that are here stay in the network as it was until they join the closed one. */
-export async function close({ newKey = false, passphrase, ...options }: NetworkOptions & { readonly newKey?: boolean; readonly passphrase?: readonly string[] }): Promise<void> {
+export async function close({ newKey = false, passphrase, restorePrivate, ...options }: NetworkOptions & { readonly restorePrivate?: boolean; readonly newKey?: boolean; readonly passphrase?: readonly string[] }): Promise<void> {
   if (passphrase) warnAboutPassphrase(passphrase.join(' '));
+  let hasEarlierAccounts = false;
   let others: readonly string[] = [];
   const ask = async (client: Client): Promise<NetworkJson> => {
     others = await machinesHere(client);
-    return client.api('POST /api/network/close', { body: { newKey, passphrase: passphrase?.join(' ') } });
+    const network = await client.api('POST /api/network/close', { body: { newKey, passphrase: passphrase?.join(' '), restorePrivate } });
+    hasEarlierAccounts = network.heldBack !== undefined;
+    return network;
   };
   await print(options, ask, (network) => `${others.length > 0 && !network.joining?.length ? `These computers need to join with the code: ${others.join(', ')}\n` : ''}${cameLine(network)}`);
-  if (!options.json) await makeFirstOwner({ ...options, profile: profileOf(options) });
+  if (!options.json && !hasEarlierAccounts) await makeFirstOwner({ ...options, profile: profileOf(options) });
 }
 
 /** Machines that are here stay in the closed network until they open it too. */
@@ -104,7 +107,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   );
   // which network this is tells what of this machine belongs to it
   const after = await client.api('GET /api/network');
-  process.stdout.write((after.came || after.songsCame ? cameLine(after) : stayedLine(network)) + peopleLines(network));
+  process.stdout.write((after.came || after.songsCame ? cameLine(after) : stayedLine(network)) + peopleLines(network) + heldBackLines(after));
 }
 
 function warnAboutPassphrase(text: string): void {
@@ -161,7 +164,7 @@ function describe(network: NetworkJson): string {
   );
   const { copies } = network;
   const copiesLine = copies === undefined ? '' : `Target: each song on ${plural(copies, 'computer')}. To change this, run: ${program} network set copies N\n`;
-  return describeCode(network) + copiesLine + apart.join('') + exposureNotices(network).map((lines) => `\n${lines.join('\n')}\n`).join('');
+  return describeCode(network) + copiesLine + heldBackLines(network) + apart.join('') + exposureNotices(network).map((lines) => `\n${lines.join('\n')}\n`).join('');
 }
 
 function describeCode({ name, open, code, away }: NetworkJson): string {

@@ -132,6 +132,10 @@ const NetworkSchema = object(
     },
     namesakes: array(NamesakeSchema, { description: 'People whom `bring` has just kept apart from a namesake' }),
     leftOut: array(text, { description: 'People whose private data has just been left in the private network' }),
+    heldBack: array(text, {
+      description:
+        'People whose private data from before the network was opened has not returned, because other computers have joined since',
+    }),
     songsCame: { ...count, description: 'Songs without an original file whose copies `bring` carried over' },
     songsStayed: {
       ...count,
@@ -181,6 +185,10 @@ export const networkRoutes = {
           ...flag,
           description:
             'Whether to generate a new key for a network that is already private. The other computers then need the new join code.',
+        },
+        restorePrivate: {
+          ...flag,
+          description: 'Whether to bring back the accounts and the data of the people in `heldBack`',
         },
         passphrase: string({
           minLength: 1,

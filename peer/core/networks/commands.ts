@@ -16,7 +16,7 @@ import type { Settings } from '../settings/settings.ts';
 import type { CurrentNetwork } from './current.ts';
 import { exposureOf } from './exposure.ts';
 import { firstSync } from './first-sync.ts';
-import type { FormerNetworks } from './former.ts';
+import type { FormerNetworks, FoundState } from './former.ts';
 import type { LeftBehind } from './left-behind.ts';
 import { type NetworkMigration, hashOf } from './migration.ts';
 import { planArrivals } from './people/arrivals.ts';
@@ -69,6 +69,7 @@ export class NetworkApi {
     await migration.settled();
     const session = await current.session();
     const { name, open } = current.key;
+    const heldBack = this.#heldBack().flatMap(({ atRisk }) => atRisk);
     return {
       name,
       id: session.replica.network ?? '',
@@ -78,6 +79,7 @@ export class NetworkApi {
       copies: session.copies.wanted,
       ...(migration.came && { came: migration.came }),
       ...(migration.songsCame > 0 && { songsCame: migration.songsCame }),
+      ...(heldBack.length > 0 && { heldBack }),
       ...exposureOf(session, this.#options.lans),
     };
   }
@@ -86,15 +88,25 @@ export class NetworkApi {
   async close({
     newKey,
     passphrase,
+    restorePrivate,
   }: {
+    readonly restorePrivate?: boolean | undefined;
     readonly newKey: boolean;
     readonly passphrase?: string | undefined;
   }): Promise<NetworkJson> {
-    const { key } = this.#options.current;
-    if (!key.open && !newKey && passphrase === undefined) return this.show();
-    const closed =
-      passphrase === undefined ? closeNetwork(key.name) : await networkFromText(passphrase, { name: key.name });
-    return this.#change(closed, { along: true });
+    const { current } = this.#options;
+    const { name, open } = current.key;
+    const generated = open || newKey ? closeNetwork(name) : undefined;
+    const closed = passphrase === undefined ? generated : await networkFromText(passphrase, { name });
+    const shown = await (closed ? this.#change(closed, { along: true }) : this.show());
+    if (!restorePrivate || !shown.heldBack) return shown;
+    await current.takeAlong(this.#heldBack().map(({ move }) => move));
+    return this.show();
+  }
+
+  #heldBack(): readonly FoundState[] {
+    const { current, migration } = this.#options;
+    return migration.heldBack.filter(({ move }) => move.to === hashOf(current.key));
   }
 
   async open(request: ExposureRequest = {}): Promise<NetworkJson> {
@@ -229,7 +241,9 @@ export class NetworkApi {
     migration.songsCame = 0;
     const [from, to] = [hashOf(current.key), hashOf(network)];
     if (from === to) return this.show();
-    const along = how.along || settings.areOneHouse(from, to);
+    await migration.settled();
+    const isSeparate = this.#heldBack().some(({ move }) => move.from === to);
+    const along = how.along || (settings.areOneHouse(from, to) && !isSeparate);
     const people = this.#wouldExpose(network) ? await this.#people() : undefined;
     await current.change(network, { along, exposed: people && exposedBy(how, people) });
     this.#switchedAt = performance.now();

@@ -30,6 +30,7 @@ import { type NetworkData, readPeople } from './people/stored-people.ts';
 import { keepStrictest, privacySettingsIn } from './people/strictest.ts';
 import { Transfer } from './people/transfer.ts';
 import { type BroughtSongs, retell } from './retell.ts';
+import { peopleAtRisk } from './people/left-out.ts';
 
 export interface FormerNetworksOptions {
   readonly database: Database;
@@ -52,6 +53,12 @@ interface Former {
 interface OfflineState {
   readonly store: OperationStore;
   readonly replica: Replica;
+}
+
+export interface FoundState {
+  readonly move: Move;
+  /** The people whose private data the move would give to new computers. */
+  readonly atRisk: readonly string[];
 }
 
 export class FormerNetworks {
@@ -171,11 +178,17 @@ export class FormerNetworks {
   }
 
   /** States under other keys that belong to the same network as `here`: both have a network id in common. */
-  async ofOneNetwork(here: string): Promise<readonly Move[]> {
-    const { networks } = await this.#look(here);
-    return (await this.#all({ except: here }))
-      .filter((former) => intersects(former.networks, networks))
-      .map(({ key }) => ({ from: key, to: here }));
+  async ofOneNetwork(here: string): Promise<readonly FoundState[]> {
+    const current = await this.#look(here);
+    const related = (await this.#all({ except: here })).filter((former) =>
+      intersects(former.networks, current.networks),
+    );
+    return Promise.all(
+      related.map(async (former) => ({
+        move: { from: former.key, to: here },
+        atRisk: await peopleAtRisk(former, [current, ...related.filter((other) => other !== former)]),
+      })),
+    );
   }
 
   /** How much people made under a key; undefined when they made nothing. */

@@ -9,7 +9,7 @@ import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { shareSongs } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, moveNetworkCache, type NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { CurrentNetwork } from './current.ts';
-import type { FormerNetworks } from './former.ts';
+import type { FormerNetworks, FoundState } from './former.ts';
 import type { LeftBehind } from './left-behind.ts';
 import { hasUserData, type UserDataCounts } from './user-data-counts.ts';
 import { type NetworkMove, takeAlong } from '../settings/pending-migrations.ts';
@@ -31,6 +31,8 @@ export class NetworkMigration {
   came: UserDataCounts | undefined;
   /** The number of songs that came along as copies with the latest move. */
   songsCame = 0;
+  /** Earlier states of the current network that only return if a person agrees. */
+  heldBack: readonly FoundState[] = [];
   readonly #queue = new SerialQueue();
 
   constructor(options: NetworkMigrationOptions) {
@@ -75,10 +77,12 @@ export class NetworkMigration {
   /** Moves from other keys of the same network, except those that are pending already. Nothing goes from a closed
    *  network into the open one unless a person asks for it. */
   async ofOneNetwork(network: Network): Promise<readonly NetworkMove[]> {
-    if (network.open) return [];
     const { settings, former } = this.#options;
     const pending = new Set(settings.moves.map(({ from }) => from));
-    return (await former.ofOneNetwork(hashOf(network))).filter(({ from }) => !pending.has(from));
+    const all = network.open ? [] : await former.ofOneNetwork(hashOf(network));
+    const found = all.filter(({ move }) => !pending.has(move.from));
+    this.heldBack = found.filter(({ atRisk }) => atRisk.length > 0);
+    return found.flatMap(({ move, atRisk }) => (atRisk.length > 0 ? [] : move));
   }
 
   /** Looks for more of the network that this machine is in, and takes that along too. The network's ids tell what

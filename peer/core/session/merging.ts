@@ -12,7 +12,7 @@ import type { MemberParts } from './members.ts';
 import type { NetworkData } from '../networks/people/stored-people.ts';
 import { keepStrictest, privacySettingsIn } from '../networks/people/strictest.ts';
 
-const METHOD = 'network.people';
+const PEOPLE_METHOD = 'network.people';
 const TIMEOUT_MS = 5_000;
 /** This many names and settings fit into one frame. */
 const LISTED_MAX = 1_000;
@@ -29,7 +29,7 @@ export class Merging {
   constructor(parts: Parts) {
     this.#parts = parts;
     parts.neighbours.serve(
-      new Map<string, Handler>([[METHOD, async () => ({ kind: 'value', value: await this.#own() })]]),
+      new Map<string, Handler>([[PEOPLE_METHOD, async () => ({ kind: 'value', value: await this.#own() })]]),
     );
     parts.members.on('beat', (peer, { lamport }) => {
       const network = parts.otherNetworks.of(peer);
@@ -71,7 +71,7 @@ export class Merging {
   }
 
   async #askPeer(peer: PeerId) {
-    const [names, rows] = check.list(await this.#parts.members.ask(peer, METHOD, null, TIMEOUT_MS), 2);
+    const [names, rows] = check.list(await this.#parts.members.ask(peer, PEOPLE_METHOD, null, TIMEOUT_MS), 2);
     const settings = check.list(rows).map((row) => {
       const [key, level, lamport] = check.list(row, 3);
       const setting = { level: check.count(level), lamport: check.lamport(lamport), winners: [] };

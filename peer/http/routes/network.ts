@@ -37,8 +37,8 @@ const consentBy =
 export const networkHandlers: Handlers<typeof networkRoutes> = {
   'GET /api/network': ({ core }) => core.network.show(),
 
-  'POST /api/network/close': ({ body: { newKey = false, passphrase }, core }) =>
-    core.network.close({ newKey, passphrase }),
+  'POST /api/network/close': ({ body: { newKey = false, passphrase, restorePrivate }, core }) =>
+    core.network.close({ newKey, passphrase, restorePrivate }),
 
   'GET /api/network/preview': async (call) => {
     const { network } = call.core;

@@ -269,6 +269,8 @@ t.test('a terminal is asked before anything is exposed or copied', { skip: !scri
     await closed;
     return screen;
   };
+  await carryOut({ args: ['profile', 'Anna', '--data', ours.home.data], input: '' });
+  t.match(await answer('open', ''), /private listening: Anna/, "the laptop may remember its previous owner's name");
   t.match(await answer('open --profile Ben', ''), /private listening: Anna.*nothing was changed/s);
   t.equal(ours.peer.core.open, false);
   await answer('open --profile Ben', 'l');
@@ -317,6 +319,45 @@ t.test("opening leaves other people's private data out, and it returns", async (
   t.strictSame(await one.lists(), before);
   t.match(JSON.parse((await one.run(['open', '--yes', '--json'])).stdout), { open: true, leftOut: undefined });
   t.strictSame(await one.lists(), before);
+});
+
+for (const closer of ['the child', 'a flatmate']) {
+  t.test(`left-out data stays out of a shared flat's network that ${closer} makes private`, async (t) => {
+    const laptop = await family(t);
+    const before = await laptop.lists();
+    await laptop.network.open({ self: 'Ben' });
+    const flatmate = await computer(t);
+    await flatmate.syncsWith(laptop);
+    await flatmate.play('Kim');
+    await laptop.syncsWith(flatmate);
+    const [first, second] = closer === 'the child' ? [laptop, flatmate] : [flatmate, laptop];
+    await first.network.close({ newKey: false });
+    await second.network.join(await first.code());
+    await second.syncsWith(first);
+    await laptop.peer.stop();
+    await laptop.start();
+    t.match((await laptop.run(['show'])).stdout, /private data of: Ben, Mum\n/);
+    t.notMatch(await laptop.shared(), SECRETS);
+    t.notMatch((await laptop.run(['close', '--restore-private'])).stdout, /private data of/);
+    t.strictSame(await laptop.lists(), before);
+    t.ok(await laptop.logIn('Mum'));
+  });
+}
+
+t.test('a laptop carries nothing between its family and a flat that has accounts of its own', async (t) => {
+  const laptop = await family(t);
+  const [before, familyCode] = [await laptop.lists(), await laptop.code()];
+  await laptop.network.open({ self: 'Ben' });
+  const flatmate = await computer(t);
+  await flatmate.syncsWith(laptop);
+  await flatmate.create('Kim', 'Diary', PRIVATE);
+  await laptop.syncsWith(flatmate);
+  await laptop.network.close({ newKey: false });
+  await laptop.addAccount('Kim');
+  await laptop.network.join(familyCode);
+  t.strictSame(await laptop.lists(), before);
+  await laptop.network.back();
+  t.strictSame(await laptop.lists(), ['Ben: Mine (private)', 'Kim: Diary (private)', 'Mum: Dinner']);
 });
 
 t.test('private data stays out of an open network even before there are accounts', async (t) => {

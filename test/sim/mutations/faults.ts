@@ -115,6 +115,12 @@ const RECOVERY: readonly Mutation[] = [
 
 const PRIVACY: readonly Mutation[] = [
   {
+    name: 'left-out-data-returns',
+    why: "A family's private data reaches the computers that joined while its network was open.",
+    patches: [{ file: 'peer/core/networks/migration.js', find: 'atRisk.length > 0 ? [] : move', replace: 'move' }],
+    trace: { file: 'core/moving-people', claim: 'a laptop carries nothing between its family and a flat' },
+  },
+  {
     name: 'namesakes-joined',
     why: "--bring gives a person's private data to their namesake.",
     patches: [

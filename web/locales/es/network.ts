@@ -53,6 +53,9 @@ export const network: Texts['network'] = {
     `Estas personas tienen listas o escuchas privadas: ${names.join(', ')}. Sus datos privados se quedan en la red privada a menos que los incluyas.`,
   exposeOthers: 'Mostrar también sus datos privados',
   leftOut: (names) => `Se han quedado en la red anterior los datos privados de: ${names.join(', ')}.`,
+  heldBack: (names) =>
+    `Se unieron otros ordenadores mientras la red estaba abierta, así que no han vuelto las cuentas anteriores ni los datos privados de: ${names.join(', ')}. Restáuralos solo si todos los ordenadores son de ese hogar.`,
+  restorePrivate: 'Restaurar datos privados',
   uniteMore: 'Todos los ordenadores lo compartirán todo. No se puede deshacer.',
   sharedNames: (names) =>
     `Estos nombres existen en las dos redes: ${names.join(', ')}. Quienes se llamen igual compartirán listas, «Me gusta» e historial.`,

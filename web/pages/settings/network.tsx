@@ -1,4 +1,5 @@
 // The network of this computer: open or closed, its code, and the way into another one.
+import { apiHere } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
@@ -55,6 +56,8 @@ function Apart({ id, name }: { readonly id: string; readonly name: string }) {
   );
 }
 
+const restorePrivate = (): Promise<unknown> => apiHere('POST /api/network/close', { body: { restorePrivate: true } });
+
 /** For those who may manage this computer. */
 function Manage() {
   const { isBusy, attempt, fault } = useAttempt();
@@ -73,6 +76,14 @@ function Manage() {
             {words.codeMore} <code>{words.joinCommand()}</code>
           </p>
         </>
+      )}
+      {network.heldBack && (
+        <div class="setting-note">
+          <p>{words.heldBack(network.heldBack)}</p>
+          <Button aria-disabled={isBusy} onClick={() => void attempt(restorePrivate)}>
+            {words.restorePrivate}
+          </Button>
+        </div>
       )}
       <JoinChecklist />
       {network.open && <LocalNetworks />}

@@ -1,0 +1,46 @@
+// Opening a network leaves accounts and private data behind, and they normally return when it is made private again.
+// Computers that joined while it was open may be strangers', as in a shared flat, so then a person has to agree first.
+import type { PeerId } from '../../../../lib/ids.ts';
+import type { Operation } from '../../../../lib/protocol/operation.ts';
+import type { OperationStore } from '../../../../storage/operation-store.ts';
+import { privateDataOf } from './private-data.ts';
+import { readPeople, winnersByKey } from './stored-people.ts';
+import { privacySettingsIn } from './strictest.ts';
+
+interface State {
+  readonly store: OperationStore;
+  /** The other computers that have written to it. */
+  readonly others: ReadonlySet<PeerId>;
+}
+
+const accountsIn = async ({ store }: State): Promise<Operation[]> =>
+  [...(await winnersByKey(store, 'account/')).values()].flat();
+
+/** The people whose private data would reach new computers if `former` were merged with the `later` states. */
+export async function peopleAtRisk(former: State, later: readonly State[]): Promise<readonly string[]> {
+  for (const state of later) {
+    const hasNewComputers = [...state.others].some((peer) => !former.others.has(peer));
+    // The opened network has become a household of its own, and a computer is going from one to the other.
+    const isSeparate = (await accountsIn(state)).length > 0;
+    if (!(hasNewComputers || isSeparate) || !(await wasOpenedAs(former, state))) continue;
+    if (await hasReturned(former, later)) return [];
+    const { people } = await readPeople({ store: former.store });
+    const withAccounts = isSeparate ? people.accounts.all().map(({ profile }) => profile) : [];
+    return [...new Set([...privateDataOf(people).owners, ...withAccounts])].map(people.profiles.nameOf).sort();
+  }
+  return [];
+}
+
+/** Opening copies the privacy settings under a new epoch, while syncing keeps their epochs. */
+async function wasOpenedAs(former: State, { store }: State): Promise<boolean> {
+  const settings = [...(await privacySettingsIn(former.store)).values()].flatMap(({ winners }) => winners);
+  const copies = await store.held(settings);
+  return settings.some(({ lamport, epoch }, i) => copies[i]?.lamport === lamport && copies[i].epoch !== epoch);
+}
+
+/** The accounts show that someone has agreed on another computer. A state without any has hidden nothing. */
+async function hasReturned(former: State, later: readonly State[]): Promise<boolean> {
+  const accounts = await accountsIn(former);
+  const held = await Promise.all(later.map(({ store }) => store.held(accounts)));
+  return accounts.length === 0 || held.flat().some((account) => account !== undefined);
+}

@@ -1,7 +1,13 @@
 // What `import` prints.
 import type { ImportJson, ImportSummaryJson, PastImportJson, UndoneImportJson } from '../../lib/api/imports.ts';
 import { shortId } from '../../lib/ids.ts';
-import { IMPORT_COUNTS, type ImportCount, type ImportCounts, shownTally } from '../../lib/reports/import-counts.ts';
+import {
+  IMPORT_COUNTS,
+  type ImportCount,
+  type ImportCounts,
+  isAheadOfScan,
+  shownTally,
+} from '../../lib/reports/import-counts.ts';
 import { program } from '../program.ts';
 import { type Column, type Look, table } from './table.ts';
 import { formatAge, plural, printable } from './text.ts';
@@ -47,6 +53,14 @@ function missingLines({ missing, missingSongs, playlistSongs, likes }: ImportSum
   ];
 }
 
+const scanLines = (isPreview: boolean): string[] => [
+  'The music folders are still being scanned, so some of your songs may not have been found yet.',
+  isPreview
+    ? 'Wait for the scan to finish before you import, or their plays and ratings will be skipped.'
+    : 'Import again after the scan to get their plays and ratings. Nothing is added twice.',
+  `To see the progress, run: ${program} status`,
+];
+
 export function importText(
   { id, files, profile, state, summary, acknowledged }: ImportJson,
   { skipped, look }: { readonly skipped: number; readonly look: Look },
@@ -55,6 +69,7 @@ export function importText(
   const isPreview = state === 'previewed';
   const formats = [...new Set(files.flatMap((file) => file.formats))].join(', ');
   const notes = [
+    ...(isAheadOfScan(summary) ? scanLines(isPreview) : []),
     skipped > 0 && `Skipped ${plural(skipped, 'file')} with nothing to import.`,
     summary.arePlaylistsPrivate && summary.playlists.added > 0 && 'Imported playlists are private.',
     acknowledged === 'local only' && LOCAL_ONLY,

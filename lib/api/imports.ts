@@ -23,6 +23,10 @@ const SummarySchema = object({
   plays: TallySchema,
   playsBeforeClear: { ...count, description: 'Always 0: clearing the history does not affect later imports' },
   arePlaylistsPrivate: flag,
+  scanning: {
+    ...flag,
+    description: 'Whether this computer was scanning its music folders, so missing songs may still appear',
+  },
   missingSongs: { ...count, description: 'Number of different songs that are not in the library' },
   missing: array(object({ artist: text, title: text, album: text, times: count }), {
     description: 'Up to 1,000 of them, those that are mentioned most often first',

@@ -27,3 +27,7 @@ export function shownTally(
   if (name !== 'playlistSongs' || late === undefined) return summary[name];
   return { added: added - late, known: known - (missing - late), missing };
 }
+
+/** Whether a scan may still find something that an import has missed. */
+export const isAheadOfScan = (summary: Record<ImportCount, Tally> & { readonly scanning: boolean }): boolean =>
+  summary.scanning && IMPORT_COUNTS.some((name) => summary[name].missing > 0);

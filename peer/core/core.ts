@@ -189,6 +189,7 @@ export class Core {
     this.imports = new Imports({
       uploads,
       target: () => this.backups.target(),
+      isScanning: () => music.scanning(),
       match: (songs) => this.playlistFiles.match(songs),
       wall: () => clock.wall(),
       async *folderRecords() {

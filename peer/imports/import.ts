@@ -22,6 +22,7 @@ export interface ImportOptions {
   /** Waits until the whole library is known, since a song that is not would count as missing. */
   readonly target: () => Promise<Pick<PlanOptions, 'people' | 'library'>>;
   readonly match: (songs: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
+  readonly isScanning: () => boolean;
   readonly wall: () => WallClock;
   readonly queue: SerialQueue;
 }
@@ -39,7 +40,7 @@ export class Import {
   readonly who: NamedProfile;
   readonly #options: ImportOptions;
   #collection = new Collection();
-  /** Kept from the preview, which took most of the time. */
+  /** Kept from the preview, which took most of the time, unless a scan was still adding songs. */
   #matches: Map<string, SongId> | undefined;
   #status: Omit<ImportJson, 'id' | 'profile'> = {
     state: 'open',
@@ -117,8 +118,11 @@ export class Import {
   }
 
   async #run(isPreview: boolean): Promise<void> {
+    const wasScanning = this.#options.isScanning();
     const { people, library } = await this.#options.target();
-    const matches = (this.#matches ??= await this.#match());
+    const matches = this.#matches ?? (await this.#match());
+    const scanning = wasScanning || this.#options.isScanning();
+    this.#matches = scanning ? undefined : matches;
     const { profile } = this.who;
     const { files } = this.#status;
     const header = {
@@ -138,7 +142,7 @@ export class Import {
     this.#set({
       state: isPreview ? 'previewed' : 'done',
       done: this.#status.total,
-      summary: plan.summary(),
+      summary: { ...plan.summary(), scanning },
       acknowledged,
     });
     if (!isPreview) [this.#collection, this.#matches] = [new Collection(), undefined];

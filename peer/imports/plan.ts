@@ -89,7 +89,7 @@ export class Plan {
   }
 
   /** Complete once all steps were taken. */
-  summary(): ImportSummaryJson {
+  summary(): Omit<ImportSummaryJson, 'scanning'> {
     const missing = this.#missing;
     const listed = [...missing.values()].sort((a, b) => b.times - a.times).slice(0, MISSING_LISTED);
     return {

@@ -71,7 +71,10 @@ export class PlaylistPlan {
   #step(name: string, record: PlaylistRecord): Step {
     const { people, library } = this.#options;
     const { changes, isNew } = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
-    const added = changes.flatMap(({ key, value }) => (value && parseItemKey(key) ? decodeItem(value) : []));
+    const added = changes.flatMap(({ key, value }) => {
+      const id = parseItemKey(key)?.item;
+      return value && id ? { ...decodeItem(value), id } : [];
+    });
     this.playlists[isNew ? 'added' : 'known'] += 1;
     this.songs.added += added.length;
     this.songs.known += record.items.length - added.length;

@@ -1,6 +1,6 @@
 // How an import's record refers to playlists and their items. Restores and merges may give them new ids, so it holds
 // fingerprints, which only a person's edit changes.
-import { contentId, type PlaylistId } from '../../lib/ids.ts';
+import { contentId, type ItemId, type PlaylistId } from '../../lib/ids.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { type ItemsEntry, LISTED_PER_ENTRY, type PlaylistEntry, slices } from '../user-data/imports/entries.ts';
 import type { Part } from '../user-data/imports/past-imports.ts';
@@ -8,7 +8,7 @@ import { copiedId } from '../user-data/playlists/playlist-backup.ts';
 import type { Item, Playlist } from '../user-data/playlists/playlist.ts';
 import type { People } from '../user-data/user-data.ts';
 
-type Placed = Pick<Item, 'addedAt' | 'position'>;
+type Placed = Pick<Item, 'id' | 'addedAt' | 'position'>;
 
 /** What one import has recorded about a playlist. */
 export interface RecordedPlaylist {
@@ -17,6 +17,8 @@ export interface RecordedPlaylist {
   readonly entries: PlaylistEntry[];
   /** Whether the import owns each of its items, by fingerprint. */
   readonly items: Map<string, boolean>;
+  /** Two imports that didn't know of each other give an item the same id, but only one's fingerprint survives. */
+  readonly itemIds: Set<ItemId>;
 }
 
 export const halfId = <T extends string>(...parts: (string | number)[]): T =>
@@ -28,7 +30,12 @@ export const playlistFingerprint = (playlist: Pick<Playlist, 'createdAt' | 'name
 export const itemFingerprint = ({ addedAt, position }: Placed): string => halfId(addedAt, position);
 
 export const itemEntries = (of: Pick<ItemsEntry, 'playlist' | 'isOwned'>, items: readonly Placed[]): ItemsEntry[] =>
-  slices(items.map(itemFingerprint), LISTED_PER_ENTRY).map((fingerprints) => ({ type: 'items', ...of, fingerprints }));
+  slices(items, LISTED_PER_ENTRY / 2).map((some) => ({
+    type: 'items',
+    ...of,
+    fingerprints: some.map(itemFingerprint),
+    ids: some.map(({ id }) => id),
+  }));
 
 /** For each of a person's playlists that came from imports, what each import has recorded. The oldest is first. */
 export function recordedPlaylists(people: People, profile: Profile, parts: readonly Part[]): RecordedPlaylist[][] {
@@ -45,7 +52,13 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
         withId(entry.playlist) ?? withId(copiedId(entry.playlist, profile)) ?? byFingerprint.get(entry.fingerprint);
       if (!playlist) continue;
       const byImport = all.get(playlist.id) ?? new Map<string, RecordedPlaylist>();
-      const recorded: RecordedPlaylist = byImport.get(from.id) ?? { playlist, from, entries: [], items: new Map() };
+      const recorded: RecordedPlaylist = byImport.get(from.id) ?? {
+        playlist,
+        from,
+        entries: [],
+        items: new Map(),
+        itemIds: new Set(),
+      };
       recorded.entries.push(entry);
       all.set(playlist.id, byImport.set(from.id, recorded));
       byRecordedId.set(from.id + entry.playlist, recorded);
@@ -53,7 +66,8 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
   for (const { id, entries } of parts)
     for (const entry of entries) {
       if (entry.type !== 'items') continue;
-      const items = byRecordedId.get(id + entry.playlist)?.items;
+      const { items, itemIds } = byRecordedId.get(id + entry.playlist) ?? {};
+      for (const item of entry.ids) itemIds?.add(item);
       for (const item of entry.fingerprints) items?.set(item, items.get(item) || entry.isOwned);
     }
   return Array.from(all.values(), (byImport) => [...byImport.values()]);

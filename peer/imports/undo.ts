@@ -104,24 +104,23 @@ export class Undo {
     const own = recorded.find(({ from }) => from.id === past.id);
     const playlist = own && people.playlists.find(own.playlist.id);
     if (!own || !playlist) return;
-    const created = own.entries.find(({ isOwned }) => isOwned);
+    // Imports that didn't know of each other may each have created it.
+    const creations = own.entries.filter(({ isOwned }) => isOwned);
+    const unchanged = creations.find(({ fingerprint }) => fingerprint === playlistFingerprint(playlist));
+    const created = unchanged ?? creations[0];
     const present = people.playlists.items(playlist.id);
     let removed = present.filter((item) => own.items.get(itemFingerprint(item)));
     const heirs = recorded.filter((other) => other !== own);
-    for (const { from, entries, items } of heirs) {
+    for (const { from, entries, items, itemIds } of heirs) {
       const of = { playlist: (entries[0] as PlaylistEntry).playlist, isOwned: true };
-      const shared = new Set(removed.filter((item) => items.has(itemFingerprint(item))));
+      const shared = new Set(removed.filter((item) => itemIds.has(item.id) || items.has(itemFingerprint(item))));
       removed = removed.filter((item) => !shared.has(item));
       this.#handOver(from, [...(created ? [{ ...created, ...of }] : []), ...itemEntries(of, [...shared])]);
     }
     this.#removed.playlistSongs += removed.length;
     if (created && heirs.length === 0) {
       const isSharedSince = created.isPrivate && playlist.visibility !== 'private';
-      if (
-        removed.length === present.length &&
-        created.fingerprint === playlistFingerprint(playlist) &&
-        !isSharedSince
-      ) {
+      if (removed.length === present.length && unchanged && !isSharedSince) {
         await people.playlists.delete(playlist.id, { profile: past.profile, name: playlist.owner });
         this.#removed.playlists += 1;
         return;
@@ -138,7 +137,7 @@ export class Undo {
     const all = [...this.#entries(type), ...(type === 'star' ? await this.#arrivedLikes(marks) : [])];
     const thingOf = ({ what, id }: MarkEntry): string =>
       what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
-    const done = new Set<string>();
+    const [done, removed] = [new Set<string>(), new Set<string>()];
     for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, thingOf)) {
       if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
       done.add(entry.id);
@@ -149,10 +148,11 @@ export class Undo {
         this.#handOver(heir.from, [next]);
         await this.#batches.add(next.value === entry.value ? [] : [change]);
       } else {
-        this.#removed[MARK_COUNTS[type]] += 1;
+        removed.add(thingOf(entry));
         await this.#batches.add([{ key: change.key, value: null }]);
       }
     }
+    this.#removed[MARK_COUNTS[type]] += removed.size;
     if (type === 'star') await this.#waitingLikes();
     await this.#batches.flush();
   }
@@ -180,9 +180,11 @@ export class Undo {
 
   async #waitingLikes(): Promise<void> {
     const { people, past } = this.#options;
+    const done = new Set<string>();
     for (const { entry, heir } of this.#withHeirs(this.#entries('lateLike'), ({ tags }) => lateLikeId(tags))) {
       const { key, isWaiting } = people.lateLikes.slotOf(past.profile, entry.tags);
-      if (!entry.isOwned || !isWaiting) continue;
+      if (!entry.isOwned || !isWaiting || done.has(key)) continue;
+      done.add(key);
       if (heir) this.#handOver(heir.from, [entry]);
       else this.#removed.likes += 1;
       await this.#batches.add(heir ? [] : [{ key, value: null }]);

@@ -9,12 +9,11 @@ import { contentId, isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
-import { type Backup, parse, parseTags } from './base/backup.ts';
-import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
 import { encodeMark, markKey } from './marks.ts';
 import { isDeleted, newest, setOrDelete } from './base/merge.ts';
 import { type CalledSong, calledItem } from './playlists/playlist-records.ts';
-import { checkProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
 export interface LateLike {
   readonly song: CalledSong;
@@ -120,31 +119,3 @@ export const lateLikes = defineKind({
     },
   }),
 });
-
-interface LateLikeRecord {
-  readonly type: 'lateLike';
-  readonly profile: Profile;
-  readonly tags: CalledSong;
-  readonly atMs: WallClock;
-}
-
-export const lateLikeBackup: Backup<{ readonly lateLikes: ActionsOf<typeof lateLikes> }, LateLikeRecord> = {
-  parsers: {
-    lateLike: (line) => ({
-      type: 'lateLike',
-      profile: checkProfile(line['profile']),
-      tags: parseTags(line['tags']),
-      atMs: parse.count(line['atMs']),
-    }),
-  },
-  export: ({ people }) =>
-    people.lateLikes.waiting().map(({ profile, song, at }) => ({ type: 'lateLike', profile, tags: song, atMs: at })),
-  merger:
-    ({ people, skip }) =>
-    ({ profile, tags, atMs }) => {
-      const { key, isWaiting, deletedKeys } = people.lateLikes.slotOf(profile, tags);
-      const wasDeleted = deletedKeys.length > 0;
-      if (wasDeleted && !isWaiting) skip('changedSince');
-      return isWaiting || wasDeleted ? [] : [{ key, value: encodeLateLike({ song: tags, at: atMs }) }];
-    },
-};

@@ -6,7 +6,7 @@ import { forEachCount } from '../../../lib/user-data-kinds.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import type { MergeContext, MergeTarget, SongTags } from '../../user-data/base/backup.ts';
+import type { MergeContext, MergeTarget } from '../../user-data/base/backup.ts';
 import { piecesOf } from '../../user-data/base/chosen-cover.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { backupOf, type BackupRecord, KIND_BACKUPS, type KindBackup } from './records.ts';
@@ -17,8 +17,7 @@ export interface MergeOptions {
   readonly people: People;
   readonly library: Library;
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
-  /** Finds songs by their tags. */
-  readonly match: (songs: readonly SongTags[]) => Promise<readonly (SongId | undefined)[]>;
+  readonly match: MergeContext<People>['match'];
 }
 
 export class Merge {
@@ -30,12 +29,12 @@ export class Merge {
   readonly #target: MergeTarget<People> & Pick<MergeOptions, 'write'>;
   readonly #mergers: ReadonlyMap<KindBackup, ReturnType<KindBackup['merger']>>;
   readonly #pending = new Map<string, Change>();
-  readonly #finalChecks: (() => void)[] = [];
+  readonly #finalChecks: (() => void | Promise<void>)[] = [];
   #lastSong: SongId | undefined;
   /** What the merger has reported about the current record. */
   #current = { isCounted: false, isWritten: false };
 
-  constructor(target: MergeTarget<People> & Pick<MergeOptions, 'write'>) {
+  constructor(target: MergeTarget<People> & Pick<MergeOptions, 'write' | 'match'>) {
     this.#target = target;
     const context: MergeContext<People> = {
       ...target,
@@ -79,7 +78,7 @@ export class Merge {
   async finish(): Promise<void> {
     await this.flush();
     await this.#target.people.settled();
-    for (const check of this.#finalChecks) check();
+    for (const check of this.#finalChecks) await check();
   }
 
   async #changesFor(record: BackupRecord): Promise<readonly Change[]> {

@@ -72,12 +72,14 @@ export interface MergeTarget<People> {
 }
 
 export interface MergeContext<People> extends MergeTarget<People> {
+  /** Finds songs by their tags. Each call may go through the whole library. */
+  readonly match: (songs: readonly SongTags[]) => Promise<readonly (SongId | undefined)[]>;
   /** Adds to a number that the restore reports. Default: 1. */
   readonly count: (name: RestoreCount, amount?: number) => void;
   /** Reports something that is left out although the library lacks it. Default: 1. */
   readonly skip: (reason: SkipReason, amount?: number) => void;
   /** Runs a check once all records are written, for something that a later record may still restore. */
-  readonly atEnd: (check: () => void) => void;
+  readonly atEnd: (check: () => void | Promise<void>) => void;
   /** Changes are written in batches, and `people` doesn't show those that are pending. */
   readonly isPending: (key: string) => boolean;
   readonly flush: () => Promise<void>;

@@ -1,6 +1,6 @@
 // The entries of an import's record. They list everything that the import contained, including what the library had
 // already, because undoing another import must leave that in place.
-import type { PlaylistId, SongId } from '../../../lib/ids.ts';
+import type { ItemId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import { IMPORT_PLAYS_MAX } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { type Fields, parse, parseTags } from '../base/backup.ts';
@@ -54,12 +54,13 @@ export interface ItemsEntry extends Owned {
   readonly type: 'items';
   readonly playlist: PlaylistId;
   readonly fingerprints: readonly string[];
+  readonly ids: readonly ItemId[];
 }
 
 export type PlayEntry = HistoryEntry | CountEntry;
 export type Entry = PlayEntry | MarkEntry | LateLikeEntry | PlaylistEntry | ItemsEntry;
 
-/** Plays or playlist items in one entry, which has to fit into a register. */
+/** Plays in one entry, which has to fit into a register. A playlist item takes twice the room. */
 export const LISTED_PER_ENTRY = 200;
 
 export function slices<T>(all: readonly T[], size: number): T[][] {
@@ -111,7 +112,8 @@ function parseEntry(fields: Fields): Entry | undefined {
       };
     case 'items': {
       const fingerprints = parse.list(fields['fingerprints']).map(parse.halfId);
-      return { type, playlist: parse.id(playlist), fingerprints, isOwned: parse.flag(isOwned) };
+      const ids = parse.list(fields['ids'] ?? []).map(parse.halfId<ItemId>);
+      return { type, playlist: parse.id(playlist), fingerprints, ids, isOwned: parse.flag(isOwned) };
     }
     default:
       return undefined;

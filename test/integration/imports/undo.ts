@@ -1,7 +1,9 @@
 // Undoing an import removes what it added, and nothing else.
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
-import type { UndoneImportJson } from '../../../lib/api/imports.ts';
+import type { PastImportJson, UndoneImportJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
@@ -170,10 +172,75 @@ t.test('an import can be undone after a restore, which counts no play twice', as
   t.equal((await dataOf(attic)).plays, 3);
   await undo(attic, id);
   await restore(attic);
-  t.strictSame(await dataOf(attic), { ...IMPORTED, likes: 3, waiting: 0 }, 'an earlier backup brings the import back');
+  t.strictSame(await dataOf(attic), { ...IMPORTED, likes: 3 }, 'an earlier backup brings the import back');
   await undo(attic, id);
   t.strictSame(await dataOf(attic), { ...NOTHING, likes: 1, plays: 1 });
 });
+
+t.test('a restore brings back the undone like of a missing song, even if the song has arrived since', async (t) => {
+  const attic = await computer(t, 'attic');
+  const id = await add(attic, [like('Pier')]);
+  const file = join(attic.data, '../backup.gz');
+  await attic.run('backup', file);
+  const undoAndRestore = async (expected: object): Promise<void> => {
+    t.equal((await undo(attic, id)).removed.likes, 1);
+    t.has(await attic.peer.core.backups.merge(file), { added: { likes: 1 }, skipped: { changedSince: 0 } });
+    await eventually(() => dataOf(attic), { ...NOTHING, ...expected });
+    t.has(await attic.peer.core.backups.merge(file), { hadEverything: true });
+  };
+  await undoAndRestore({ waiting: 1 });
+  await writeAlbum(attic.music, SHORE);
+  await attic.peer.core.folders.rescan();
+  await eventually(() => dataOf(attic), { ...NOTHING, likes: 1 });
+  await undoAndRestore({ likes: 1 });
+});
+
+t.test("a restore reports the undone plays that it can't bring back", async (t) => {
+  const { attic } = await withMusic(t);
+  const id = await add(attic, [play(0), count(3)]);
+  const [file, older] = [join(attic.data, '../backup.gz'), join(attic.data, '../older.jsonl')];
+  await attic.run('backup', file);
+  // Release 0.3 doesn't back up the records of imports.
+  const lines = gunzipSync(await readFile(file))
+    .toString()
+    .trim()
+    .split('\n');
+  const kept = lines.filter((line) => !['import', 'end'].includes(JSON.parse(line).type));
+  await writeFile(older, [...kept, JSON.stringify({ type: 'end', records: kept.length - 1 })].join('\n'));
+  await undo(attic, id);
+  t.match((await attic.run('restore', '--backup', older)).stdout, /^Nothing was added[^]*undone or replaced: 3/);
+  t.has(await attic.peer.core.backups.merge(file), { added: { plays: 3 }, skipped: { undoneImports: 0 } });
+});
+
+for (const where of ['in two homes', 'on two unsynced computers'])
+  for (const first of [0, 1])
+    t.test(`what was imported ${where} stays until both are undone, starting with import ${first + 1}`, async (t) => {
+      const areHomes = where === 'in two homes';
+      let { attic: one } = await withMusic(t);
+      if (areHomes) await one.peer.core.network.close({ newKey: false });
+      const ids = [await add(one, EVERYTHING)];
+      if (!areHomes) await one.peer.stop();
+      const { attic: two } = await withMusic(t, networkOf(t) + (areHomes ? '-two' : ''));
+      if (areHomes) await two.peer.core.network.close({ newKey: false });
+      // The later export has one more song, which gives the others different positions.
+      ids.push(await add(two, EVERYTHING.with(0, list('Seaside', 'Gull', 'Pier', 'Cliff', 'Dunes'))));
+      if (areHomes) {
+        const { code } = await one.peer.core.network.show();
+        t.match(await two.run('network', 'join', code!, '--bring', '--same', 'Anna'), { code: 0 });
+      } else one = await computer(t, 'attic', one);
+      await eventually(
+        async () => (await one.api.get('imports')).map(({ added }: PastImportJson) => added.likes),
+        [3, 3],
+      );
+      await eventually(() => dataOf(one), { ...IMPORTED, playlists: { Seaside: 4 } });
+
+      const left = 4 - first;
+      await undo(one, ids[first]!);
+      t.strictSame(await dataOf(one), { ...IMPORTED, playlists: { Seaside: left } });
+      const { removed, keptPlaylists } = await undo(one, ids[1 - first]!);
+      t.strictSame(removed, { playlists: 1, playlistSongs: left, likes: 3, ratings: 1, hidden: 1, plays: 3 });
+      t.strictSame([keptPlaylists, await dataOf(one)], [[], NOTHING]);
+    });
 
 t.test("an import follows its person into a namesake's household, without its cleared plays", async (t) => {
   const { attic: theirs } = await withMusic(t);

@@ -56,6 +56,10 @@ export const imports: Texts['imports'] = {
       one: '1 canción no está en tu biblioteca',
       other: `${number(songs)} canciones no están en tu biblioteca`,
     }),
+  scanning: 'Aún se estaban analizando las carpetas de música, así que puede que falten algunas de tus canciones.',
+  waitForScan: 'Espera a que termine el análisis antes de importar, o se omitirán sus reproducciones y valoraciones.',
+  importAfterScan:
+    'Vuelve a importar tras el análisis para obtener sus reproducciones y valoraciones. Nada se añade dos veces.',
   missingMore:
     'Conservan su sitio en las listas, y sus me gusta se aplican cuando añadas la música. Para sus reproducciones y valoraciones, vuelve a importar los archivos entonces.',
   andMore: (songs) => `y ${songs} más`,

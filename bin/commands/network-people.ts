@@ -4,8 +4,9 @@ import { PeerError } from '../../lib/errors.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
+import { rememberMovedProfile } from '../options/network-profiles.ts';
 import { Passwords } from '../options/passwords.ts';
-import { profileOf, type ProfileOptions, rememberProfile } from '../options/profile.ts';
+import { profileOf, type ProfileOptions } from '../options/profile.ts';
 import { printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
@@ -101,6 +102,13 @@ async function askAndBring(client: Client, code: string | undefined, options: Br
   }
   const who = { self: selfOf(options), profile: options.profile };
   const preview = await client.api('GET /api/network/preview', { query: { action: 'bring', ...who } });
+  if (!preview.namesKnown && preview.people.length > 0 && mayAsk(options)) {
+    process.stderr.write(
+      `Couldn't compare names, because no computer of another household answered. That is expected for a new network of your own.\n` +
+        `Otherwise, people with the same name may end up sharing a profile. To avoid that, switch one on and run: ${program} network join --bring\n`,
+    );
+    if (!/^y(es)?$/.test(await ask('Copy now? [y/N] '))) throw new PeerError('CANCELLED', 'nothing was copied');
+  }
   const exposeOthers = await exposesOthers(preview.othersPrivate, options);
   const same = await chooseSame(preview.namesakes, options);
   return client.api('POST /api/network/join', { body: { bring: true, ...who, exposeOthers, same } });
@@ -116,16 +124,20 @@ export async function bringData(client: Client, code: string | undefined, option
     : client.api('POST /api/network/join', { body }));
   // Later commands would otherwise act as the namesake.
   const own = network.namesakes?.find(({ name }) => isSameName(name, profileOf(defaults)));
-  if (own) await rememberProfile(own.newName, options);
+  if (own) await rememberMovedProfile(own, options);
   return network;
 }
 
-export function peopleLines({ namesakes = [], leftOut }: NetworkJson): string {
+export function peopleLines({ namesakes = [], namesUnknown, leftOut }: NetworkJson): string {
   const lines = namesakes.map(({ name, newName, namesake }) =>
     printable(`Copied ${name} as ${newName}, separately from this network's ${namesake}.`),
   );
   if (namesakes.some(({ account }) => account !== 'none'))
     lines.push('Accounts are not copied. An owner can add one under each new name.');
+  if (namesUnknown)
+    lines.push(
+      `Names weren't compared. If a namesake turns up, someone with private data becomes NAME-2, and must then run: ${program} profile NAME-2`,
+    );
   if (leftOut) {
     lines.push(
       `Left out the private playlists and private listening of: ${listed(leftOut)}`,

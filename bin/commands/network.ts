@@ -6,6 +6,7 @@ import { shortId } from '../../lib/ids.ts';
 import { COPIES_MAX } from '../../lib/limits.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { followMovedProfile } from '../options/network-profiles.ts';
 import { profileOf } from '../options/profile.ts';
 import { exposureNotices } from '../output/exposure.ts';
 import { RESTORE_COPIES } from '../output/recovery.ts';
@@ -60,7 +61,10 @@ export async function back(options: MoveOptions): Promise<void> {
   const ask = async (client: Client): Promise<NetworkJson> => {
     const body = await chooseExposure(client, 'back', options);
     await handOverLastCopies(client);
-    return client.api('POST /api/network/back', { body });
+    const network = await client.api('POST /api/network/back', { body });
+    await followMovedProfile(client, options);
+    if (!options.json) process.stdout.write('Switched back to the previous network.\n');
+    return network;
   };
   await print(options, ask, (network) => exposedLine(network) + cameLine(network) + stayedLine(network));
 }
@@ -84,8 +88,10 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   warnAboutPassphrase(asked);
   const client = await Client.local(dataFolder(options));
   await confirmMerge(client, asked, options);
+  const before = await client.api('GET /api/network');
   if (asked) await handOverLastCopies(client);
   const network = bring ? await bringData(client, asked || undefined, options) : await client.api('POST /api/network/join', { body: { code: asked } });
+  await followMovedProfile(client, options);
   if (json) {
     process.stdout.write(`${JSON.stringify(network)}\n`);
     return;
@@ -103,8 +109,11 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   process.stdout.write(
     met.length > 0
       ? `Connected to ${met.join(', ')}\n`
-      : `No computers with this code found yet. Check that they are online and that any passphrase matches exactly. To switch back, run: ${program} network back\n`,
+      : `No computers with this code found yet. Unless this is a new network, check that they are online and that any passphrase matches exactly. To switch back, run: ${program} network back\n`,
   );
+  // Only one previous network is remembered, and this computer may hold its only key.
+  if (met.length === 0 && network.came && before.code && process.stdout.isTTY)
+    process.stdout.write(`Switch back before you try another code, or keep the previous one: ${before.code}\n`);
   // which network this is tells what of this machine belongs to it
   const after = await client.api('GET /api/network');
   process.stdout.write((after.came || after.songsCame ? cameLine(after) : stayedLine(network)) + peopleLines(network) + heldBackLines(after));

@@ -136,6 +136,11 @@ const NetworkSchema = object(
       description:
         'People whose private data from before the network was opened has not returned, because other computers have joined since',
     }),
+    namesUnknown: { ...flag, description: 'True if `bring` has just copied people without comparing their names' },
+    previous: {
+      ...oneOf(['private', 'other']),
+      description: 'Where `back` leads: the private network that this one was opened from, or another household',
+    },
     songsCame: { ...count, description: 'Songs without an original file whose copies `bring` carried over' },
     songsStayed: {
       ...count,

@@ -7,6 +7,7 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { api } from './client.ts';
 import { claimGuestActivity, NOBODY } from './guest-activity.ts';
 import { learnMachines, accessToken } from './machines.ts';
+import { updateRecentNames } from './recent-names.ts';
 import { store, stored } from './stored.ts';
 import { setCommand } from '../../lib/command.ts';
 
@@ -72,6 +73,7 @@ function remember(name: string): void {
 
 export function setProfiles(all: readonly ProfileJson[]): void {
   profiles.value = all;
+  updateRecentNames((recent) => currentNameIn(all, recent));
   const name = chosen.peek();
   if (name !== null && permanentNameIn(all, name) !== name) remember(name);
 }

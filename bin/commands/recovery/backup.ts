@@ -109,6 +109,9 @@ export async function backup(file: string | undefined, options: BackupOptions): 
   const whose = printable(profile ?? 'everyone');
   print(`Saved ${whose}'s playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);
   print('The backup contains no music, accounts or passwords.');
+  const { previous, heldBack } = await client.api('GET /api/network');
+  if (previous === 'private' || heldBack)
+    print('It also lacks any private data that was left out when the network was opened.');
 }
 
 async function listAutomatic(client: Client, { json }: BackupOptions): Promise<void> {

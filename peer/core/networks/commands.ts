@@ -9,11 +9,12 @@ import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { PASSPHRASE_CHARACTERS_MIN } from '../../../lib/limits.ts';
+import { isDecided } from '../../../lib/protocol/kinds.ts';
 import type { TrustedLans } from '../../transport/trusted-lans.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { SamePerson } from '../settings/pending-migrations.ts';
 import type { Settings } from '../settings/settings.ts';
-import type { CurrentNetwork } from './current.ts';
+import type { CurrentNetwork, NetworkChange } from './current.ts';
 import { exposureOf } from './exposure.ts';
 import { firstSync } from './first-sync.ts';
 import type { FormerNetworks, FoundState } from './former.ts';
@@ -80,6 +81,7 @@ export class NetworkApi {
       ...(migration.came && { came: migration.came }),
       ...(migration.songsCame > 0 && { songsCame: migration.songsCame }),
       ...(heldBack.length > 0 && { heldBack }),
+      ...this.#previous(),
       ...exposureOf(session, this.#options.lans),
     };
   }
@@ -104,6 +106,24 @@ export class NetworkApi {
     return this.show();
   }
 
+  #previous(): Pick<NetworkJson, 'previous'> {
+    const { current, settings } = this.#options;
+    const before = settings.networkBefore;
+    if (before === undefined) return {};
+    if (!settings.areOneHouse(hashOf(before), hashOf(current.key))) return { previous: 'other' };
+    return current.key.open && !before.open ? { previous: 'private' } : {};
+  }
+
+  /** A mistyped passphrase leads to a network with nothing and nobody in it, which must not replace the way home. */
+  async #isMistyped(): Promise<boolean> {
+    const { current } = this.#options;
+    if (current.key.open || this.#previous().previous !== 'other') return false;
+    const { replica, store } = await current.session();
+    if ([...replica.origins.keys()].some((peer) => peer !== replica.self)) return false;
+    for await (const kind of store.kinds()) if (isDecided(kind) || kind === 'profile') return false;
+    return true;
+  }
+
   #heldBack(): readonly FoundState[] {
     const { current, migration } = this.#options;
     return migration.heldBack.filter(({ move }) => move.to === hashOf(current.key));
@@ -120,7 +140,7 @@ export class NetworkApi {
    *  it is, which makes sense together with `bring`
    *  @throws PeerError BAD_CODE, BAD_USAGE, FORBIDDEN, NOT_FOUND */
   async join(code: string | undefined, request: JoinRequest = {}): Promise<NetworkJson> {
-    const { current, settings, migration } = this.#options;
+    const { current, settings, former, migration } = this.#options;
     const { bring, profile } = request;
     const other = code === undefined ? undefined : await this.#apart(code);
     if (other !== undefined) {
@@ -133,9 +153,15 @@ export class NetworkApi {
       return { ...(await this.show()), united: true };
     }
     const network = code === undefined ? current.key : await networkFromText(code, { name: current.key.name });
+    const home = settings.networkBefore;
+    const isRetry = home && ![home, current.key].map(hashOf).includes(hashOf(network)) && (await this.#isMistyped());
     // A mistyped name must not leave the computer in the other network.
-    if (profile !== undefined && hashOf(network) !== hashOf(current.key)) personIn(await this.#people(), profile);
-    const shown = code === undefined ? await this.show() : await this.#change(network, { ...request, along: false });
+    if (profile !== undefined && hashOf(network) !== hashOf(current.key))
+      personIn(isRetry ? (await former.read(hashOf(home))).people : await this.#people(), profile);
+    const shown =
+      code === undefined
+        ? await this.show()
+        : await this.#change(network, { ...request, along: false, previous: isRetry ? home : undefined });
     const from = settings.networkBefore;
     if (!bring || from === undefined) return shown;
     if (code === undefined) migration.came = undefined;
@@ -166,6 +192,7 @@ export class NetworkApi {
       ...(await this.show()),
       ...(await this.#accountsIn(move.from)),
       ...(namesakes.length > 0 && { namesakes }),
+      ...(!move.namesKnown && arrivals.some(({ isKnown }) => !isKnown) && { namesUnknown: true }),
       ...leftOut(othersPrivate, request),
     };
   }
@@ -186,7 +213,16 @@ export class NetworkApi {
     const namesKnown = isSynced && [...origins.keys()].some((peer) => peer !== self && !source.others.has(peer));
     const isExposing = to.open && !from.open && only === undefined;
     const exposed = isExposing ? exposedBy(request, source.people) : 'everyone';
-    const move = { from: hashOf(from), to: hashOf(to), copy: true, only, namesKnown, ...(to.open && { exposed }) };
+    const hasOlderComputers = target.household.lacking('renames', target.members.online()).length > 0;
+    const move = {
+      from: hashOf(from),
+      to: hashOf(to),
+      copy: true,
+      only,
+      namesKnown,
+      hasOlderComputers,
+      ...(to.open && { exposed }),
+    };
     const othersPrivate = isExposing ? othersWithPrivateData(request, source.people) : [];
     return { source, target, move, othersPrivate, arrivals: await planArrivals({ source, target }, move) };
   }
@@ -235,7 +271,7 @@ export class NetworkApi {
 
   /** Changes the network. @param how.along takes everything along; otherwise that happens only if both keys are known
    *  to belong to one house */
-  async #change(network: Network, how: ExposureRequest & { readonly along: boolean }): Promise<NetworkJson> {
+  async #change(network: Network, how: ExposureRequest & Omit<NetworkChange, 'exposed'>): Promise<NetworkJson> {
     const { current, settings, former, migration, leftBehind } = this.#options;
     migration.came = undefined;
     migration.songsCame = 0;
@@ -245,17 +281,18 @@ export class NetworkApi {
     const isSeparate = this.#heldBack().some(({ move }) => move.from === to);
     const along = how.along || (settings.areOneHouse(from, to) && !isSeparate);
     const people = this.#wouldExpose(network) ? await this.#people() : undefined;
-    await current.change(network, { along, exposed: people && exposedBy(how, people) });
+    await current.change(network, { along, previous: how.previous, exposed: people && exposedBy(how, people) });
     this.#switchedAt = performance.now();
-    const stayed = along ? undefined : await former.made(from);
-    const songs = along ? [] : await leftBehind.toBring({ from, to });
+    const left = how.previous ? hashOf(how.previous) : from;
+    const stayed = along ? undefined : await former.made(left);
+    const songs = along ? [] : await leftBehind.toBring({ from: left, to });
     const songsStayed = new Set(songs.map(({ description }) => description.payload)).size;
     const behind = {
       ...(stayed && { stayed }),
       ...(songsStayed > 0 && { songsStayed }),
       ...(people && leftOut(othersWithPrivateData(how, people), how)),
     };
-    return { ...(await this.show()), ...behind, ...(await this.#accountsIn(from)) };
+    return { ...(await this.show()), ...behind, ...(await this.#accountsIn(left)) };
   }
 
   /** Accounts that stayed behind, if there are any. */

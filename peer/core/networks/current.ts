@@ -18,6 +18,8 @@ export interface NetworkChange {
   readonly along: boolean;
   /** Whose private data goes along into an open network. Default: nobody's. */
   readonly exposed?: Exposed | undefined;
+  /** Where going back leads afterwards. Default: the network that is left. */
+  readonly previous?: Network | undefined;
 }
 
 export interface CurrentNetworkOptions {
@@ -119,7 +121,7 @@ export class CurrentNetwork {
     const before = this.#network;
     if (!how.along) await (await this.#session?.catch(() => undefined))?.prepareToLeave();
     try {
-      await settings.saveNetwork(network, how.along ? before : undefined, how.exposed);
+      await settings.saveNetwork(network, how.along ? before : undefined, { exposed: how.exposed, keepsPrevious: how.previous !== undefined });
     } catch (cause) {
       throw new PeerError('DISK_FULL', `cannot switch networks because the change could not be saved (${messageOf(cause)})`, { cause });
     }

@@ -142,8 +142,9 @@ export class Settings {
   }
 
   /** @param along the network that becomes this one, written down with it: one without the other would leave everything behind */
-  saveNetwork(network: Network, along?: Network, exposed?: Exposed): Promise<void> {
-    return this.#save(this.#changeTo(network, along, exposed));
+  saveNetwork(network: Network, along?: Network, { exposed, keepsPrevious }: { readonly exposed?: Exposed | undefined; readonly keepsPrevious?: boolean } = {}): Promise<void> {
+    const { networkBefore } = this.#stored;
+    return this.#save({ ...this.#changeTo(network, along, exposed), ...(keepsPrevious && networkBefore && { networkBefore }) });
   }
 
   /** As `saveNetwork`, of one that is returned to in any case. Never rejects. */

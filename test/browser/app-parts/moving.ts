@@ -40,6 +40,9 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   await press('Join another network');
   await dialog.getByLabel('Join code or passphrase').fill((await theirs.core.network.show()).code as string);
   await agree('Join');
+  await page.getByRole('button', { name: 'Copy them to this network' }).waitFor();
+  await page.reload();
+  await page.getByText('Previous network', { exact: true }).click();
   await press('Copy them to this network');
   await dialog.getByLabel('Anna on this network is the same person').check();
   watch.expect(REFUSED);

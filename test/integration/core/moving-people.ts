@@ -13,7 +13,8 @@ import { encodeHistory } from '../../../peer/user-data/history.ts';
 import type { NewPlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { carryOut, PROGRAM } from '../../fixtures/command.ts';
-import { home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = 3;
@@ -200,7 +201,7 @@ t.test("the same person needs the account's password, and keeps the strictest se
 t.test('a namesake who was offline gets nothing private later', async (t) => {
   const { ours, theirs, code } = await twoAnnas(t);
   await theirs.peer.stop();
-  await ours.network.join(code, { bring: true });
+  t.match((await ours.run(['join', code, '--bring'])).stdout, "Names weren't compared");
   t.strictSame(await ours.lists(), ['Anna: Diary (private)']);
   await theirs.start();
   await theirs.syncsWith(ours);
@@ -358,6 +359,49 @@ t.test('a laptop carries nothing between its family and a flat that has accounts
   t.strictSame(await laptop.lists(), before);
   await laptop.network.back();
   t.strictSame(await laptop.lists(), ['Ben: Mine (private)', 'Kim: Diary (private)', 'Mum: Dinner']);
+});
+
+t.test(
+  'after a mistyped passphrase, data and the remembered profile still find their way there and back',
+  async (t) => {
+    const { ours, code } = await twoAnnas(t);
+    const profile = async (...name: string[]) =>
+      JSON.parse((await carryOut({ args: ['profile', ...name, '--json', '--data', ours.home.data], input: '' })).stdout)
+        .name;
+    await profile('Anna');
+    await ours.network.join(NEW_PASSPHRASE);
+    await ours.run(['join', code, '--bring', '--profile', 'Anna']);
+    t.strictSame([await profile(), await ours.lists()], ['Anna-2', ['Anna-2: Diary (private)', 'Anna: Gym']]);
+    await ours.run(['back']);
+    t.strictSame([await profile(), await ours.lists()], ['Anna', ['Anna: Diary (private)']]);
+    await ours.run(['back']);
+    t.equal(await profile(), 'Anna-2');
+  },
+);
+
+t.test('a renamed person has their current name on an older computer', { skip: releasedMissing() }, async (t) => {
+  const ours = await household(t, 'Ana');
+  await ours.create('Ana', 'Diary', PRIVATE);
+  await ours.as('Ana', ({ profiles }, who) => profiles.rename(who, 'Anna'));
+  const { music, data } = await home(t);
+  await startProgram(t, releasedProgram(THIRD), [
+    music,
+    '--data',
+    data,
+    '--network',
+    networkOf(t),
+    '--group',
+    `${GROUP.host}:${GROUP.port}`,
+  ]);
+  await carryOut({ args: ['network', 'close', '--passphrase', NEW_PASSPHRASE, '--data', data], input: '' });
+  await carryOut({ args: ['playlist', 'create', 'Gym', '--profile', 'Tom', '--data', data], input: '' });
+  await ours.network.join(NEW_PASSPHRASE);
+  await until('they have synced', SOON_MS, ours.lists, ({ length }) => length > 0);
+  await ours.network.join(undefined, { bring: true });
+  const onOlder = () =>
+    carryOut({ args: ['playlist', 'list', '--profile', 'Anna', '--json', '--data', data], input: '' });
+  await until('the playlist arrives', SOON_MS, onOlder, ({ stdout }) => stdout.includes('"owner":"Anna"'));
+  t.strictSame(await ours.peer.core.person('Ana'), { profile: 'anna', name: 'Anna' });
 });
 
 t.test('private data stays out of an open network even before there are accounts', async (t) => {

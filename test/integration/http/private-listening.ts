@@ -1,4 +1,5 @@
 // Tests that private listening is hidden from other people, and that the same data is visible while it is shared.
+import { gunzipSync } from 'node:zlib';
 import t from 'tap';
 import { routes } from '../../../lib/api/index.ts';
 import type { AnyInput, RouteName } from '../../../lib/api/request.ts';
@@ -41,7 +42,7 @@ const CHANGING =
   /\/(healthz|metrics|status|time|roles|safe|leave|house|log|machines|computers?|storage|sample|speed-test|mixes|similar|path)\b/;
 
 /** Fields that follow the clock, or that count the versions of a cached list. */
-const CHANGING_FIELDS = /"(toMs|placeAtMs|positionMs|lastUsedOn|version)":[^,}]+/g;
+const CHANGING_FIELDS = /"(createdAtMs|toMs|placeAtMs|positionMs|lastUsedOn|version)":[^,}]+/g;
 
 const SUBSONIC_CALLS: readonly (readonly [string, Values])[] = [
   ['getSong', { id: `so-${song}` }],
@@ -58,6 +59,12 @@ function inputOf(route: string, profile: string): AnyInput {
   return { params: { id: ids[route.split('/')[2] ?? ''] ?? song, person: 'Anna', key: song }, query: { profile } };
 }
 
+async function textOf(name: 'Nora' | 'Gil', route: RouteName, input: AnyInput): Promise<string> {
+  if (route !== 'GET /api/backup/profile') return (await as[name].ask(route, input)).text;
+  const response = await as[name].send(route, input);
+  return response.ok ? gunzipSync(await response.arrayBuffer()).toString() : response.text();
+}
+
 /** Every response that a person can get, by its request. */
 async function everythingSeenBy(name: 'Nora' | 'Gil'): Promise<Map<string, string>> {
   const seen = new Map<string, string>();
@@ -66,7 +73,7 @@ async function everythingSeenBy(name: 'Nora' | 'Gil'): Promise<Map<string, strin
     const { params } = inputOf(route, name);
     seen.set(route, (await as[name].ask(route, { params })).text);
     for (const profile of [name, 'Anna'])
-      seen.set(`${route} for ${profile}`, (await as[name].ask(route, inputOf(route, profile))).text);
+      seen.set(`${route} for ${profile}`, await textOf(name, route, inputOf(route, profile)));
   }
   for (const [call, values] of SUBSONIC_CALLS)
     seen.set(`${call} ${values['type'] ?? ''}`.trim(), await (await apps[name].send(call, values)).text());

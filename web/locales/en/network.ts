@@ -58,6 +58,8 @@ export const network = {
   heldBack: (names: readonly string[]): string =>
     `Other computers joined while the network was open, so the earlier accounts haven’t returned, nor has the private data of: ${names.join(', ')}. Restore them only if all computers belong to that household.`,
   restorePrivate: 'Restore private data',
+  previous: 'Previous network',
+  previousMore: 'This computer keeps any playlists and likes from its previous network.',
   uniteMore: 'All computers will share everything. This can’t be undone.',
   sharedNames: (names: readonly string[]): string =>
     `Both networks have these names: ${names.join(', ')}. People with the same name will share their playlists, likes and history.`,

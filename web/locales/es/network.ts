@@ -56,6 +56,8 @@ export const network: Texts['network'] = {
   heldBack: (names) =>
     `Se unieron otros ordenadores mientras la red estaba abierta, así que no han vuelto las cuentas anteriores ni los datos privados de: ${names.join(', ')}. Restáuralos solo si todos los ordenadores son de ese hogar.`,
   restorePrivate: 'Restaurar datos privados',
+  previous: 'Red anterior',
+  previousMore: 'Este ordenador conserva las listas y los «Me gusta» que hubiera en su red anterior.',
   uniteMore: 'Todos los ordenadores lo compartirán todo. No se puede deshacer.',
   sharedNames: (names) =>
     `Estos nombres existen en las dos redes: ${names.join(', ')}. Quienes se llamen igual compartirán listas, «Me gusta» e historial.`,

@@ -1,4 +1,5 @@
 // The network of this computer: open or closed, its code, and the way into another one.
+import type { NetworkJson } from '../../../lib/api/network.ts';
 import { apiHere } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
@@ -9,27 +10,19 @@ import { network as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
-import { type Change, changed, openMakePrivate, openJoin, others } from '../../widgets/accounts/network-sheets.tsx';
+import { changed, openMakePrivate, openJoin, others } from '../../widgets/accounts/network-sheets.tsx';
 import { goBack, openBring, openMakeOpen, openMerge } from '../../widgets/accounts/move-sheets.tsx';
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
-/** Lists what the latest network change left behind. */
-function Changed({ how, network }: Change) {
+function PreviousNetworkButtons({ canCopy }: { readonly canCopy: boolean }) {
   const { isBusy, attempt, fault } = useAttempt();
-  const isEmpty = how === 'join' && others() === 0;
-  const hasLeft = network.stayed !== undefined;
-  if (!isEmpty && !hasLeft && !network.leftOut) return null;
   return (
-    <div class="setting-note" role="status">
-      <p>
-        {words.nowIn(network.name)} {isEmpty && words.empty} {hasLeft && words.stayed}{' '}
-        {network.leftOut && words.leftOut(network.leftOut)}
-      </p>
+    <>
       {fault}
       <div class="line wrap">
-        {hasLeft && (
+        {canCopy && (
           <Button aria-disabled={isBusy} onClick={() => void attempt(openBring)}>
             {words.bring}
           </Button>
@@ -38,7 +31,35 @@ function Changed({ how, network }: Change) {
           {words.back}
         </Button>
       </div>
-    </div>
+    </>
+  );
+}
+
+/** Lists what the latest network change left behind. After a reload, the same choices are folded away. */
+function PreviousNetwork({ previous }: NetworkJson) {
+  const { how, network } = changed.value ?? {};
+  const isEmpty = how === 'join' && others() === 0;
+  const hasLeft = network?.stayed !== undefined;
+  if (network && (isEmpty || hasLeft || network.leftOut))
+    return (
+      <div class="setting-note" role="status">
+        <p>
+          {words.nowIn(network.name)} {isEmpty && words.empty} {hasLeft && words.stayed}{' '}
+          {network.leftOut && words.leftOut(network.leftOut)}
+        </p>
+        <PreviousNetworkButtons canCopy={hasLeft} />
+      </div>
+    );
+  // The previous household's data is no business of this one's owners.
+  if (previous === undefined || !session.value?.machine) return null;
+  return (
+    <details>
+      <summary>{words.previous}</summary>
+      <div class="setting-note">
+        <p>{words.previousMore}</p>
+        <PreviousNetworkButtons canCopy={previous === 'other'} />
+      </div>
+    </details>
   );
 }
 
@@ -87,7 +108,7 @@ function Manage() {
       )}
       <JoinChecklist />
       {network.open && <LocalNetworks />}
-      {changed.value !== null && <Changed {...changed.value} />}
+      <PreviousNetwork {...network} />
       {network.apart.map(({ id, name }) => (
         <Apart key={id} id={id} name={name} />
       ))}

@@ -34,7 +34,7 @@ const personsIn = ({ people, store }: NetworkData): Promise<Person[]> =>
 
 export async function planArrivals(
   { source, target }: { readonly source: NetworkData; readonly target: NetworkData },
-  { only, same = [], namesKnown = false }: BringChoices,
+  { only, same = [], namesKnown = false, hasOlderComputers }: BringChoices,
 ): Promise<readonly Arrival[]> {
   const { owners } = privateDataOf(source.people);
   const { profiles, accounts } = target.people;
@@ -69,7 +69,8 @@ export async function planArrivals(
     const holder = names.filter(profiles.isUsed).map(profiles.idOf).at(-1);
     const namesake = holder && { profile: holder, name: profiles.nameOf(holder) };
     const name = profiles.isUsed(from.name) ? unusedName(from.name) : from.name;
-    const free = [...names.filter((one) => one !== name && !profiles.isUsed(one)), name];
+    const earlier = names.filter((one) => one !== name && !profiles.isUsed(one));
+    const free = hasOlderComputers && earlier.length > 0 ? [name, ...earlier, name] : [...earlier, name];
     // A namesake may still turn up, and would share a profile whose id is a plain name.
     const needsOwnId = !namesKnown && owners.has(from.profile);
     const [firstName = name, ...aliases] = needsOwnId ? [uniqueName(from), unusedName(from.name), ...free] : free;

@@ -1,5 +1,6 @@
 // Turns the names that a request gives into the profiles that a move records.
 import type { NamesakeJson } from '../../../../lib/api/network.ts';
+import { command } from '../../../../lib/command.ts';
 import { PeerError } from '../../../../lib/errors.ts';
 import type { Account } from '../../../user-data/accounts/account.ts';
 import type { Profile } from '../../../user-data/base/profile.ts';
@@ -65,6 +66,9 @@ export async function confirmSame(
   if (account === undefined && accounts.hadAccount(namesake))
     throw refusal('FORBIDDEN', `${namesake.name} no longer has an account here; an owner must add it again first`);
   if (account && !(await hasConsent(account)))
-    throw refusal('FORBIDDEN', `the password for ${account.name} in this network is missing or wrong`);
+    throw refusal(
+      'FORBIDDEN',
+      `the password for ${account.name} in this network is missing or wrong; to try again, run: ${command()} network join --bring`,
+    );
   return { from: from.profile, to: namesake.profile };
 }

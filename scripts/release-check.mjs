@@ -7,7 +7,7 @@ const HOUSEHOLD = 'build/test/household/main.js';
 const STEPS = {
   emulated: () => runNode(['scripts/test.mjs', 'release'], { CI: 'true', TAP_TIMEOUT: '2400' }),
   mutants: () => runNode(['scripts/mutants.mjs']),
-  household: async () => (await runNode([HOUSEHOLD, '1', '200'])) && runNode([HOUSEHOLD, '1', '200', '--mutants']),
+  household: async () => (await runNode([HOUSEHOLD, '1', '400'])) && runNode([HOUSEHOLD, '1', '400', '--mutants']),
   long: () => runNode(['scripts/test.mjs', '--all'], { CI: 'true', SPOTIFY_PEER_LONG: '1' }),
   speed: () => runNode(['scripts/bench.mjs', 'worst-cases']),
 };

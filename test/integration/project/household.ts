@@ -10,3 +10,28 @@ for (const seed of [10, 12]) {
     t.ok(outcome.told.length >= 20, 'most of its steps happen');
   });
 }
+
+const COMMON = [
+  'rename',
+  'importExport',
+  'undoImport',
+  'editInApp',
+  'downloadOwnData',
+  'loadBackup',
+  'openNetwork',
+  'goBack',
+];
+
+for (const [seed, ...moves] of [
+  [381, 'moveIn', 'moveOut'],
+  [251, 'uniteNetworks'],
+] as const) {
+  t.test(`nothing private is shown to others in the household's story ${seed}`, async (t) => {
+    const story = storyOf(seed);
+    const outcome = await play(story);
+    t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+    const happened = outcome.told.map(({ index }) => story[index]?.action);
+    const missing = [...COMMON, ...moves].filter((action) => !happened.includes(action));
+    t.strictSame(missing, [], 'it has the actions that the seed was chosen for');
+  });
+}

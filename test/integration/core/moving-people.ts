@@ -1,6 +1,8 @@
 // Whose data goes where when a computer joins another household, moves out, or opens its network.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
 import { type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
@@ -384,7 +386,7 @@ t.test('a renamed person has their current name on an older computer', { skip: r
   await ours.create('Ana', 'Diary', PRIVATE);
   await ours.as('Ana', ({ profiles }, who) => profiles.rename(who, 'Anna'));
   const { music, data } = await home(t);
-  await startProgram(t, releasedProgram(THIRD), [
+  const { http } = await startProgram(t, releasedProgram(THIRD), [
     music,
     '--data',
     data,
@@ -393,14 +395,27 @@ t.test('a renamed person has their current name on an older computer', { skip: r
     '--group',
     `${GROUP.host}:${GROUP.port}`,
   ]);
-  await carryOut({ args: ['network', 'close', '--passphrase', NEW_PASSPHRASE, '--data', data], input: '' });
-  await carryOut({ args: ['playlist', 'create', 'Gym', '--profile', 'Tom', '--data', data], input: '' });
-  await ours.network.join(NEW_PASSPHRASE);
+  const token = (await readFile(join(data, 'token'), 'utf8')).trim();
+  const older = async (path: string, body?: object): Promise<any> => {
+    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+    const response = await fetch(`${http}/api/${path}`, {
+      headers,
+      ...(body && { method: 'POST', body: JSON.stringify(body) }),
+    });
+    if (!response.ok) throw new Error(await response.text());
+    return response.json();
+  };
+  const { code } = await older('network/close', {});
+  await older('playlists', { profile: 'Tom', name: 'Gym' });
+  await ours.network.join(code);
   await until('they have synced', SOON_MS, ours.lists, ({ length }) => length > 0);
   await ours.network.join(undefined, { bring: true });
-  const onOlder = () =>
-    carryOut({ args: ['playlist', 'list', '--profile', 'Anna', '--json', '--data', data], input: '' });
-  await until('the playlist arrives', SOON_MS, onOlder, ({ stdout }) => stdout.includes('"owner":"Anna"'));
+  await until(
+    'the playlist arrives',
+    SOON_MS,
+    () => older('playlists?profile=Anna'),
+    ({ length }) => length === 1,
+  );
   t.strictSame(await ours.peer.core.person('Ana'), { profile: 'anna', name: 'Anna' });
 });
 

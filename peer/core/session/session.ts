@@ -32,7 +32,7 @@ import { openViews, type Views } from './views.ts';
 export interface Session extends MemberParts, Views, RoleParts, Sync, Diagnostics, CopyParts {
   readonly network: Network;
   readonly replica: Replica;
-  readonly store: Pick<OperationStore, 'registers'>;
+  readonly store: Pick<OperationStore, 'kinds' | 'registers'>;
   readonly eventLog: EventLog;
   readonly cache: NetworkCache;
   readonly ownRegisters: OwnRegisters;

@@ -28,6 +28,7 @@ import {
 import type { Item, Playlist, playlists as playlistKind } from './playlist.ts';
 import { isPosition, type Position } from './position.ts';
 import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
+import { twinFinder } from './twins.ts';
 
 export interface ItemRecord {
   readonly id: ItemId;
@@ -177,7 +178,12 @@ const hasDetailsOf = (playlist: Playlist, { name, comment, cover, rules }: Playl
 function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord) => Promise<readonly Change[]> {
   const { people, count, skip } = context;
   const ofNamesake = visibilityByName(people.playlists);
-  return async (record) => {
+  const known = people.playlists.records();
+  const twinOf = twinFinder(known);
+  return async (saved) => {
+    const isKnown = known.get(saved.id)?.profile === saved.profile;
+    const twin = isKnown ? undefined : twinOf({ ...saved, createdAt: saved.createdAtMs });
+    const record = { ...saved, id: twin ?? saved.id };
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
     const merged = mergePlaylist({ ...record, visibility: strictest(record.visibility, ofNamesake(record)) }, context);

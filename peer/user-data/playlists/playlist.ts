@@ -201,6 +201,11 @@ class Playlists {
     return this.#shown().gone.has(id) ? this.currentId(restoredId(id)) : id;
   }
 
+  /** The records of all existing and deleted playlists. */
+  records(): ReadonlyMap<PlaylistId, PlaylistRecord> {
+    return new Map([...this.#shown().lastRecords, ...this.#shown().playlists]);
+  }
+
   /** Whether this item was removed. Its id can never be used again. */
   isRemoved(playlist: PlaylistId, item: ItemId): boolean {
     return this.#shown().gone.has(`${playlist}/${item}`);

@@ -419,6 +419,18 @@ t.test('a renamed person has their current name on an older computer', { skip: r
   t.strictSame(await ours.peer.core.person('Ana'), { profile: 'anna', name: 'Anna' });
 });
 
+t.test('a backup from before a move finds a private playlist that has a new id', async (t) => {
+  const one = await household(t, 'Anna');
+  await one.create('Anna', 'Diary', { ...PRIVATE, songs: [song('One')] });
+  const file = join(one.home.data, 'before.jsonl.gz');
+  const command = (...args: string[]) => carryOut({ args: [...args, '--data', one.home.data], input: '' });
+  await command('backup', file);
+  await one.network.join(NEW_PASSPHRASE, { bring: true });
+  await one.addAccount('Anna');
+  t.has(await command('restore', '--backup', file), { code: 0 });
+  t.strictSame(await one.lists(), ['Anna: Diary (private)']);
+});
+
 t.test('private data stays out of an open network even before there are accounts', async (t) => {
   const one = await household(t);
   await one.create('Mum', 'secret', PRIVATE);

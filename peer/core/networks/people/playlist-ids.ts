@@ -4,6 +4,7 @@ import { contentId, hex, idToBytes, type PlaylistId } from '../../../../lib/ids.
 import type { Profile } from '../../../user-data/base/profile.ts';
 import { restoredId } from '../../../user-data/playlists/deleted.ts';
 import type { PlaylistRecord } from '../../../user-data/playlists/playlist-records.ts';
+import { twinFinder } from '../../../user-data/playlists/twins.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import { ownerOf } from './private-data.ts';
 
@@ -34,15 +35,18 @@ export function newPlaylistIds({
   newProfile,
   isAtRisk,
 }: PlaylistIdOptions): Map<PlaylistId, PlaylistId> {
-  const records = new Map([...source.shown.playlists.lastRecords, ...source.shown.playlists.playlists]);
+  const records = source.playlists.records();
+  const twinOf = twinFinder(target.playlists.records());
   const restored = new Set([...records.keys()].map(restoredId));
   const isThere = (id: PlaylistId): boolean => ownerOf(target, id) !== undefined || target.shown.playlists.gone.has(id);
   const ids = new Map<PlaylistId, PlaylistId>();
   for (const [id, record] of records) {
     const owner = newProfile(record.profile);
-    if (owner === record.profile || restored.has(id) || ownerOf(target, id) === owner) continue;
-    const moved = movedId(id, [record.profile, owner]);
-    if (!isThere(moved) && !isThere(id) && !isImported(id, record) && !isAtRisk(id)) continue;
+    if (restored.has(id) || [id, source.playlists.currentId(id)].some((one) => ownerOf(target, one) === owner))
+      continue;
+    const twin = twinOf({ ...record, profile: owner });
+    const moved = twin ?? movedId(id, [record.profile, owner]);
+    if (moved === id || (!isThere(moved) && !isThere(id) && !isImported(id, record) && !isAtRisk(id))) continue;
     for (let [from, to] = [id, moved]; records.has(from); [from, to] = [restoredId(from), restoredId(to)])
       ids.set(from, to);
   }

@@ -3,6 +3,7 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { comparable } from '../../../lib/typed-names.ts';
+import { wasMovedFrom } from '../../user-data/accounts/moved-names.ts';
 import { type NamedProfile, PARTY, type Profile } from '../../user-data/base/profile.ts';
 import { copiedId } from '../../user-data/playlists/playlist-backup.ts';
 import { strictestSince, visibilityByName } from '../../user-data/playlists/restored-visibility.ts';
@@ -43,7 +44,11 @@ function recognised(persons: readonly SavedPerson[], people: People): Map<Profil
         if (playlist?.createdAt === createdAtMs) return playlist.profile;
       }
     }
-    return undefined;
+    // A move to a network with unknown names gives private playlists new ids.
+    const times = new Set(person.playlists.map(({ createdAtMs }) => createdAtMs));
+    return [...people.playlists.records().values()].find(
+      ({ profile, createdAt }) => times.has(createdAt) && wasMovedFrom(person.profile, profile),
+    )?.profile;
   };
   const found = new Map<Profile, Recipient>();
   const taken = new Set<Profile>();
@@ -95,6 +100,8 @@ export async function findRecipients({ persons }: Contents, data: UserData): Pro
     let { firstName: name, laterNames } = person;
     const account = await addedAgain(person, data);
     if (account && isFree(account.profile)) [name, laterNames] = [account.profile, namesOf(person)];
+    const holder = profiles.idOf(name);
+    if (wasMovedFrom(person.profile, holder)) [name, laterNames] = [holder, []];
     // Creating a profile under a name that someone took by renaming would take it from them.
     for (let n = 1; profiles.idOf(name) !== comparable(name) || !isFree(profiles.idOf(name)); n += 1)
       name = spareName(person.firstName, n);

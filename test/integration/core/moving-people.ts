@@ -419,9 +419,11 @@ t.test('a renamed person has their current name on an older computer', { skip: r
   t.strictSame(await ours.peer.core.person('Ana'), { profile: 'anna', name: 'Anna' });
 });
 
-t.test('a backup from before a move finds a private playlist that has a new id', async (t) => {
+t.test('a backup from before a move finds people and playlists under their new ids', async (t) => {
   const one = await household(t, 'Anna');
   await one.create('Anna', 'Diary', { ...PRIVATE, songs: [song('One')] });
+  await one.setPrivate('Ben');
+  await one.play('Ben');
   const file = join(one.home.data, 'before.jsonl.gz');
   const command = (...args: string[]) => carryOut({ args: [...args, '--data', one.home.data], input: '' });
   await command('backup', file);
@@ -429,6 +431,8 @@ t.test('a backup from before a move finds a private playlist that has a new id',
   await one.addAccount('Anna');
   t.has(await command('restore', '--backup', file), { code: 0 });
   t.strictSame(await one.lists(), ['Anna: Diary (private)']);
+  t.strictSame(await one.as('Ben', ({ profiles }) => profiles.all().map(({ name }) => name)), ['Anna', 'Ben']);
+  t.strictSame(await one.listening('Ben'), [1, true]);
 });
 
 t.test('private data stays out of an open network even before there are accounts', async (t) => {

@@ -3,6 +3,7 @@ import { LAMPORT_MAX } from '../../../../lib/lamport.ts';
 import { comparable, UNNAMED_PROFILE } from '../../../../lib/typed-names.ts';
 import type { Change } from '../../../replication/transaction.ts';
 import { numbered } from '../../../user-data/accounts/account-names.ts';
+import { movedName } from '../../../user-data/accounts/moved-names.ts';
 import { aliasChange } from '../../../user-data/base/aliases.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../../../user-data/base/profile.ts';
 import type { BringChoices } from '../../settings/pending-migrations.ts';
@@ -73,7 +74,9 @@ export async function planArrivals(
     const free = hasOlderComputers && earlier.length > 0 ? [name, ...earlier, name] : [...earlier, name];
     // A namesake may still turn up, and would share a profile whose id is a plain name.
     const needsOwnId = !namesKnown && owners.has(from.profile);
-    const [firstName = name, ...aliases] = needsOwnId ? [uniqueName(from), unusedName(from.name), ...free] : free;
+    const [firstName = name, ...aliases] = needsOwnId
+      ? [movedName(from.profile, from.identity.created[0]), unusedName(from.name), ...free]
+      : free;
     const first = profileNamed(firstName);
     const claims = new Map(aliases.map((one) => [comparable(one), { name: one, claimedAt: LAST_CLAIM }]));
     const introduction =
@@ -91,7 +94,3 @@ export async function planArrivals(
     return to ? { from, to, isKnown: true, introduction: [] } : newcomer(from);
   });
 }
-
-/** All computers of a household derive the same name. */
-const uniqueName = ({ profile, identity }: Person): string =>
-  numbered(profile, Number.parseInt(`1${identity.created[0]?.slice(0, 7)}`, 16));

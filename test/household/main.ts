@@ -1,5 +1,4 @@
 // The command line of the household simulation.
-import { cpSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -99,8 +98,6 @@ async function playSeeds(): Promise<boolean> {
 }
 
 async function huntMutants(): Promise<boolean> {
-  // The command line's modules read the package's version from above their build.
-  cpSync('package.json', 'build/mutants/package.json');
   const escaped = new Set(mutants.map(({ name }) => name));
   for (const { name, why, patches, topic } of mutants) {
     console.log(`== ${name}: ${why}`);

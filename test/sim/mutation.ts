@@ -73,6 +73,8 @@ export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches' | 'trace'
   for (const part of [...parts, ...moreParts]) linkFolder(join(BUILD, part), join(folder, part));
   // where a test of the copy finds it, which is as far from its own folder as in the build
   if (trace) cpSync(TRANSCRIPTS, join(BUILD, 'mutants', TRANSCRIPTS), { recursive: true });
+  // The command line reads this. It isn't replaced, because another mutant may be running.
+  cpSync('package.json', join(BUILD, 'mutants', 'package.json'), { force: false });
   for (const [file, text] of files) {
     // Writing through the link would change the build itself.
     rmSync(join(folder, file));

@@ -366,6 +366,6 @@ t.test('networks are one by any id that they have in common', async (t) => {
       { key: `unite/${OTHER}`, value: GONE },
     ],
   ]);
-  t.same(await disk.former.ofOneNetwork(CLOSED), [{ from: OPEN, to: CLOSED }]);
+  t.same(await disk.former.ofOneNetwork(CLOSED), [{ move: { from: OPEN, to: CLOSED }, atRisk: [] }]);
   t.same(await disk.former.ofOneNetwork(randomId().slice(0, 8)), [], 'a new key has none');
 });

@@ -130,7 +130,7 @@ t.test('what belongs here and cannot come is tried again at the next start, and 
   const found = move(hashOf(B), hashOf(here));
   let tried = 0;
   const former = {
-    ofOneNetwork: async () => [found],
+    ofOneNetwork: async () => [{ move: found, atRisk: [] }],
     merge: async () => {
       tried += 1;
       throw new Error('unreadable');

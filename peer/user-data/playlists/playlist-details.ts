@@ -1,10 +1,10 @@
 // A playlist's visibility, comment and cover. Each has a register of its own, so that a rename on a computer that is out of reach,
 // or runs an older version, cannot make a private playlist public again.
 //
-// `visibility/<playlist>` -> ['private', 'visible' or 'collaborative', …]. Without it, a playlist is collaborative.
+// `visibility/<playlist>` -> ['private', 'visible' or 'collaborative', 'restored' or absent, …]. Default: collaborative.
 // `comment/<playlist>`    -> [text, …]
 // `cover/<playlist>`      -> [id of a picture in ../chosen-cover.ts, or '' for none, …]
-import { VISIBILITIES, type Visibility } from '../../../lib/api/playlists.ts';
+import type { Visibility } from '../../../lib/api/playlists.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -29,7 +29,13 @@ interface Detail {
 }
 
 /** Entries outlive their playlist, because the event log must keep hiding a private playlist after it is deleted. */
-export type AllDetails = Readonly<Record<keyof Details, Map<PlaylistId, Detail>>>;
+export type AllDetails = Readonly<Record<keyof Details, Map<PlaylistId, Detail>>> & {
+  /** For the id that a deleted playlist gets when it is restored, the one that it had. */
+  readonly earlierIds: Map<PlaylistId, PlaylistId>;
+};
+
+/** Marks a `visible` that a restore has carried over, and that nobody has chosen since. */
+const RESTORED = 'restored';
 
 const check = checker('BAD_OPERATION');
 
@@ -47,10 +53,30 @@ export const detailRegister = <Data extends AllDetails>(name: keyof Details): Re
     put: (all, { playlist }, winners) => setOrDelete(all[name], playlist, newest(winners, decodeDetail)?.record),
   });
 
+/** A restriction may arrive after another computer has deleted and restored the playlist. It applies to the restored
+ *  one too, until its owner chooses a visibility. */
+function visibilityOf(all: AllDetails, playlist: PlaylistId): Visibility {
+  let laxest: Visibility = 'collaborative';
+  for (let id: PlaylistId | undefined = playlist; id !== undefined; id = all.earlierIds.get(id)) {
+    const stored = all.visibility.get(id);
+    if (stored === undefined) continue;
+    if (stored.text === 'collaborative') break;
+    // A visibility from a newer version may restrict access in some way, so the safe reading is private.
+    if (stored.text !== 'visible') return 'private';
+    laxest = 'visible';
+    if (stored.rest[0] !== RESTORED) break;
+  }
+  return laxest;
+}
+
+/** The write that gives a restored playlist its visibility, if it needs one. */
+export function restoredVisibility(all: AllDetails, id: PlaylistId, visibility: Visibility): readonly Change[] {
+  if (visibility === 'visible') return [{ key: `visibility/${id}`, value: encode([visibility, RESTORED]) }];
+  return visibility === 'private' ? detailChanges(all, id, { visibility }) : [];
+}
+
 export function detailsOf(all: AllDetails, id: PlaylistId): Details {
-  const stored = all.visibility.get(id)?.text ?? 'collaborative';
-  // A visibility from a newer version may restrict access in some way, so the safe reading is private.
-  const visibility = VISIBILITIES.find((known) => known === stored) ?? 'private';
+  const visibility = visibilityOf(all, id);
   const cover = all.cover.get(id)?.text;
   return { visibility, comment: all.comment.get(id)?.text ?? '', cover: isId(cover) ? cover : '' };
 }
@@ -63,8 +89,7 @@ export function detailChanges(all: AllDetails, id: PlaylistId, wanted: Partial<D
   }
   return (['visibility', 'comment', 'cover'] as const).flatMap((name) => {
     const text = wanted[name]?.trim();
-    return text === undefined
-      ? []
-      : { key: `${name}/${id}`, value: encode([text, ...(all[name].get(id)?.rest ?? [])]) };
+    const rest = all[name].get(id)?.rest.map((field) => (field === RESTORED ? null : field)) ?? [];
+    return text === undefined ? [] : { key: `${name}/${id}`, value: encode([text, ...rest]) };
   });
 }

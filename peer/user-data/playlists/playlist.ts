@@ -24,7 +24,7 @@ import { defineKind, defineRegister, type Event, type Said } from '../base/kind.
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../base/merge.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
-import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf } from './playlist-details.ts';
+import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility } from './playlist-details.ts';
 import { byBirth, shownNames } from './playlist-names.ts';
 import {
   adderOf,
@@ -418,11 +418,10 @@ class Playlists {
   /** The changes that create a playlist with a given id and items. */
   recreation(id: PlaylistId, playlist: Omit<PlaylistRecord, 'born'> & Details, items: readonly Item[]): Change[] {
     const { visibility, comment, cover } = playlist;
-    const details = detailChanges(this.#shown(), id, {
-      ...(visibility !== 'collaborative' && { visibility }),
-      ...(comment !== '' && { comment }),
-      ...(cover !== '' && { cover }),
-    });
+    const details = [
+      ...restoredVisibility(this.#shown(), id, visibility),
+      ...detailChanges(this.#shown(), id, { ...(comment !== '' && { comment }), ...(cover !== '' && { cover }) }),
+    ];
     const value = encodePlaylist({ ...playlist, born: this.#writer.lamport() + details.length });
     return [...details, { key: playlistKey(id), value }, ...items.map((item) => changeOf(id, item))];
   }
@@ -495,6 +494,7 @@ export const playlists = defineKind({
         gone.add(item === undefined ? playlist : `${playlist}/${item}`);
         if (item !== undefined) return setWithin(items, playlist, item, undefined);
         shown.delete(playlist);
+        all.earlierIds.set(restoredId(playlist), playlist);
         items.delete(playlist);
       },
     }),
@@ -530,6 +530,7 @@ export const playlists = defineKind({
     playlists: new Map(),
     items: new Map(),
     gone: new Set(),
+    earlierIds: new Map(),
     visibility: new Map(),
     comment: new Map(),
     cover: new Map(),

@@ -1,8 +1,10 @@
 // A restore gives each playlist the strictest visibility that it is known to have had.
 import t, { type Test } from 'tap';
 import type { Visibility } from '../../../lib/api/playlists.ts';
+import { encode } from '../../../lib/codec.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { restoredId } from '../../../peer/user-data/playlists/deleted.ts';
 import { GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { backupOf, computer, heron, punt, restore } from '../../fixtures/backups.ts';
 import type { PeopleInMemory } from '../../fixtures/people.ts';
@@ -101,5 +103,23 @@ t.test('without accounts, a restore asks before it shows what was made private a
     await playlists.delete(id);
     const { question } = await restore(here, backup, { ask: true });
     t.strictSame([question, shown(here)], hidden === 'nothing' ? [null, ['collaborative']] : ['exposed', []], hidden);
+  }
+});
+
+t.test('a playlist that was made private on a computer out of reach is private after a restore too', async (t) => {
+  for (const visibility of ['collaborative', 'visible'] as const) {
+    const { here, playlists, id, backup } = await backedUp(t, visibility);
+    await playlists.delete(id);
+    await playlists.delete((await playlists.restore(id)).id);
+    await restore(here, backup);
+    t.strictSame(shown(here), [visibility]);
+    here.says('b'.repeat(32) as PeerId, `visibility/${id}`, encode(['private']));
+    await here.people.settled();
+    t.strictSame(shown(here), ['private']);
+    await playlists.changeDetails(playlists.currentId(id), { visibility });
+    await playlists.delete(playlists.currentId(id));
+    await playlists.restore(restoredId(restoredId(id)));
+    await here.people.settled();
+    t.strictSame(shown(here), [visibility], 'its owner can share it again');
   }
 });

@@ -23,7 +23,9 @@ export function privateDataOf(people: People): PrivateData {
   const { privacy, shown } = people;
   const stored = shown.playlists;
   const playlists = new Set(
-    [...stored.visibility.keys()].filter((id) => detailsOf(stored, id).visibility === 'private'),
+    [...stored.visibility.keys(), ...stored.earlierIds.keys()].filter(
+      (id) => detailsOf(stored, id).visibility === 'private',
+    ),
   );
   const named = people.playlists.all().filter(({ id }) => playlists.has(id));
   for (const [id, record] of [...stored.lastRecords, ...stored.playlists]) {

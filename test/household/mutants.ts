@@ -66,6 +66,7 @@ const PEOPLE_MUTANTS: readonly Mutation[] = [
         find: 'strictest(record.visibility, ...earlier)',
         replace: 'record.visibility',
       },
+      { file: 'peer/user-data/playlists/playlist-details.js', find: 'all.earlierIds.get(id)', replace: 'undefined' },
     ],
   },
   {

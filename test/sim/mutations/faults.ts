@@ -190,6 +190,7 @@ const PRIVACY: readonly Mutation[] = [
         find: 'strictest(record.visibility, ...earlier)',
         replace: 'record.visibility',
       },
+      { file: 'peer/user-data/playlists/playlist-details.js', find: 'all.earlierIds.get(id)', replace: 'undefined' },
     ],
     trace: { file: 'recovery/backup-privacy', claim: 'a restored playlist has the stricter' },
   },

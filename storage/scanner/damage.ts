@@ -39,7 +39,9 @@ export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefine
 /** Whether the file has changed again, or was repaired, since this scan. The next scan decides then. */
 async function isOutdated({ before, after }: Rescan): Promise<boolean> {
   if (after.description?.file === before.description.file) return false;
-  const { size, mtimeMs, ino } = await stat(pathOnDisk(before.path));
+  const { size, mtimeMs, ctimeMs, ino } = await stat(pathOnDisk(before.path));
+  // A repair keeps the size and time. Its good bytes must not vouch for a scan of the damaged ones.
+  if (looksUntouched(before, after) && ctimeMs !== after.ctimeMs) return true;
   return !isAlike(after, { sizeBytes: size, mtimeMs }) || (ino === before.inode && ino !== after.inode);
 }
 

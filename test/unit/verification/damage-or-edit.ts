@@ -10,13 +10,16 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
+import { Readable } from 'node:stream';
 import t, { type Test } from 'tap';
+import type { FileId, SongId } from '../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
 import { eachStep } from '../../../lib/shutdown.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { Originals } from '../../../peer/verification/originals.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { FileStore } from '../../../storage/file-store.ts';
+import { replaceDamagedFile } from '../../../storage/replace-damaged-file.ts';
 import { recordToKeep } from '../../../storage/scanner/damage.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
@@ -154,5 +157,16 @@ t.test('a scan is ignored if the file was repaired, changed or removed meanwhile
   t.equal(await kept({ ...after, inode: good.inode, sizeBytes: 5_000 }), good);
   rmSync(path);
   t.equal(await kept(after), good);
+  await close();
+});
+
+t.test('a scan of the damaged bytes is ignored if a repair overtakes it', async (t) => {
+  const { path, good, bytes, files, scanner, close } = await scannedSong(t);
+  await scanner.close();
+  const description = { ...good.description, song: 'rotten' as SongId, file: 'rotten' as FileId };
+  await replaceDamagedFile(path, Readable.from([bytes]), good.mtimeMs);
+  // Both records get the restored time, which the disk may have rounded.
+  const before = { ...good, mtimeMs: statSync(path).mtimeMs };
+  t.equal(await recordToKeep({ before, after: { ...before, description }, manifest: null, store: files }), before);
   await close();
 });

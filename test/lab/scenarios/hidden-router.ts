@@ -6,7 +6,8 @@ import t from 'tap';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { curl } from '../curl.ts';
 import { type Host, Lab } from '../lab.ts';
-import { meet } from '../network.ts';
+import { generate, musicFolder } from '../music.ts';
+import { agree } from '../network.ts';
 import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
@@ -55,7 +56,8 @@ t.test('a laptop recognises its home without the ARP cache', { skip: missing, ti
     (await curl(client, `http://${address}:7700/api/playlists`)).status;
 
   await goTo('home', '192.168.1.20');
-  const laptop = await startPeer(host, { folders: [], env });
+  generate([host, desktopHost], { each: 1, soundBytes: 20_000 });
+  const laptop = await startPeer(host, { folders: [musicFolder(host)], env });
   const sees = (identifiedBy: string, trusted: boolean) =>
     until(
       `the LAN is identified by ${identifiedBy}`,
@@ -79,10 +81,9 @@ t.test('a laptop recognises its home without the ARP cache', { skip: missing, ti
   await sees('upnp', true);
   t.equal(await statusFor(home, '192.168.1.21'), 200, 'home is recognised despite a new address');
 
-  // Known fault: vouching sometimes fails after a change of address, so only the long form checks it.
-  if (process.env['SPOTIFY_PEER_LONG'] !== '1') return;
   await goTo('home', '192.168.1.10', desktopHost);
-  await meet([laptop, await startPeer(desktopHost, { folders: [] })], PATIENCE_MS);
+  // Computers see each other a moment before they know that they share a network. Only then may one vouch.
+  await agree([laptop, await startPeer(desktopHost, { folders: [musicFolder(desktopHost)] })], 2, PATIENCE_MS);
   await upnp.kill('SIGTERM');
   await goTo('home', '192.168.1.22');
   await sees('address', true);

@@ -162,7 +162,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const { gateways, isArpReliable = false } = tables;
     if (kindOfInterface({ name: subnet.interface }) !== 'lan')
       return { ...subnet, router: null, hasRouter: false, isArpReliable, upnpIds };
-    // Where a different router would go unseen, a new lease may be the only sign of a move.
+    // If the router can't be identified, a new lease may be the only sign of a move.
     const last = this.#continuing.find(
       (lan) => isSameSubnet(lan, subnet) && (isArpReliable || lan.lease === subnet.lease),
     );

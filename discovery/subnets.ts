@@ -11,7 +11,7 @@ export interface Subnet {
   readonly addresses: readonly string[];
   /** This computer's address in `cidr`. */
   readonly address: string;
-  /** That address with the interface's hardware address, which Macs and phones choose anew for each Wi-Fi network. */
+  /** The address plus the interface's MAC address, which Macs and phones randomise for each Wi-Fi network. */
   readonly lease: string;
   /** Whether a host is reached through this interface without a router. */
   contains(host: string): boolean;

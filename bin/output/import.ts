@@ -1,4 +1,4 @@
-// What `import` prints.
+// Formats the output of `import`.
 import type { ImportJson, ImportSummaryJson, PastImportJson, UndoneImportJson } from '../../lib/api/imports.ts';
 import { shortId } from '../../lib/ids.ts';
 import {

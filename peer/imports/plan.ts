@@ -83,7 +83,7 @@ export class Plan {
     for (const liked of collection.likedNames) yield this.#likedName(liked);
   }
 
-  /** What the steps so far have added. */
+  /** The additions of the steps so far. */
   added(): ImportCounts {
     return importCounts((name) => this.#tallies[name].added + (name === 'likes' ? this.#newLateLikes : 0));
   }

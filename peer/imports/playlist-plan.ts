@@ -106,7 +106,7 @@ export class PlaylistPlan {
     return present.filter(({ id, song }) => wantedIds.has(id) || others.has(numbered(song, inPlaylist)));
   }
 
-  /** What was imported under a name before. Ids derive from the name, so that every computer chooses the same ones. */
+  /** Finds earlier imports of a name. Ids derive from the name, so that every computer chooses the same ones. */
   #earlier(name: string): { existing: Map<PlaylistId, Playlist>; wasPrivate: boolean; freeId: () => PlaylistId } {
     const { playlists } = this.#options.people;
     const { profile } = this.#options.header;

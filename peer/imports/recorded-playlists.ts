@@ -1,4 +1,4 @@
-// How an import's record refers to playlists and their items. Restores and merges may give them new ids, so it holds
+// Identifies playlists and their items in an import's record. Restores and merges may give them new ids, so it holds
 // fingerprints, which only a person's edit changes.
 import { contentId, type ItemId, type PlaylistId } from '../../lib/ids.ts';
 import type { Profile } from '../user-data/base/profile.ts';
@@ -10,7 +10,7 @@ import type { People } from '../user-data/user-data.ts';
 
 type Placed = Pick<Item, 'id' | 'addedAt' | 'position'>;
 
-/** What one import has recorded about a playlist. */
+/** One import's record of a playlist. */
 export interface RecordedPlaylist {
   readonly playlist: Playlist;
   readonly from: Part;

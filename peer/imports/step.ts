@@ -1,4 +1,4 @@
-// What the planning of an import starts from, and the steps that it produces.
+// The input of the import planner, and the steps that it produces.
 import type { SongId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Change } from '../replication/transaction.ts';

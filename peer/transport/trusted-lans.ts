@@ -112,7 +112,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     return lan !== undefined && this.#certainTrust(lan) === 'confirmed';
   }
 
-  /** What this computer can tell a neighbour that can't identify their router.
+  /** The trust level to report to a neighbour that can't identify their router.
    *  @param local the address of this computer that the neighbour is connected to */
   trustAt(subnet: unknown, local: string): StoredLan['trust'] | undefined {
     const lan = this.#lanWith(withoutZone(local));

@@ -19,7 +19,7 @@ export interface PlayKinds {
 
 export interface PlayUpdate {
   readonly changes: readonly Change[];
-  /** How much the recording's total grows. */
+  /** The increase in the recording's play count. */
   readonly gain: number;
   /** The same for plays with a date. */
   readonly datedGain: number;

@@ -227,7 +227,7 @@ export class NetworkApi {
     return { source, target, move, othersPrivate, arrivals: await planArrivals({ source, target }, move) };
   }
 
-  /** Whom `join` with `bring` would affect in the current network. @throws PeerError NOT_FOUND */
+  /** Lists the people that `join` with `bring` would affect in the current network. @throws PeerError NOT_FOUND */
   async previewBringing(request: JoinRequest): Promise<MovePreviewJson> {
     const from = this.#options.settings.networkBefore;
     if (from === undefined) return NOBODY;

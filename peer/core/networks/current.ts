@@ -16,9 +16,9 @@ export const RETRY_MAX_MS: Millis = 60_000;
 /** `along`: the network has another key, and everything goes along. Who joins others' network leaves it behind. */
 export interface NetworkChange {
   readonly along: boolean;
-  /** Whose private data goes along into an open network. Default: nobody's. */
+  /** The people whose private data is copied into an open network. Default: none. */
   readonly exposed?: Exposed | undefined;
-  /** Where going back leads afterwards. Default: the network that is left. */
+  /** The destination of a later `network back`. Default: the network that is left. */
   readonly previous?: Network | undefined;
 }
 

@@ -122,7 +122,7 @@ export class FormerNetworks {
     }
   }
 
-  /** Merges what people made, except accounts and the private data of those who are not `exposed`. These stay in a
+  /** Merges user data, except accounts and the private data of those who are not `exposed`. These stay in a
    *  closed network, for its next key or the way back. Accounts vanish from an open one.
    *
    *  Machines announce their songs again, but one that is lost never will, so the

@@ -27,7 +27,7 @@ interface Selection {
   readonly songs?: BroughtSongs | undefined;
 }
 
-/** Writes what people made in one network into another. Origins and times stay the same. The new epoch claims nothing of
+/** Copies user data from one network into another. Origins and times stay the same. The new epoch claims nothing of
  *  what stays behind, so it may still come later.
  *  @returns whether any of it was new */
 export async function retell(

@@ -17,7 +17,7 @@ const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, n
 export const hasUserData = ({ people: _, ...things }: UserDataCounts): boolean =>
   Object.values(things).some((count) => count > 0);
 
-/** @param transfer limits the count to what it takes along */
+/** @param transfer limits the count to the data that it copies */
 export function countUserData(people: People, transfer?: Transfer): UserDataCounts {
   const { profiles, playlists, stars, ratings, corrections, plays, shown } = people;
   const takes = transfer ?? { takesPerson: () => true, takesListening: () => true, takesPlaylist: () => true };

@@ -15,7 +15,7 @@ async function importOf({ core, params, access, request }: Call): Promise<Import
   return found;
 }
 
-/** Whose past imports a request is about. They are personal, even if the person shares their listening. */
+/** The profile whose imports are requested. Imports are private, even if listening is shared. */
 async function scopeOf(call: Omit<Call, 'params'>, name: string | undefined): Promise<(profile: Profile) => boolean> {
   const viewer = await viewerOf(call);
   const wanted = name === undefined ? undefined : (await call.core.person(name)).profile;

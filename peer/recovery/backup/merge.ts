@@ -31,7 +31,7 @@ export class Merge {
   readonly #pending = new Map<string, Change>();
   readonly #finalChecks: (() => void | Promise<void>)[] = [];
   #lastSong: SongId | undefined;
-  /** What the merger has reported about the current record. */
+  /** The merger's report on the current record. */
   #current = { isCounted: false, isWritten: false };
 
   constructor(target: MergeTarget<People> & Pick<MergeOptions, 'write' | 'match'>) {

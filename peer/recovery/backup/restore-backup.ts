@@ -20,7 +20,7 @@ import {
 import type { SongRecord } from './records.ts';
 
 export interface RestoreChoices {
-  /** Who gets a one-person backup. */
+  /** The recipient of a one-person backup. */
   readonly profile?: string | undefined;
   /** Return a question, and write nothing, if data may go to a namesake or become public. */
   readonly ask?: boolean | undefined;

@@ -1,4 +1,4 @@
-// What people expect when their data meets other data, in a move or a restore. The stricter privacy always wins.
+// The expected result of merging data in a move or a restore. The stricter privacy always wins.
 import { addProfile, answersTo, type Household, isSamePerson, isSecret, type Item, type Profile } from './model.ts';
 
 interface Transfer {

@@ -1,4 +1,4 @@
-// Who is who, whose data each network has, and what they keep private. A person stays the same under any name, and two
+// Models the people, their data in each network and their privacy. A person stays the same under any name, and two
 // people stay different under the same one. Like the model of songs, this imports nothing from the product.
 import { randomUUID } from 'node:crypto';
 
@@ -18,7 +18,7 @@ export interface Item {
 }
 
 export interface Profile {
-  /** Whose it is, by full name. It has several people only if they agreed to share it. */
+  /** The owners, by full name. It has several people only if they agreed to share it. */
   readonly people: Set<string>;
   /** The first name in lower case, which always means this profile. */
   id: string;
@@ -78,7 +78,7 @@ export class People {
   readonly households: Household[] = [];
   /** By the name of their file. */
   readonly backups = new Map<string, readonly Profile[]>();
-  /** Where `network back` takes each computer. */
+  /** The destination of `network back` for each computer. */
   readonly previousNetworks = new Map<string, number>();
   /** The computers that still store an open network that they have left. */
   readonly storingOpenNetwork = new Set<string>();

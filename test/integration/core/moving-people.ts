@@ -1,4 +1,4 @@
-// Whose data goes where when a computer joins another household, moves out, or opens its network.
+// Tests which data is copied when a computer joins another household, moves out, or opens its network.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';

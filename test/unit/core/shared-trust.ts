@@ -12,7 +12,7 @@ interface Situation {
   readonly otherKnowsLaptop?: boolean;
   /** Whether a person has run `network trust` on the other computer. */
   readonly isConfirmed?: boolean;
-  /** What has changed for each computer since its first start. Default: the router. */
+  /** The changes to each computer's LAN since its first start. Default: the router. */
   readonly laptop?: Partial<World>;
   readonly other?: Partial<World>;
   readonly laptopAddress?: string;

@@ -1,4 +1,4 @@
-// Whose data a backup holds, and whose it becomes.
+// Tests which people a backup includes, and who receives their data in a restore.
 import t, { type Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Backup } from '../../../peer/user-data/base/backup.ts';

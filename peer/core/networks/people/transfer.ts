@@ -21,7 +21,7 @@ import { elementsOf, isPrivacySetting, type PrivacySettings, privacySettingsIn }
 
 export interface TransferOptions {
   readonly source: NetworkData;
-  /** Whose private data goes along. */
+  /** The people whose private data is copied. */
   readonly exposed: Exposed;
   /** Set if the data goes to another household. */
   readonly household?: {

@@ -17,7 +17,7 @@ export interface BenchSong {
   readonly cover?: boolean;
 }
 
-export function songFile({ index, soundBytes, cover = false }: BenchSong): Buffer {
+export function randomFrames(index: number, soundBytes: number): Buffer {
   const random = createCipheriv('aes-128-ctr', Buffer.alloc(16, index), Buffer.from(String(index).padStart(16, '0')));
   const frames = Math.max(1, Math.floor(soundBytes / FRAME_BYTES));
   const sound = random.update(Buffer.alloc(frames * FRAME_BYTES));
@@ -27,6 +27,11 @@ export function songFile({ index, soundBytes, cover = false }: BenchSong): Buffe
     // an empty side info: decoders find nothing to play, and no second sync word either
     sound.fill(0, at + FRAME_HEADER.length, at + FRAME_HEADER.length + SIDE_INFO_BYTES);
   }
+  return sound;
+}
+
+export function songFile({ index, soundBytes, cover = false }: BenchSong): Buffer {
+  const sound = randomFrames(index, soundBytes);
   const tags = id3v2({ title: `Song ${index}`, artist: `Artist ${index % 50}`, album: `Album ${index % 80}` });
   return Buffer.concat([cover ? withPicture(tags) : tags, sound]);
 }

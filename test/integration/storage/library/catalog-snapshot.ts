@@ -196,7 +196,7 @@ t.test('the format number changes whenever snapshots do', async (t) => {
     hash.update('array' in section ? section.array : JSON.stringify(section.value));
   t.same(
     [SNAPSHOT_FORMAT, hash.digest('hex').slice(0, 16)],
-    [3, '0931913e833cb20f'],
+    [4, 'eb724d14ffc097a9'],
     'if this fails, increment SNAPSHOT_FORMAT and update both values here',
   );
 });

@@ -18,9 +18,9 @@ export interface Started {
 }
 
 /** Starts a peer that speaks on the loopback interface alone: a bench disturbs no network. */
-export async function startProgram(args: readonly string[]): Promise<Started> {
+export async function startProgram(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Started> {
   const startedAt = performance.now();
-  const child = spawn(process.execPath, [PROGRAM, 'start', ...args, '--interface', 'lo', '--port', '0', '--http', '127.0.0.1:0', '--json'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [PROGRAM, 'start', ...args, '--interface', 'lo', '--port', '0', '--http', '127.0.0.1:0', '--json'], { env: { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1', ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
   const seen = new Map<string, Record<string, unknown>>();
   const waiting = new Map<string, (event: Record<string, unknown>) => void>();
   createInterface({ input: child.stdout as Readable }).on('line', (line) => {

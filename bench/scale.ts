@@ -1,50 +1,37 @@
 // Measures a large library's time to first search, requests and memory, beside a bare HTTP server and MPD.
 // Prints a Markdown table with a column for each size. MPD's rows need Debian's `mpd` package.
-//   node build/bench/scale.js [SONGS...]     default: 20000 200000 1000000
+//   node build/bench/scale.js [SONGS...]     default: 20000 200000
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SearchJson } from '../lib/api/search.ts';
-import { quantile } from './figures.ts';
-import { memoryOf, processorMsOf, type Started, startProgram } from './program.ts';
-import { costOf, costOfOne, download, downloadJson, untilQuiet } from './scale/cost.ts';
+import type { StatusJson } from '../lib/api/status.ts';
+import { type Started, startProgram } from './program.ts';
+import { longestBlockMs, withBlockProbe } from './scale/blocks.ts';
+import { costOf, costOfOne, download, downloadJson, medianOf, REST_MS, untilQuiet } from './scale/cost.ts';
 import { measureMpd, mpdVersion } from './scale/mpd.ts';
+import { SMALL_BYTES, writeMusic } from './scale/music-folder.ts';
 import { appMix, appOf, appRequests, homePage, listenToSamples } from './scale/requests.ts';
 import { cachedDataFolder, NETWORK, searchWords } from './scale/songs.ts';
+import { duration, shown, Table, withRatio } from './scale/table.ts';
+import { cpuMs, privateMiB } from './scale/usage.ts';
 
 const SONGS_MIN = 2_000;
-const RESTARTS = 3;
+const RESTARTS = 5;
 const MIX = { warmUpRounds: 2, rounds: 4 };
-/** Workers end and the garbage collector settles. */
-const REST_MS = 10_000;
+const CHANGES = 5;
 
 const given = process.argv.slice(2).map((text) => Number(text.replaceAll(/[,_]/g, '')));
-const sizes = given.length > 0 ? given : [20_000, 200_000, 1_000_000];
+const sizes = given.length > 0 ? given : [20_000, 200_000];
 if (!sizes.every((songs) => Number.isInteger(songs) && songs >= SONGS_MIN)) {
   console.error(`usage: node build/bench/scale.js [SONGS...], each a whole number of at least ${SONGS_MIN}`);
   process.exit(2);
 }
 
-const shown = (value: number): string => value.toLocaleString('en', { maximumSignificantDigits: value < 10 ? 2 : 3 });
-const duration = (ms: number): string => (ms < 1_000 ? `${shown(ms)} ms` : `${shown(ms / 1_000)} s`);
-const withRatio = (ms: number, baseMs: number): string => `${duration(ms)} (${shown(ms / baseMs)}×)`;
-
-const table = new Map<string, string[]>();
-function report(row: string, cell: string): void {
-  table.set(row, [...(table.get(row) ?? []), cell]);
-  console.error(`${row}: ${cell}`);
-}
-
-const firstColumn = new Map<string, number>();
-/** Reports a time with its ratio to the first size. */
-function reportGrowth(row: string, ms: number): void {
-  const baseMs = firstColumn.get(row);
-  if (baseMs === undefined) firstColumn.set(row, ms);
-  report(row, baseMs ? withRatio(ms, baseMs) : duration(ms));
-}
+const table = new Table();
 
 /** Starts a peer, does some work and stops it cleanly.
  *  @returns the CPU time from the start to the answer to the first search */
@@ -52,7 +39,7 @@ async function withPeer(data: string, songs: number, work?: (peer: Started) => P
   const peer = await startProgram(['--data', data, '--network', NETWORK]);
   try {
     const { total } = await downloadJson<SearchJson>(`${peer.http}/api/search?q=${encodeURIComponent(searchWords(1))}`);
-    const firstSearchMs = processorMsOf(peer.child);
+    const firstSearchMs = cpuMs(peer.child);
     if (songs > 0 && !total) throw new Error('the first search found nothing');
     await work?.(peer);
     return firstSearchMs;
@@ -66,11 +53,8 @@ async function untilSaved(data: string): Promise<void> {
   while (!existsSync(join(data, 'catalog.snapshot'))) await pause(200);
 }
 
-async function medianRestartMs(data: string, songs: number): Promise<number> {
-  const times: number[] = [];
-  while (times.length < RESTARTS) times.push(await withPeer(data, songs));
-  return quantile(times, 0.5);
-}
+const medianRestartMs = (data: string, songs: number): Promise<number> =>
+  medianOf(RESTARTS, () => withPeer(data, songs));
 
 /** The two servers take turns, so that changing load affects both alike. */
 async function measureMix(peer: Started, paths: readonly string[]): Promise<void> {
@@ -90,30 +74,68 @@ async function measureMix(peer: Started, paths: readonly string[]): Promise<void
       bareMs += await costOfOne(bare, () => askAll(`http://127.0.0.1:${port}`));
     }
     const calls = MIX.rounds * paths.length;
-    report('mix of app requests, per request (× the bare server)', withRatio(peerMs / calls, bareMs / calls));
-    report('bare `node:http` server sending the same bytes', duration(bareMs / calls));
+    table.add('mix of app requests, per request (× the bare server)', withRatio(peerMs / calls, bareMs / calls));
+    table.add('bare `node:http` server sending the same bytes', duration(bareMs / calls));
   } finally {
     bare.kill();
   }
 }
 
-async function measureRequests(peer: Started, songs: number): Promise<void> {
+async function measureRequests(peer: Started, songs: number, emptyMs: number): Promise<void> {
   const { child, http } = peer;
   const openHomePage = async (): Promise<void> => {
     for (const path of homePage()) await download(http + path);
   };
   await untilQuiet(child);
-  reportGrowth('home page, first visit after a restart', await costOfOne(child, openHomePage));
+  table.add(
+    'home page, first visit after a restart (× empty)',
+    withRatio(await costOfOne(child, openHomePage), emptyMs),
+  );
   const app = await appOf(http);
   const samples = await listenToSamples(http, app, songs);
   await openHomePage();
   await untilQuiet(child);
-  reportGrowth('home page, later visits', await costOf(child, openHomePage));
+  table.addGrowth('home page, later visits', await costOf(child, openHomePage));
   await measureMix(peer, appMix(app, samples));
   for (const [row, pathOf] of Object.entries(appRequests(app, samples, songs)))
-    reportGrowth(row, await costOf(child, (i) => download(http + pathOf(i))));
+    table.addGrowth(row, await costOf(child, (i) => download(http + pathOf(i))));
   await pause(REST_MS);
-  report('memory at rest after all these requests', `${shown(memoryOf(child).now)} MiB`);
+  table.add('private memory after all these requests', `${shown(privateMiB(child))} MiB`);
+}
+
+/** Adds, likes and plays one song at a time, and repeats every kind of request after each. */
+async function measureChanges(data: string, songs: number, emptyMs: number): Promise<void> {
+  const music = `${data}-music`;
+  mkdirSync(music);
+  const peer = await startProgram([music, '--data', data, '--network', NETWORK], withBlockProbe(data));
+  try {
+    const { child, http } = peer;
+    const app = await appOf(http);
+    const samples = await listenToSamples(http, app, songs);
+    const count = async (): Promise<number> => (await downloadJson<StatusJson>(`${http}/api/status`)).catalog.songs;
+    const paths = [
+      ...homePage(),
+      '/api/search?q=love&limit=20&groups=true',
+      ...Object.values(appRequests(app, samples, songs)).map((pathOf) => pathOf(0)),
+    ];
+    const change = async (index: number): Promise<void> => {
+      const [before, id = ''] = [await count(), samples[3 * index + 1]?.id];
+      writeMusic(music, { first: songs + 100 * index, count: 1, soundBytes: SMALL_BYTES });
+      while ((await count()) === before) await pause(200);
+      for (const path of [app('star', { id }), app('scrobble', { id }), ...paths]) await download(http + path);
+      await untilQuiet(child);
+    };
+    // The first change builds the indexes that the others have to keep up to date.
+    await change(0);
+    await longestBlockMs(child, data);
+    const totalMs = await costOfOne(child, async () => {
+      for (let index = 1; index <= CHANGES; index++) await change(index);
+    });
+    table.addGrowth('a new song, a like and a play, then every kind of request', totalMs / CHANGES);
+    table.add('longest block meanwhile (× empty)', withRatio(await longestBlockMs(child, data), emptyMs));
+  } finally {
+    await peer.stop();
+  }
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'bench-scale-'));
@@ -125,24 +147,26 @@ try {
     cpSync(await cachedDataFolder(songs), data, { recursive: true });
     await withPeer(empty, 0);
     const emptyMs = await medianRestartMs(empty, 0);
-    report('start to first search, empty library', duration(emptyMs));
-    report(
+    table.add('start to first search, empty library', duration(emptyMs));
+    table.add(
       'start to first search, first start (× empty)',
       withRatio(await withPeer(data, songs, () => untilSaved(data)), emptyMs),
     );
-    report('start to first search, restart (× empty)', withRatio(await medianRestartMs(data, songs), emptyMs));
-    await withPeer(data, songs, (peer) => measureRequests(peer, songs));
+    const restartMs = await medianRestartMs(data, songs);
+    table.add('start to first search, restart (× empty)', withRatio(restartMs, emptyMs));
+    const rival = mpd && (await measureMpd(join(folder, `mpd-${column}`), songs));
+    if (rival) table.add('the same, relative to MPD', `${shown(restartMs / rival.firstSearchMs)}×`);
+    await withPeer(data, songs, (peer) => measureRequests(peer, songs, emptyMs));
+    await measureChanges(data, songs, emptyMs);
     rmSync(data, { recursive: true });
-    if (mpd === undefined) continue;
-    const { firstSearchMs, searchMs, memoryMiB } = await measureMpd(join(folder, `mpd-${column}`), songs);
-    report(`MPD ${mpd}: start to first search`, duration(firstSearchMs));
-    reportGrowth('MPD: a search', searchMs);
-    report('MPD: memory', `${shown(memoryMiB)} MiB`);
+    if (!rival) continue;
+    const { firstSearchMs, searchMs, memoryMiB } = rival;
+    table.add(`MPD ${mpd}: start to first search`, duration(firstSearchMs));
+    table.addGrowth('MPD: a search', searchMs);
+    table.add('MPD: private memory', `${shown(memoryMiB)} MiB`);
   }
   if (mpd === undefined) console.error('MPD is not installed, so its rows are missing.');
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
-console.log(`| songs | ${sizes.map((songs) => songs.toLocaleString('en')).join(' | ')} |`);
-console.log(`|---|${'---|'.repeat(sizes.length)}`);
-for (const [row, cells] of table) console.log(`| ${row} | ${cells.join(' | ')} |`);
+table.print(sizes);

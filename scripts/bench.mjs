@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 
 // Paths below bench/. A benchmark is selected by its file name.
 const all = [
+  'own-library',
   'scale',
   'start',
   'idle',

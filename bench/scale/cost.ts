@@ -1,8 +1,8 @@
 // Measures the CPU time that a server spends on requests. Unlike wall time, it leaves out the client and other load.
-import type { ChildProcess } from 'node:child_process';
 import { Agent, get } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
-import { processorMsOf } from '../program.ts';
+import { quantile } from '../figures.ts';
+import { cpuMs, type Measured } from './usage.ts';
 
 const agent = new Agent({ keepAlive: true });
 
@@ -27,32 +27,41 @@ const MEASURED_MS = 400;
 const CHECK_EVERY_MS = 20;
 
 /** CPU milliseconds per call, after as long a warm-up. Calls are numbered, and repeated until enough time is spent. */
-export async function costOf(server: ChildProcess, call: (index: number) => Promise<unknown>): Promise<number> {
+export async function costOf(server: Measured, call: (index: number) => Promise<unknown>): Promise<number> {
   let index = 0;
   const measure = async (): Promise<number> => {
-    const [firstIndex, beforeMs] = [index, processorMsOf(server)];
-    while (processorMsOf(server) - beforeMs < MEASURED_MS) {
+    const [firstIndex, beforeMs] = [index, cpuMs(server)];
+    while (cpuMs(server) - beforeMs < MEASURED_MS) {
       const until = performance.now() + CHECK_EVERY_MS;
       do await call(index++);
       while (performance.now() < until);
     }
-    return (processorMsOf(server) - beforeMs) / (index - firstIndex);
+    return (cpuMs(server) - beforeMs) / (index - firstIndex);
   };
   await measure();
   return measure();
 }
 
 /** CPU milliseconds for one piece of work. */
-export async function costOfOne(server: ChildProcess, work: () => Promise<unknown>): Promise<number> {
-  const beforeMs = processorMsOf(server);
+export async function costOfOne(server: Measured, work: () => Promise<unknown>): Promise<number> {
+  const beforeMs = cpuMs(server);
   await work();
-  return processorMsOf(server) - beforeMs;
+  return cpuMs(server) - beforeMs;
 }
 
 const QUIET = { windowMs: 1_000, processorMs: 50, windowsMax: 60 };
 
 /** Waits until background work has ended, so that it is not charged to the next requests. */
-export async function untilQuiet(server: ChildProcess): Promise<void> {
+export async function untilQuiet(server: Measured): Promise<void> {
   for (let window = 0; window < QUIET.windowsMax; window++)
     if ((await costOfOne(server, () => pause(QUIET.windowMs))) <= QUIET.processorMs) return;
+}
+
+/** The pause before memory is read, in which workers end and the garbage collector settles. */
+export const REST_MS = 40_000;
+
+export async function medianOf(rounds: number, measure: () => Promise<number>): Promise<number> {
+  const results: number[] = [];
+  while (results.length < rounds) results.push(await measure());
+  return quantile(results, 0.5);
 }

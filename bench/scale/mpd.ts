@@ -1,14 +1,14 @@
-// MPD with the same songs and search words. Its database is written directly, since a million files would take too long.
+// Runs MPD with the same songs and search words.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdirSync, openSync, writeFileSync, writeSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, rmSync, writeFileSync, writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import { memoryOf, processorMsOf } from '../program.ts';
-import { costOf } from './cost.ts';
+import { costOf, medianOf } from './cost.ts';
 import { searchWords, songAt } from './songs.ts';
+import { cpuMs, type Measured, privateMiB } from './usage.ts';
 
 const TAGS = ['Artist', 'Album', 'AlbumArtist', 'Title', 'Track', 'Genre', 'Date', 'Disc'];
 const SONGS_PER_FOLDER = 100;
@@ -69,11 +69,15 @@ async function connectOnceListening(path: string, hasExited: () => boolean): Pro
   }
 }
 
-export async function measureMpd(folder: string, songs: number): Promise<MpdFigures> {
-  mkdirSync(join(folder, 'music'), { recursive: true });
-  writeDatabase(join(folder, 'database'), songs);
+type Ask = (command: string) => Promise<string[]>;
+
+/** Runs MPD for one piece of work, and then checks that it had all songs. */
+async function withMpd<T>(
+  { folder, music, songs }: { readonly folder: string; readonly music: string; readonly songs: number },
+  work: (ask: Ask, mpd: Measured) => Promise<T>,
+): Promise<T> {
   const settings = [
-    `music_directory "${folder}/music"`,
+    `music_directory "${music}"`,
     `db_file "${folder}/database"`,
     `bind_to_address "${folder}/socket"`,
     `metadata_to_use "${TAGS.join()}"`,
@@ -96,15 +100,47 @@ export async function measureMpd(folder: string, songs: number): Promise<MpdFigu
       }
       return response;
     };
-    const search = (i: number) => ask(`search any "${searchWords(i).replace(/["\\]/g, '')}" window 0:20`);
-    await search(0);
-    const firstSearchMs = processorMsOf(child);
-    if (!(await ask('stats')).includes(`songs: ${songs}`)) throw new Error('MPD did not load its database');
-    const figures = { firstSearchMs, searchMs: await costOf(child, search), memoryMiB: memoryOf(child).now };
+    const result = await work(ask, child);
+    if (!(await ask('stats')).includes(`songs: ${songs}`)) throw new Error(`MPD doesn't have all ${songs} songs`);
     socket.destroy();
-    return figures;
+    return result;
   } finally {
     child.kill();
     await exited;
   }
+}
+
+const search = (ask: Ask, index: number): Promise<unknown> =>
+  ask(`search any "${searchWords(index).replace(/["\\]/g, '')}" window 0:20`);
+
+/** The database is written directly, since a million files would take too long. */
+export async function measureMpd(folder: string, songs: number): Promise<MpdFigures> {
+  const setup = { folder, music: join(folder, 'music'), songs };
+  mkdirSync(setup.music, { recursive: true });
+  writeDatabase(join(folder, 'database'), songs);
+  const firstSearchMs = await medianOf(5, () => withMpd(setup, (ask, mpd) => search(ask, 1).then(() => cpuMs(mpd))));
+  return withMpd(setup, async (ask, mpd) => ({
+    firstSearchMs,
+    searchMs: await costOf(mpd, (index) => search(ask, index)),
+    memoryMiB: privateMiB(mpd),
+  }));
+}
+
+/** MPD scans by itself when it starts without a database. */
+export async function measureMpdScan(
+  folder: string,
+  { music, files }: { readonly music: string; readonly files: number },
+): Promise<{ readonly scanMs: number; readonly memoryMiB: number }> {
+  mkdirSync(folder, { recursive: true });
+  let memoryMiB = 0;
+  const scanMs = await medianOf(3, () => {
+    rmSync(join(folder, 'database'), { force: true });
+    return withMpd({ folder, music, songs: files }, async (ask, mpd) => {
+      while ((await ask('status')).some((line) => line.startsWith('updating_db'))) await pause(100);
+      await search(ask, 1);
+      memoryMiB = privateMiB(mpd);
+      return cpuMs(mpd);
+    });
+  });
+  return { scanMs, memoryMiB };
 }

@@ -6,7 +6,7 @@ import { Api } from '../../test/lab/api.ts';
 import type { Host, Lab } from '../../test/lab/lab.ts';
 import { meet } from '../../test/lab/network.ts';
 import { type Peer, startPeer } from '../../test/lab/peers.ts';
-import { type Contender, PATIENCE_MS, type Record, soon, surely } from './fail-over.ts';
+import { PATIENCE_MS, type Record, soon, surely } from './fail-over.ts';
 
 /** Who was started again has its streams to the others after that. */
 const SETTLE_MS = 1_500;
@@ -22,7 +22,7 @@ interface View {
   readonly roles: Readonly<{ [role in Role]: string | null }>;
 }
 
-export class FiveOfUs implements Contender {
+export class FiveOfUs {
   readonly name = 'spotify-peer';
   readonly #lab: Lab;
   readonly #apis: readonly Api[];

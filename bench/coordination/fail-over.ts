@@ -1,4 +1,4 @@
-// What every program in bench/coordination/coordination.ts does: lose somebody, and go on without.
+// Polls for the end of a failover in bench/coordination/coordination.ts.
 import { setTimeout as pause } from 'node:timers/promises';
 
 export const LOOK_EVERY_MS = 4;
@@ -7,13 +7,6 @@ export const PATIENCE_MS = 30_000;
 
 /** Notes that what was lost in this way was replaced so many milliseconds later; Infinity says that it never was. */
 export type Record = (way: string, ms: number) => void;
-
-export interface Contender {
-  readonly name: string;
-  /** One loss of each kind, each healed afterwards. @throws what keeps it from going on */
-  round(record: Record): Promise<void>;
-  close(): Promise<void>;
-}
 
 /** Looks again and again. @returns what `look` found, or undefined when that took longer than patience allows */
 export async function soon<T>(look: () => Promise<T | undefined> | T | undefined, withinMs = PATIENCE_MS): Promise<T | undefined> {

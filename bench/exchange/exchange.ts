@@ -1,9 +1,9 @@
-// The exchange of songs: how soon one sounds, how fast it comes, from whom, and what that costs. Each measurement is a program of its own,
-// since some run in network namespaces and one fetches a rival; this runs them one after the other.
-//   node build/bench/exchange/exchange.js [first-byte|workload|transfer|providers|players]...
+// The exchange of songs: how soon one sounds, and how fast it comes. Each measurement is a program of its own,
+// since they run in network namespaces; this runs them one after the other.
+//   node build/bench/exchange/exchange.js [first-byte|providers]...
 import { spawnSync } from 'node:child_process';
 
-const ALL = ['first-byte', 'workload', 'transfer', 'providers', 'players'] as const;
+const ALL = ['first-byte', 'providers'] as const;
 const words = process.argv.slice(2);
 const unknown = words.filter((word) => !ALL.some((name) => name === word));
 if (unknown.length > 0) {

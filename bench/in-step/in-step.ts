@@ -1,6 +1,5 @@
 // Web pages as devices of the house, as their listeners hear them: how far two of them are apart, how music moves from
-// one to the other, and how soon a press on one is heard on the other. Snapcast, which only keeps rooms in step, stands
-// beside.
+// one to the other, and how soon a press on one is heard on the other.
 //   node build/bench/in-step/in-step.js [MINUTES]
 //
 // A silent sound card with a channel for each device is recorded. The songs are noise, so each moment tells its
@@ -20,7 +19,6 @@ import { quantile } from '../figures.ts';
 import { HeardPlaces, noise } from './heard-place.ts';
 import { delayOf, moveOf, type Press, type Pressed, skews } from './in-step-heard.ts';
 import { Rooms } from './in-step-rooms.ts';
-import { recordSnapcast } from './in-step-snapcast.ts';
 import { RATE, SoundCard } from '../../test/lab/sound-card.ts';
 
 const playMs = Number(process.argv[2] ?? 3) * 60_000;
@@ -95,11 +93,6 @@ try {
   await pause(playMs);
   tell('two pages apart', skews(stop(), places));
   await rooms.press('pause');
-
-  const noSnapcast = missing(['snapserver', 'snapclient']);
-  if (noSnapcast !== undefined) console.log(`Snapcast was not measured: ${noSnapcast} is not installed.`);
-  else
-    tell('two Snapcast clients apart', skews(await recordSnapcast(lab, card, Buffer.concat(sounds), playMs), places));
   console.log(`load average ${loadavg()[0]?.toFixed(1)}`);
 } finally {
   card.stop();

@@ -2,7 +2,7 @@
 // real.
 import { setTimeout as pause } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
+import { contentId, type FileId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Sound } from '../../../lib/music/audio-features.ts';
 import type { SoundAnswer } from '../../../storage/sound/sound-reader.ts';
@@ -32,6 +32,17 @@ const houseOf = (): House => ({
   told: [],
 });
 
+/** Each song has one file, whose id and path are the id of the song. */
+function libraryOf(songs: readonly SongId[], onRow = (): unknown => undefined): AudioAnalysisOptions['catalog'] {
+  function* filesOn(): Generator<unknown> {
+    for (const audio of songs) {
+      onRow();
+      yield { audio, file: audio };
+    }
+  }
+  return { library: async () => ({ holders: { filesOn }, entry: () => ({ holders: { owners: MACHINES } }) }) as never };
+}
+
 /** A machine that has all songs. What it writes reaches the others at once. */
 function machine(t: Test, self: PeerId, house: House, options: Partial<AudioAnalysisOptions> = {}) {
   const sounds = new Sounds();
@@ -40,12 +51,8 @@ function machine(t: Test, self: PeerId, house: House, options: Partial<AudioAnal
   const description = { codec: 'mp3', suffix: 'mp3', durationMs: 1, prefixBytes: 0, payloadBytes: 1, suffixBytes: 0 };
   const describing = new AudioAnalysis({
     self,
-    files: {
-      all: async function* () {
-        for (const song of SONGS) yield { path: song, description: { song, ...description } } as never;
-      },
-    },
-    catalog: { songs: async (ids) => ids.map(() => ({ owners: MACHINES }) as never) },
+    files: { copiesOf: async (file) => [{ path: file, description } as never] },
+    catalog: libraryOf(SONGS),
     store: { get: async (song) => stored.get(song), put: async (song, sound) => void stored.set(song, sound) },
     sounds,
     isOnline: (peer) => house.here.has(peer),
@@ -154,4 +161,32 @@ t.test('work waits for music, other programs and a battery', async (t) => {
   abort();
   await stopped;
   t.pass('it does not outlive its machine');
+});
+
+t.test('a pass reads each file once, and a new song only brings back the files that failed', async (t) => {
+  const songs = Array.from({ length: 3_000 }, (_, i) => contentId<SongId>(`many ${i}`));
+  const decoded: string[] = [];
+  let [rows, writes] = [0, 0];
+  const { describing, sounds } = machine(t, MACHINES[0] as PeerId, houseOf(), {
+    catalog: libraryOf(songs, () => (rows += 1)),
+    isOnline: () => false,
+    write: async (changes): Promise<void> => {
+      writes += 1;
+      sounds.refresh(changes as unknown as Operation[]);
+    },
+    makeReader: () => ({
+      describe: async ({ path }) => {
+        if (decoded.push(path) === 1) throw Object.assign(new Error('unplugged'), { code: 'EIO' });
+        return { kind: 'described', sound: soundOf(path as SongId) };
+      },
+      close: async () => undefined,
+    }),
+  });
+  describing.look();
+  await until(() => sounds.size === songs.length - 1 && !describing.isWorking);
+  t.ok(writes < 20, `${writes} writes`);
+  const song = contentId<SongId>('new');
+  describing.added([{ song, file: song as string as FileId }]);
+  await until(() => sounds.size === songs.length + 1);
+  t.strictSame([rows, decoded.slice(songs.length).sort()], [songs.length, [decoded[0], song].sort()]);
 });

@@ -1,8 +1,8 @@
 // What this machine fetches in the background, and in which order: songs that a person pinned, then what only a machine has
 // that leaves, then own copies that became incomplete, then what else the holder of the role `music` asks for,
 // and last the off-site backup. A pure machine: one song
-// at a time, none while music is read for somebody, again after a while where it failed, and not for ever, unless a person pinned it. As much rest follows each as it took, so that the network
-// and the disk have half of the time for others.
+// at a time, none while music is read for somebody, again after a while where it failed, and not for ever, unless a person pinned it.
+// The next song starts while the last ones are still being flushed to disk.
 import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
 import { COPIES_QUEUED_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -33,16 +33,18 @@ export const REFUSED_MS: Millis = 300_000;
 const REFUSED_MAX = 1_024;
 /** Music that is read for so long on end may go on for hours: what waits for it is for other machines to copy. */
 export const BUSY_MS: Millis = 60_000;
-/** After a song that took longer the rest is not longer than this. */
-export const REST_MS_MAX: Millis = 10_000;
+/** Downloaded songs that may be waiting for the disk before the next download has to wait too. */
+export const SAVING_MAX = 4;
 
 export type CopierInput =
   | { readonly kind: 'wanted'; readonly job: Job; readonly now: Millis }
   /** Nobody wants it fetched any more. */
   | { readonly kind: 'unwanted'; readonly payload: PayloadId; readonly now: Millis }
-  | { readonly kind: 'fetched'; readonly payload: PayloadId; readonly tookMs: Millis; readonly now: Millis }
+  /** The download is over, and the song is being flushed to disk. `fetched` or `failed` follows. */
+  | { readonly kind: 'received'; readonly payload: PayloadId; readonly now: Millis }
+  | { readonly kind: 'fetched'; readonly payload: PayloadId; readonly now: Millis }
   /** `final`: another try would not help. `blameless`: nothing can be written here now, and the song is taken again as soon as somebody asks for it. */
-  | { readonly kind: 'failed'; readonly payload: PayloadId; readonly final: boolean; readonly blameless?: boolean; readonly tookMs: Millis; readonly now: Millis }
+  | { readonly kind: 'failed'; readonly payload: PayloadId; readonly final: boolean; readonly blameless?: boolean; readonly now: Millis }
   /** It was called off. */
   | { readonly kind: 'stopped'; readonly payload: PayloadId; readonly now: Millis }
   /** Whether music is being read for somebody. */
@@ -72,18 +74,27 @@ export class Copier {
   readonly #queue = new Map<PayloadId, Queued>();
   readonly #refused = new Map<PayloadId, Millis>();
   #fetching: Queued | undefined;
+  readonly #saving = new Map<PayloadId, Queued>();
   #calledOff = false;
   /** Since when music is read for somebody. */
   #playing: Millis | undefined;
-  #restUntil: Millis = 0;
 
   /** Everything that is to be fetched, with what is being fetched. */
   get jobs(): readonly Job[] {
-    return [...(this.#fetching ? [this.#fetching.job] : []), ...[...this.#queue.values()].map(({ job }) => job)];
+    return [...this.#saving.values(), ...(this.#fetching ? [this.#fetching] : []), ...this.#queue.values()].map(({ job }) => job);
   }
 
   has(payload: PayloadId): boolean {
-    return this.#fetching?.job.payload === payload || this.#queue.has(payload);
+    return this.isActive(payload) || this.#queue.has(payload);
+  }
+
+  /** Whether it is being downloaded or saved. */
+  isActive(payload: PayloadId): boolean {
+    return this.#fetching?.job.payload === payload || this.#saving.has(payload);
+  }
+
+  get isIdle(): boolean {
+    return !this.#fetching && this.#saving.size === 0;
   }
 
   /** Has music been read for somebody for so long that nothing is copied here for a while? */
@@ -119,12 +130,12 @@ export class Copier {
 
   /** Songs that are still taken for others, what somebody leaves with not counted. */
   get slots(): number {
-    return Math.max(0, COPIES_QUEUED_MAX - this.#count('copy'));
+    return Math.max(0, COPIES_QUEUED_MAX - this.count('copy'));
   }
 
   /** Are so many waiting already that no other is taken for now? */
   isFull(why: 'copy' | 'leaving'): boolean {
-    return this.#count(why) >= COPIES_QUEUED_MAX;
+    return this.count(why) >= COPIES_QUEUED_MAX;
   }
 
   step(input: CopierInput): CopierEffect[] {
@@ -138,13 +149,16 @@ export class Copier {
         this.#calledOff = true;
         return [{ kind: 'callOff' }];
       }
-      case 'unwanted':
+      case 'unwanted': {
         this.#queue.delete(input.payload);
+        const saving = this.#saving.get(input.payload);
+        if (saving) this.#saving.set(input.payload, { ...saving, unwanted: true });
         if (this.#fetching?.job.payload !== input.payload) return [];
         this.#fetching = { ...this.#fetching, unwanted: true };
         if (this.#calledOff) return [];
         this.#calledOff = true;
         return [{ kind: 'callOff' }];
+      }
       case 'playing':
         // others were asked for these meanwhile
         if (!input.playing && this.isBusy(now)) for (const { job } of [...this.#queue.values()]) if (isForOthers(job.why)) this.#queue.delete(job.payload);
@@ -152,8 +166,13 @@ export class Copier {
         if (!input.playing || !this.#fetching || this.#calledOff) return this.#next(now);
         this.#calledOff = true;
         return [{ kind: 'callOff' }];
+      case 'received': {
+        const received = this.#end(input.payload);
+        if (received) this.#saving.set(input.payload, received);
+        return this.#next(now);
+      }
       case 'fetched':
-        if (this.#end(input.payload)) this.#rest(input.tookMs, now);
+        this.#end(input.payload);
         return this.#next(now);
       case 'stopped': {
         const stopped = this.#end(input.payload);
@@ -168,7 +187,6 @@ export class Copier {
       case 'failed': {
         const failed = this.#end(input.payload);
         if (!failed || failed.unwanted) return this.#next(now);
-        this.#rest(input.tookMs, now);
         const failures = failed.failures + 1;
         if (failed.job.why === 'pin' || (!input.final && failures < TRIES)) {
           this.#queue.set(input.payload, { ...failed, failures, notBefore: now + Math.min(BACKOFF_MS_MAX, BACKOFF_MS * 2 ** (failures - 1)) });
@@ -190,33 +208,34 @@ export class Copier {
       if (known.failures > 0 && !isForOthers(job.why)) this.#queue.set(job.payload, { ...known, failures: 0, notBefore: now });
       return;
     }
-    if (this.#fetching?.job.payload === job.payload) {
-      const again = this.#fetching.unwanted;
-      if (again || WHYS.indexOf(job.why) < WHYS.indexOf(this.#fetching.job.why)) this.#fetching = { ...this.#fetching, job, unwanted: false, ...(again && { failures: 0 }) };
+    const active = this.#fetching?.job.payload === job.payload ? this.#fetching : this.#saving.get(job.payload);
+    if (active) {
+      if (!active.unwanted && WHYS.indexOf(job.why) >= WHYS.indexOf(active.job.why)) return;
+      const renewed = { ...active, job, unwanted: false, ...(active.unwanted && { failures: 0 }) };
+      if (active === this.#fetching) this.#fetching = renewed;
+      else this.#saving.set(job.payload, renewed);
       return;
     }
     if (isForOthers(job.why) && !this.takes(job.payload, job.why, now)) return;
-    if (job.why === 'heal' && this.#count('heal') >= HEALS_QUEUED_MAX) return;
+    if (job.why === 'heal' && this.count('heal') >= HEALS_QUEUED_MAX) return;
     this.#queue.delete(job.payload);
     this.#queue.set(job.payload, { job, failures: 0, notBefore: now, unwanted: false });
   }
 
-  #count(why: Why): number {
+  count(why: Why): number {
     let count = this.#fetching?.job.why === why ? 1 : 0;
     for (const { job } of this.#queue.values()) if (job.why === why) count += 1;
     return count;
   }
 
   #end(payload: PayloadId): Queued | undefined {
+    const saved = this.#saving.get(payload);
+    if (this.#saving.delete(payload)) return saved;
     const ended = this.#fetching;
     if (ended?.job.payload !== payload) return undefined;
     this.#fetching = undefined;
     this.#calledOff = false;
     return ended;
-  }
-
-  #rest(tookMs: Millis, now: Millis): void {
-    this.#restUntil = now + Math.min(REST_MS_MAX, tookMs);
   }
 
   #refuse(payload: PayloadId, now: Millis): void {
@@ -226,18 +245,15 @@ export class Copier {
   }
 
   #next(now: Millis): CopierEffect[] {
-    if (this.#fetching || this.#playing !== undefined || this.#queue.size === 0) return [];
+    if (this.#fetching || this.#saving.size >= SAVING_MAX || this.#playing !== undefined || this.#queue.size === 0) return [];
     let best: Queued | undefined;
     let dueAt = Number.POSITIVE_INFINITY;
     for (const queued of this.#queue.values()) {
       dueAt = Math.min(dueAt, queued.notBefore);
       if (queued.notBefore > now) continue;
-      if (!best || WHYS.indexOf(queued.job.why) < WHYS.indexOf(best.job.why)) best = queued;
+      if (!best || (queued.job.why !== best.job.why && WHYS.indexOf(queued.job.why) < WHYS.indexOf(best.job.why))) best = queued;
     }
-    // a person waits for what was pinned
-    const restUntil = best?.job.why === 'pin' ? now : this.#restUntil;
-    const at = Math.max(restUntil, best ? now : dueAt);
-    if (!best || at > now) return [{ kind: 'arm', timer: 'next', ms: at - now }];
+    if (!best) return [{ kind: 'arm', timer: 'next', ms: dueAt - now }];
     this.#queue.delete(best.job.payload);
     this.#fetching = best;
     return [{ kind: 'fetch', job: best.job }];

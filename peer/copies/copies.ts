@@ -31,6 +31,7 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { People } from '../user-data/user-data.ts';
+import { CopyAnnouncer } from './copy-announcer.ts';
 import { Copying } from './copying.ts';
 import { type DepartureOptions, type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
@@ -38,13 +39,14 @@ import { changesFavourites, type Favourites } from './favourites.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './lans.ts';
 import { Machines } from './machines.ts';
-import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, MORE_ROOM_METHOD, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
+import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, MORE_COPIES_METHOD, MORE_ROOM_METHOD, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { Mending } from './mending.ts';
 import { MissingCompanions } from './missing-companions.ts';
 import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
 import { Offline, type OfflineOptions } from './offline.ts';
 import { offsiteProgress } from './offsite.ts';
+import { readEncodings } from './read-encodings.ts';
 import { Retention } from './retention.ts';
 import { Space } from './space.ts';
 import type { Trash } from './trash.ts';
@@ -114,6 +116,7 @@ export class Copies {
   readonly retention: Retention;
   readonly #options: CopiesOptions;
   readonly #copying: Copying;
+  readonly #announcer: CopyAnnouncer;
   readonly #missingCompanions: MissingCompanions;
   readonly #mending: Mending;
   readonly #director: Director;
@@ -191,9 +194,11 @@ export class Copies {
       isFavourite: (song) => favourites().has(song),
       copiesOwn: () => fullCopy() === 'all',
       reachOf: this.#reachOf,
-      pausedMs: () => this.#offsiteLimit.pausedMs,
+      onIdle: () => this.#announcer.flush(),
       onGaveUp: ({ payload, song, why }, reason) => log('copy-failed', { song: song ?? payload, why, reason }),
     });
+    const isCopying = (payload: PayloadId): boolean => !this.#stopped && this.#copying.isActive(payload);
+    this.#announcer = new CopyAnnouncer({ ...options, isCopying });
     this.pins = new Pins({ self, store: options.pinStore, cache, catalog, sources, copying: this.#copying, keeping: this.keeping });
     this.#mending = new Mending({
       cache,
@@ -272,7 +277,7 @@ export class Copies {
       cache.listen({
         completed: (payload) => {
           this.keeping.cacheChanged(payload);
-          this.#mending.surround(payload);
+          if (!this.#copying.isActive(payload)) this.#mending.surround(payload);
         },
         edges: (payload) => {
           this.keeping.cacheChanged(payload);
@@ -303,6 +308,7 @@ export class Copies {
   async #stop(): Promise<void> {
     this.#stopped = true;
     for (const end of this.#endings) end();
+    this.#announcer.flush();
     this.machines.stop();
     this.#mending.stop();
     await Promise.all([this.offline.stop(), this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
@@ -313,6 +319,13 @@ export class Copies {
     return new Map<string, Handler>([
       [ROOM_METHOD, async (_params, { peer }) => ({ kind: 'value', value: encodeRoom(this.#roomFor(peer, await this.#missingFor(peer))) })],
       [COPY_METHOD, async (params, { peer }) => ({ kind: 'value', value: encodeRefused(await this.#take(parseCopyParams(params), peer)) })],
+      [
+        MORE_COPIES_METHOD,
+        async () => {
+          this.#director.low();
+          return { kind: 'value', value: null };
+        },
+      ],
       [
         MORE_ROOM_METHOD,
         async () => {
@@ -520,8 +533,9 @@ export class Copies {
     this.#admit(token, from);
     const unknown: number[] = [];
     const refused: number[] = [];
+    const encodings = await readEncodings(catalog, songs.map(({ song }) => song));
     for (const [place, { song: id, file: fileId }] of songs.entries()) {
-      const song = await catalog.encoding(id);
+      const song = encodings[place];
       const file = song?.files.find(({ description }) => description.file === fileId);
       if (song?.owners.includes(self)) continue;
       if (!song || !file) {
@@ -535,6 +549,11 @@ export class Copies {
       else if (!ownRegisters.leaving && this.#copying.isFull(why)) unknown.push(place);
       else refused.push(place);
     }
+    this.#copying.whenLow(() => {
+      if (from === self) this.#director.low();
+      // Releases before 0.4 don't know this request, and hand out more in their next round.
+      else this.#options.members.ask(from, MORE_COPIES_METHOD, []).catch(() => undefined);
+    });
     return { unknown, refused };
   }
 

@@ -14,11 +14,14 @@ import type { PayloadReader } from '../sharing/payload-reader.ts';
 import { Driver } from '../../lib/driver.ts';
 import type { Reach } from '../sharing/reach.ts';
 import type { Sources } from '../sharing/sources.ts';
-import { Copier, type CopierEffect, type CopierInput, type Job } from './copier.ts';
+import { Copier, type CopierEffect, type CopierInput, type Job, type Why } from './copier.ts';
 
 /** What was fetched is told as if it still were for so long: the register that says so may be on its way, and whoever sees neither
  *  would ask somebody else for the same. */
 const LATELY_MS: Millis = 10_000;
+
+/** A shorter queue means that there was little to hand out, so asking for more would be in vain. */
+const REFILLED_MIN = 16;
 
 /** Another try would not help. */
 const FINAL: ReadonlySet<string | undefined> = new Set(['NOT_FOUND', 'TOO_LARGE']);
@@ -27,7 +30,7 @@ export interface CopyingOptions {
   readonly self: PeerId;
   readonly clock: Clock;
   readonly background: Background;
-  readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'hold' | 'keepEdges' | 'roomFor' | 'takes'>;
+  readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'fits' | 'has' | 'hold' | 'keepEdges' | 'takes'>;
   readonly catalog: Pick<Catalog, 'encoding'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
   readonly payloads: Pick<PayloadReader, 'cacheOwn' | 'fill'>;
@@ -40,8 +43,8 @@ export interface CopyingOptions {
   readonly copiesOwn: () => boolean;
   /** The computers from which a song may be downloaded. */
   readonly reachOf: (song: Song, payload: PayloadId) => Reach;
-  /** The total time spent waiting for the rate limit, which earns no rest. */
-  readonly pausedMs: () => Millis;
+  /** Called when a download has ended and no other is under way. */
+  readonly onIdle: () => void;
   readonly onGaveUp: (job: Job, why: string) => void;
 }
 
@@ -49,7 +52,8 @@ export class Copying {
   readonly #options: CopyingOptions;
   readonly #driver: Driver<Copier, 'next', CopierInput, CopierEffect>;
   #stop = new AbortController();
-  #fetching: Promise<void> = Promise.resolve();
+  readonly #running = new Set<Promise<void>>();
+  #refill: { readonly why: Why; readonly atJobs: number; readonly ask: () => void } | undefined;
   #why = '';
   /** Of those that have failed and are tried again. */
   readonly #reasons = new Map<PayloadId, string>();
@@ -65,6 +69,25 @@ export class Copying {
 
   want(job: Job): void {
     this.#driver.feed({ kind: 'wanted', job });
+  }
+
+  /** Calls `ask` once, when half of the songs that are queued for others now have been copied. */
+  whenLow(ask: () => void): void {
+    const { state } = this.#driver;
+    const why = state.count('leaving') >= REFILLED_MIN ? 'leaving' : 'copy';
+    this.#refill = state.count(why) >= REFILLED_MIN ? { why, atJobs: state.count(why) / 2, ask } : undefined;
+  }
+
+  #refillIfLow(): void {
+    const refill = this.#refill;
+    if (!refill || this.#driver.state.count(refill.why) > refill.atJobs) return;
+    this.#refill = undefined;
+    refill.ask();
+  }
+
+  /** Whether it is being downloaded or saved. */
+  isActive(payload: PayloadId): boolean {
+    return this.#driver.state.isActive(payload);
   }
 
   unwant(payload: PayloadId): void {
@@ -92,7 +115,8 @@ export class Copying {
     for (const [payload, at] of this.#lately) if (at + LATELY_MS < now) this.#lately.delete(payload);
     // a pin may wait for its holder for ever, and is no copy until then
     const underWay = this.jobs.filter(({ payload, why }) => why !== 'pin' || !this.#driver.state.waits(payload));
-    return [...new Set([...underWay.map(({ payload }) => payload), ...this.#lately.keys()])];
+    // The latest come first, because an answer only has room for the start of this list.
+    return [...new Set([...underWay.map(({ payload }) => payload), ...[...this.#lately.keys()].reverse()])];
   }
 
   takes(payload: PayloadId, why: 'copy' | 'leaving'): boolean {
@@ -132,14 +156,19 @@ export class Copying {
   async stop(): Promise<void> {
     this.#driver.stop();
     this.#stop.abort();
-    await this.#fetching;
+    await Promise.all(this.#running);
   }
 
   #carryOut(effect: Exclude<CopierEffect, { readonly kind: 'arm' }>): void {
     switch (effect.kind) {
-      case 'fetch':
-        this.#fetching = this.#fetch(effect.job);
+      case 'fetch': {
+        const running = this.#fetch(effect.job).finally(() => {
+          this.#running.delete(running);
+          if (this.#driver.state.isIdle) this.#options.onIdle();
+        });
+        this.#running.add(running);
         return;
+      }
       case 'callOff':
         return this.#stop.abort();
       case 'gaveUp':
@@ -152,13 +181,12 @@ export class Copying {
     const { payload } = job;
     this.#stop = new AbortController();
     const { signal } = this.#stop;
-    const busyTime = (): Millis => clock.now() - this.#options.pausedMs();
-    const startedAt = busyTime();
     try {
       await this.#options.background.run('copies', () => this.#bring(job, signal), signal);
       this.#lately.set(payload, clock.now());
       this.#reasons.delete(payload);
-      this.#driver.feed({ kind: 'fetched', payload, tookMs: busyTime() - startedAt });
+      this.#driver.feed({ kind: 'fetched', payload });
+      this.#refillIfLow();
     } catch (error) {
       if (signal.aborted) return this.#driver.feed({ kind: 'stopped', payload });
       this.#why = messageOf(error);
@@ -169,7 +197,6 @@ export class Copying {
         payload,
         final: FINAL.has(codeOf(error)),
         blameless: codeOf(error) === 'DISK_FULL',
-        tookMs: busyTime() - startedAt,
       });
     }
   }
@@ -192,9 +219,9 @@ export class Copying {
     if (!holders.some(reaches)) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
     if (!cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
     const evict = job.why === 'pin' ? 'wanted' : isFavourite(song.id) ? 'ordinary' : 'trash';
-    if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor(evict, payload)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
+    if (!cache.has(payload) && job.why !== 'pin' && !cache.fits(sizeOf(description), evict, payload)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
     note(song);
-    const release = sources.want(song);
+    const release = sources.want(song, { lingers: false });
     // whole, it is not to go before it has what surrounds it
     const letGo = cache.hold(payload);
     try {
@@ -207,7 +234,9 @@ export class Copying {
       await companions.bring(description, signal, reach);
       const prefix = await edges.read(description, 'prefix', { signal, reach });
       const suffix = await edges.read(description, 'suffix', { signal, reach });
-      if (await cache.keepEdges(payload, description.file, { prefix, suffix })) return;
+      const saved = cache.keepEdges(payload, description.file, { prefix, suffix });
+      this.#driver.feed({ kind: 'received', payload });
+      if (await saved) return;
       if (cache.has(payload)) throw new PeerError('DISK_FULL', 'not enough space in the cache for its tags');
       throw new PeerError('SONG_UNAVAILABLE', 'the song was removed during the download');
     } finally {

@@ -112,6 +112,11 @@ export class Director {
     this.#driver.feed({ kind: 'changed' });
   }
 
+  /** A copier has asked for more songs. */
+  low(): void {
+    this.#driver.feed({ kind: 'low' });
+  }
+
   forgetRefusals(): void {
     this.#refused.clear();
   }

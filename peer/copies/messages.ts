@@ -7,6 +7,7 @@
 //                                                             space: [spare, for favourites, limit, free on disk], in bytes
 //                                                             alone: no other computer on its LAN stays
 //     more-room   []                                      null: the sender's cache has grown
+//     more-copies   []                                    null: the sender has copied half of what it was asked for
 //     copy   [term, coordinator, number, [[song, file], …]]   [[place, …], [place, …]]: of those in the list that are not known
 //                                                             yet or have no place in the queue, and of those that are not taken
 //
@@ -20,6 +21,7 @@ import { VECTOR_HASH_BYTES } from '../../lib/protocol/vector.ts';
 export const ROOM_METHOD = 'room';
 export const COPY_METHOD = 'copy';
 export const MORE_ROOM_METHOD = 'more-room';
+export const MORE_COPIES_METHOD = 'more-copies';
 
 /** Told by one machine: its copies, and what people pinned there. */
 export const JOBS_TOLD_MAX = 1_024;

@@ -26,7 +26,7 @@ interface Missing {
 
 export interface MissingCompanionsOptions {
   readonly background: Background;
-  readonly cache: Pick<ChunkCache, 'filesOf' | 'keepEdges' | 'roomFor'>;
+  readonly cache: Pick<ChunkCache, 'filesOf' | 'fits' | 'keepEdges'>;
   readonly edges: Pick<EdgeReader, 'read'>;
   readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
@@ -105,7 +105,7 @@ export class MissingCompanions {
   async #fetch({ song, file }: Missing): Promise<void> {
     const { sources } = this.#options;
     if (this.#lacks(file)) {
-      const letGo = sources.want(song);
+      const letGo = sources.want(song, { lingers: false });
       await this.#bring(file, this.#options.reachOf(song, file.payload)).finally(letGo);
     }
     // The album may have got another picture meanwhile.
@@ -117,7 +117,7 @@ export class MissingCompanions {
     const { cache, companions, edges } = this.#options;
     const { signal } = this.#stop;
     await companions.bring(file, signal, reach);
-    const hasRoom = cache.roomFor('free') >= SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes);
+    const hasRoom = cache.fits(SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes), 'free');
     if (!hasRoom || cache.filesOf(file.payload).includes(file.file)) return;
     const read = Promise.all([
       edges.read(file, 'prefix', { signal, reach }),

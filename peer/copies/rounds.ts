@@ -1,6 +1,6 @@
-// When the holder of the role `music` looks for songs that lack copies. A pure machine. A look goes through all songs, so it
-// waits until changes have come to rest, but not for long, and a large catalog is looked at more seldom: looking takes at most a
-// twentieth of the time. Nothing is looked at while nothing changes; but where something is left to do, there is a next time.
+// When the holder of the role `music` looks for songs that lack copies. A pure machine. It waits until changes have come
+// to rest, but not for long, and looking takes at most a twentieth of the time, unless a copier is about to run out of
+// songs. Nothing is looked at while nothing changes; but where something is left to do, there is a next time.
 import type { Millis } from '../../lib/time.ts';
 
 /** Changes come in bursts: a scan writes hundreds of songs in a row. */
@@ -25,6 +25,8 @@ export type RoundsInput =
   | { readonly kind: 'dropped'; readonly now: Millis }
   /** Songs, copies, machines or the setting are others than before. */
   | { readonly kind: 'changed'; readonly now: Millis }
+  /** A copier has asked for more songs. */
+  | { readonly kind: 'low'; readonly now: Millis }
   | { readonly kind: 'looked'; readonly tookMs: Millis; readonly left: Left; readonly now: Millis }
   | { readonly kind: 'expired'; readonly timer: 'look'; readonly now: Millis };
 
@@ -33,6 +35,8 @@ export type RoundsEffect = { readonly kind: 'look' } | { readonly kind: 'arm'; r
 export interface Rounds {
   held: boolean;
   looking: boolean;
+  /** Whether a copier has asked for more since the last look began. */
+  low: boolean;
   /** The first and the latest change that no look has seen. */
   changed: { readonly since: Millis; at: Millis } | undefined;
   /** When there is something left to do. */
@@ -42,7 +46,7 @@ export interface Rounds {
   restUntil: Millis;
 }
 
-export const createRounds = (): Rounds => ({ held: false, looking: false, changed: undefined, againAt: Number.POSITIVE_INFINITY, laterMs: LATER_MS, restUntil: 0 });
+export const createRounds = (): Rounds => ({ held: false, looking: false, low: false, changed: undefined, againAt: Number.POSITIVE_INFINITY, laterMs: LATER_MS, restUntil: 0 });
 
 export function step(state: Rounds, input: RoundsInput): RoundsEffect[] {
   const { now } = input;
@@ -54,6 +58,7 @@ export function step(state: Rounds, input: RoundsInput): RoundsEffect[] {
       return next(state, now);
     case 'dropped':
       state.held = false;
+      state.low = false;
       state.changed = undefined;
       state.againAt = Number.POSITIVE_INFINITY;
       return [];
@@ -62,6 +67,9 @@ export function step(state: Rounds, input: RoundsInput): RoundsEffect[] {
       state.laterMs = LATER_MS;
       if (state.changed) state.changed.at = now;
       else state.changed = { since: now, at: now };
+      return next(state, now);
+    case 'low':
+      state.low = state.held;
       return next(state, now);
     case 'looked':
       state.looking = false;
@@ -79,10 +87,11 @@ function next(state: Rounds, now: Millis): RoundsEffect[] {
   if (!state.held || state.looking) return [];
   const { changed } = state;
   const settledAt = changed ? Math.min(changed.at + QUIET_MS, changed.since + LATE_MS) : Number.POSITIVE_INFINITY;
-  const dueAt = Math.max(state.restUntil, Math.min(settledAt, state.againAt));
+  const dueAt = state.low ? now : Math.max(state.restUntil, Math.min(settledAt, state.againAt));
   if (dueAt === Number.POSITIVE_INFINITY) return [];
   if (dueAt > now) return [{ kind: 'arm', timer: 'look', ms: dueAt - now }];
   state.looking = true;
+  state.low = false;
   state.changed = undefined;
   state.againAt = Number.POSITIVE_INFINITY;
   return [{ kind: 'look' }];

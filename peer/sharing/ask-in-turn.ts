@@ -13,6 +13,8 @@ export const PROVIDERS_WAIT_MS: Millis = 5_000;
 export const STALL_MS: Millis = 30_000;
 export const LOOK_MS: Millis = 20;
 const RETRY_MS: Millis = 250;
+/** A shared reason for aborting, because the default one captures a stack trace each time. */
+export const NO_LONGER_NEEDED = new PeerError('CANCELLED', 'the request is no longer needed');
 
 export interface InTurn<T> {
   /** Machines that can be asked now. */
@@ -28,8 +30,8 @@ export interface InTurn<T> {
 /** @throws PeerError SONG_UNAVAILABLE when nobody gives it, CANCELLED when `signal` aborts */
 export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS, signal }: InTurn<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const over = new AbortController();
-    const stop = AbortSignal.any([signal, over.signal]);
+    let isOver = false;
+    const requests = new Set<AbortController>();
     const restsUntil = new Map<PeerId, Millis>();
     let running = 0;
     let runningNearby = 0;
@@ -42,29 +44,32 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
     const end = (settle: () => void): void => {
       callOff();
       signal.removeEventListener('abort', cancel);
-      over.abort();
+      isOver = true;
+      for (const request of requests) request.abort(NO_LONGER_NEEDED);
       settle();
     };
     const cancel = (): void => end(() => reject(new PeerError('CANCELLED', 'the request is no longer needed')));
     const begin = async (link: ChunkLink): Promise<void> => {
       // Calls off what is left of a request when one part of it has failed.
-      const failed = new AbortController();
+      const request = new AbortController();
+      requests.add(request);
       running += 1;
       if (!link.distant) runningNearby += 1;
       heardAt = askedAt = clock.now();
       restsUntil.set(link.peer, Number.POSITIVE_INFINITY);
       try {
-        const answer = await ask(link, AbortSignal.any([stop, failed.signal]), () => (heardAt = partAt = clock.now()));
-        if (answer !== undefined && !over.signal.aborted) return end(() => resolve(answer));
+        const answer = await ask(link, request.signal, () => (heardAt = partAt = clock.now()));
+        if (answer !== undefined && !isOver) return end(() => resolve(answer));
       } catch (error) {
         cause = error;
         if (!isFinal(codeOf(error))) restsUntil.set(link.peer, clock.now() + RETRY_MS);
       } finally {
         running -= 1;
         if (!link.distant) runningNearby -= 1;
-        failed.abort();
+        requests.delete(request);
+        request.abort(NO_LONGER_NEEDED);
       }
-      if (!stop.aborted) look();
+      if (!isOver) look();
     };
     const look = (): void => {
       callOff();

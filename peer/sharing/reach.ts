@@ -27,8 +27,6 @@ export class RateLimit {
   /** Bytes received ahead of the limit. Idle time earns no credit, so no burst follows it. */
   #aheadBytes = 0;
   #updatedAt: Millis = 0;
-  /** The total time spent in pauses. */
-  pausedMs: Millis = 0;
 
   constructor(clock: Pick<Clock, 'now'>, bytesPerSecond: () => number) {
     this.#clock = clock;
@@ -69,9 +67,7 @@ export class RateLimit {
   }
 
   async #pause(signal: AbortSignal | undefined): Promise<void> {
-    const startedAt = this.#clock.now();
     while (this.waitMs > 0 && !signal?.aborted)
       await sleep(Math.min(RECHECK_MS, this.waitMs), undefined, { signal }).catch(() => undefined);
-    this.pausedMs += this.#clock.now() - startedAt;
   }
 }

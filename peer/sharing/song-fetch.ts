@@ -9,7 +9,7 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkLink } from '../transport/paths.ts';
-import { askInTurn, LOOK_MS, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
+import { askInTurn, LOOK_MS, NO_LONGER_NEEDED, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
 import { DISTANT_PATIENCE, type Provider } from './provider.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
 import {
@@ -28,7 +28,7 @@ const REFUSAL_MS: Millis = 1_000;
 const FINAL_REFUSAL_MS: Millis = 10_000;
 /** The most chunks in flight to the cache, for a listener and for a copy. */
 const FILL_AT_ONCE = 48;
-const COPY_AT_ONCE = 4;
+const COPY_AT_ONCE = 8;
 /** A chunk that only the cache needs waits this many times longer before a second provider is asked. */
 const FILL_PATIENCE = 4;
 
@@ -203,7 +203,7 @@ export class SongFetch {
   }
 
   close(): void {
-    this.#over.abort();
+    this.#over.abort(NO_LONGER_NEEDED);
     this.#stopWatching();
     this.#cancelTimer?.();
     this.#endFills(false);
@@ -409,7 +409,8 @@ export class SongFetch {
       });
       arrived = bytes.byteLength;
       const manifest = await this.#manifest;
-      if (arrived === chunkLength(payloadBytes, index) && isChunk(manifest, index, bytes)) this.#arrived(wanted, bytes);
+      if (arrived === chunkLength(payloadBytes, index) && isChunk(manifest, index, bytes))
+        this.#arrived(wanted, bytes, request);
       else {
         wanted.refusals.set(peer, Number.POSITIVE_INFINITY);
         provider.distrust(this.#now);
@@ -427,12 +428,12 @@ export class SongFetch {
     this.#pump();
   }
 
-  #arrived(wanted: Wanted, bytes: Uint8Array): void {
+  #arrived(wanted: Wanted, bytes: Uint8Array, answered: Request): void {
     if (wanted.bytes !== undefined || this.#wanted.get(wanted.index) !== wanted) return;
     wanted.bytes = bytes;
     this.#hasBegun = true;
     this.#progressAt = this.#now;
-    for (const { stop } of wanted.requests) stop.abort();
+    for (const request of wanted.requests) if (request !== answered) request.stop.abort();
     for (const { resolve } of wanted.waiting.splice(0)) resolve(bytes);
     if (this.#cached === true) void this.#keep(wanted.index, bytes);
     else if (wanted.readers === 0) this.#wanted.delete(wanted.index);

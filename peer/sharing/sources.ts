@@ -73,7 +73,7 @@ export class Sources implements Providers {
   }
 
   /** Follows what the catalog says of a song's holders, until the returned function is called. @param song as it was read, perhaps a while ago */
-  want(song: Song): () => void {
+  want(song: Song, { lingers = true } = {}): () => void {
     const wanted = this.#wanted.get(song.id) ?? { users: 0, song, holders: holdersIn(song), read: 0 };
     wanted.users += 1;
     if (wanted.users === 1) {
@@ -85,7 +85,7 @@ export class Sources implements Providers {
       wanted.users -= 1;
       if (wanted.users === 0) this.#wanted.delete(song.id);
     };
-    return () => void setTimeout(letGo, LINGER_MS).unref();
+    return lingers ? () => void setTimeout(letGo, LINGER_MS).unref() : letGo;
   }
 
   /** Names the holders of a file that the catalog may no longer list, until the returned function is called. */

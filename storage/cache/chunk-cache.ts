@@ -1,8 +1,9 @@
 // Other people's music that passed through here, kept so that it need not be fetched twice and can be served on.
 //
 // A song reserves the space of all its chunks when it begins, and whole songs go to make room. Every chunk is checked by its hash when
-// it is read. A wrong one counts as missing, is fetched again and written in its place; nothing else is repaired, and nothing is
-// synced. The cache is only a help: when its disk is full or broken, music plays on without it.
+// it is read. A wrong one counts as missing, is fetched again and written in its place; nothing else is repaired. A song is
+// flushed to disk when it gets its edges, because it counts as a copy from then on.
+// The cache is only a help: when its disk is full or broken, music plays on without it.
 import * as nodeFileSystem from 'node:fs/promises';
 import { LRUCache } from 'lru-cache';
 import { chunkLength, HASH_BYTES, isChunk, payloadIdOf, sha256 } from '../../lib/music/content.ts';
@@ -182,6 +183,13 @@ export class ChunkCache {
     return this.takes ? this.#songs.roomBytes(evict, incoming) : 0;
   }
 
+  /** Whether `roomFor` has this many bytes. It judges no song while there is unused space. */
+  fits(bytes: number, evict: Evictable, incoming?: PayloadId): boolean {
+    if (this.takes && this.#songs.roomBytes(evict, incoming, bytes) >= bytes) return true;
+    void this.#disk.refresh();
+    return false;
+  }
+
   /** Songs go until there is room for `song`. @returns what to wait for before the bytes are written; null where too few may go */
   #reserve(song: CacheEntry, bytes: number, evict = song.evict): Promise<unknown> | null {
     const victims = this.#songs.victimsFor(song, bytes, evict);
@@ -277,7 +285,7 @@ export class ChunkCache {
     if (manifest === null || chunk === null || isChunk(manifest, index, chunk)) return chunk;
     if (!this.#songs.holds(song) || !song.has(index)) return null;
     const wasComplete = song.complete;
-    song.remove(index);
+    this.#songs.update(song, () => song.remove(index));
     this.#tell('damaged', payload, index);
     if (wasComplete) this.#tell('lost', payload);
     // Otherwise the copy would count as whole again after a crash.
@@ -319,7 +327,13 @@ export class ChunkCache {
   async #write(song: CacheEntry, index: number, bytes: Uint8Array): Promise<boolean> {
     await this.#files.write(song, song.positionOf(index), bytes);
     if (!this.#songs.holds(song) || song.has(index)) return this.#songs.holds(song);
-    song.add(index);
+    this.#songs.update(song, () => song.add(index));
+    if (song.complete && song.edges.size > 0) {
+      // A repaired copy counts again as soon as it is reported.
+      await song.inTurn(() => this.#files.flush(song));
+      if (this.#songs.holds(song) && song.complete) this.#tell('completed', song.payload);
+      return true;
+    }
     if (song.complete) this.#tell('completed', song.payload);
     if (song.complete || index % CHUNKS_PER_HEADER === 0) await song.inTurn(() => this.#files.writeHeader(song));
     return true;
@@ -346,11 +360,12 @@ export class ChunkCache {
         await removed;
         if (song.edges.has(file) || !this.#songs.holds(song)) return this.#songs.holds(song);
         await this.#files.writeEdges(song, file, header, edges);
+        await this.#files.flush(song, file);
       } finally {
         this.#songs.edgesBytes -= bytes;
       }
       // a removal that waits for this removes them too
-      song.edges.set(file, header);
+      this.#songs.update(song, () => song.edges.set(file, header));
       if (!this.#songs.holds(song)) return false;
       this.#songsOfFiles.set(file, song);
       this.#tell('edges', payload);
@@ -382,7 +397,7 @@ export class ChunkCache {
       if (isShortage(error)) return null;
       isReadable = false;
     }
-    if (!this.#songs.holds(song) || !song.edges.delete(file)) return null;
+    if (!this.#songs.holds(song) || !this.#songs.update(song, () => song.edges.delete(file))) return null;
     this.#songsOfFiles.delete(file);
     if (isReadable) void this.#removal(song, () => this.#files.remove(edgesName(payload, file)));
     this.#tell('damaged', payload, 'edges');
@@ -459,7 +474,7 @@ export class ChunkCache {
   async #remove(song: CacheEntry, { unlink = true }: { readonly unlink?: boolean } = {}): Promise<void> {
     const { payload } = song;
     if (!this.#songs.holds(song)) return;
-    this.#songs.all.delete(payload);
+    this.#songs.remove(song);
     for (const file of song.edges.keys()) this.#songsOfFiles.delete(file);
     if (unlink) this.#disk.leftBytes += song.bytes;
     const removal = this.#removal(song, async () => {

@@ -8,7 +8,7 @@
 //     ..  manifest
 //     ..  at the next multiple of 4 KiB: the chunks, each at its place; the file is sparse
 //
-// Nothing here is synced, so the bitmap is only a hint: every chunk is checked by its hash when it is read.
+// Only complete copies are synced, so the bitmap is only a hint: every chunk is checked by its hash when it is read.
 import type { FileHandle } from 'node:fs/promises';
 import { bitmapBytes, chunkCount, hasBit, HASH_BYTES, sha256 } from '../../lib/music/content.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
@@ -22,6 +22,8 @@ const MAGIC = Buffer.from('SPchunk1', 'latin1');
 const SUM_AT = 16;
 const LAST_USED_AT = 24;
 const BITMAP_AT = 32;
+/** One read of this size includes the bitmap of a song of up to 250 MB. */
+const HEAD_BYTES = 512;
 
 /** Cached songs are evicted in this order: those with enough copies elsewhere, deleted ones that have another copy or
  *  encoding, other deleted ones, spare copies of songs that nobody has liked or played, and the other spare copies. */
@@ -41,7 +43,8 @@ export class CacheEntry {
   isSaved = true;
   lastUsed: WallClock;
   #held = 0;
-  readonly #queue = new SerialQueue();
+  /** Exists only while there is work, to keep a large cache small in memory. */
+  #queue: SerialQueue | undefined;
 
   constructor(payload: PayloadId, payloadBytes: number, lastUsed: WallClock) {
     this.payload = payload;
@@ -91,7 +94,13 @@ export class CacheEntry {
 
   /** Work on the files of one song, one after the other: its beginning, headers, edges, and its end. Chunks need no turn. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
-    return this.#queue.run(work);
+    const queue = (this.#queue ??= new SerialQueue());
+    const result = queue.run(work);
+    const last = queue.settled();
+    void last.then(() => {
+      if (queue.settled() === last) this.#queue = undefined;
+    });
+    return result;
   }
 
   get manifestAt(): number {
@@ -116,7 +125,7 @@ export class CacheEntry {
 
 /** @returns null where the file does not hold that payload @throws as reading does */
 export async function readEntry(payload: PayloadId, handle: FileHandle): Promise<CacheEntry | null> {
-  const head = await readAt(handle, 0, BITMAP_AT);
+  const head = await readAt(handle, 0, HEAD_BYTES);
   if (head.byteLength < BITMAP_AT || !head.subarray(0, MAGIC.byteLength).equals(MAGIC)) return null;
   if (!checksum(payload, head).equals(head.subarray(SUM_AT, LAST_USED_AT))) return null;
   const payloadBytes = Number(head.readBigUInt64BE(MAGIC.byteLength));
@@ -124,7 +133,7 @@ export async function readEntry(payload: PayloadId, handle: FileHandle): Promise
   if (chunks < 1 || chunks * HASH_BYTES > MANIFEST_BYTES_MAX) return null;
   const lastUsed = head.readDoubleBE(LAST_USED_AT);
   const entry = new CacheEntry(payload, payloadBytes, Number.isFinite(lastUsed) ? lastUsed : 0);
-  const bitmap = await readAt(handle, BITMAP_AT, entry.bitmap.byteLength);
+  const bitmap = entry.manifestAt <= HEAD_BYTES ? head.subarray(BITMAP_AT) : await readAt(handle, BITMAP_AT, entry.bitmap.byteLength);
   for (let index = 0; index < chunks; index++) if (hasBit(bitmap, index)) entry.add(index);
   entry.isSaved = true;
   return entry;

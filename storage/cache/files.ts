@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { sha256 } from '../../lib/music/content.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+import { syncFolder } from '../database.ts';
 import { EdgePieces } from '../edge-pieces.ts';
 import type { Edge } from '../local-files.ts';
 import { type OpenFiles, readAt, writeAt } from '../open-files.ts';
@@ -11,11 +13,21 @@ import { type Edges, type EdgesHeader, encodeEdgesHeader, placeOf } from './edge
 import type { CacheEntry } from './entry.ts';
 import { type CacheFileSystem, chunksName, edgesName } from './folder.ts';
 
+/** Some network and FUSE file systems can't sync at all. */
+const sync = (handle: FileHandle): Promise<void> =>
+  handle.datasync().catch((error: unknown) => {
+    if (!['EINVAL', 'ENOSYS', 'ENOTSUP'].includes(codeOf(error) ?? '')) throw error;
+  });
+
 export class CacheFiles {
   readonly #folder: string;
   readonly #fs: CacheFileSystem;
   readonly #files: OpenFiles;
   readonly #pieces = new EdgePieces();
+  /** One at a time, so that a slow disk doesn't occupy the threads that playback reads with. */
+  readonly #flushes = new SerialQueue();
+  /** A flush of the folder that hasn't started yet, and so covers every file that exists now. */
+  #folderFlush: Promise<void> | undefined;
 
   constructor(folder: string, { fs, files }: { readonly fs: CacheFileSystem; readonly files: OpenFiles }) {
     this.#folder = folder;
@@ -25,14 +37,33 @@ export class CacheFiles {
 
   /** @throws EEXIST where a file lies that could not be read at the start: it may be a last copy */
   async create(song: CacheEntry, manifest: Uint8Array): Promise<void> {
-    await this.#fs.mkdir(this.#folder, { recursive: true });
-    const handle = await this.#fs.open(join(this.#folder, chunksName(song.payload)), 'wx');
-    try {
-      await writeAt(handle, song.manifestAt, manifest);
-      await writeAt(handle, 0, song.header());
-    } finally {
-      await handle.close();
-    }
+    const name = chunksName(song.payload);
+    const path = this.pathOf(name);
+    const open = (): Promise<FileHandle> =>
+      this.#fs.open(path, 'wx+').catch(async (error: unknown) => {
+        if (codeOf(error) !== 'ENOENT') throw error;
+        await this.#fs.mkdir(this.#folder, { recursive: true });
+        return this.#fs.open(path, 'wx+');
+      });
+    // A handle of an earlier file with this name must not be reused.
+    await this.close(name);
+    await this.#files.use(path, open, (handle) => writeAt(handle, 0, Buffer.concat([song.header(), manifest])));
+  }
+
+  /** Makes a song's audio, and the edges of `file`, survive a power cut. */
+  async flush(song: CacheEntry, file?: FileId): Promise<void> {
+    if (!song.isSaved) await this.writeHeader(song);
+    await this.#flushes.run(async () => {
+      await this.#use(song.payload, sync);
+      if (!file) return;
+      const edges = await this.#fs.open(this.pathOf(edgesName(song.payload, file)), 'r+');
+      await sync(edges).finally(() => edges.close());
+    });
+    await (this.#folderFlush ??= this.#flushes.run(async () => {
+      this.#folderFlush = undefined;
+      // Some systems can neither open nor sync a folder, and don't need to.
+      await syncFolder(this.#folder).catch(() => undefined);
+    }));
   }
 
   /** @returns fewer bytes where the file ends, none where a sector is broken */
@@ -61,7 +92,7 @@ export class CacheFiles {
   async writeEdges({ payload }: CacheEntry, file: FileId, header: EdgesHeader, { prefix, suffix }: Edges): Promise<void> {
     const name = edgesName(payload, file);
     try {
-      await this.#fs.writeFile(join(this.#folder, name), [encodeEdgesHeader(header), prefix, suffix]);
+      await this.#fs.writeFile(join(this.#folder, name), Buffer.concat([encodeEdgesHeader(header), prefix, suffix]));
     } catch (error) {
       await this.remove(name);
       throw error;

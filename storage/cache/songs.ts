@@ -17,7 +17,10 @@ export interface Extras {
 
 export class CachedSongs {
   /** Least recently used first. */
-  readonly all = new Map<PayloadId, CacheEntry>();
+  readonly #all = new Map<PayloadId, CacheEntry>();
+  readonly all: ReadonlyMap<PayloadId, CacheEntry> = this.#all;
+  #songBytes = 0;
+  #unwrittenBytes = 0;
   judge: EvictionClassifier;
   /** Reserved for edges that are being written. */
   edgesBytes = 0;
@@ -49,10 +52,29 @@ export class CachedSongs {
     return this.all.get(song.payload) === song;
   }
 
-  /** Marks a song as the most recently used. */
+  /** Marks a song as the most recently used, and adds it if it is new. */
   touch(song: CacheEntry): void {
-    this.all.delete(song.payload);
-    this.all.set(song.payload, song);
+    if (!this.#all.delete(song.payload)) this.#count(song, 1);
+    this.#all.set(song.payload, song);
+  }
+
+  remove(song: CacheEntry): void {
+    this.#all.delete(song.payload);
+    this.#count(song, -1);
+  }
+
+  /** Every change to a song's chunks or edges has to go through here, which keeps the totals right. */
+  update<T>(song: CacheEntry, change: () => T): T {
+    if (!this.holds(song)) return change();
+    this.#count(song, -1);
+    const result = change();
+    this.#count(song, 1);
+    return result;
+  }
+
+  #count(song: CacheEntry, sign: 1 | -1): void {
+    this.#songBytes += sign * song.bytes;
+    this.#unwrittenBytes += sign * song.unwrittenBytes;
   }
 
   /** Protects a song from eviction. @returns a function that releases it */
@@ -64,24 +86,22 @@ export class CachedSongs {
 
   /** The total disk space reserved. */
   get bytes(): number {
-    let bytes = this.edgesBytes + this.companionBytes + this.extraBytes;
-    for (const song of this.all.values()) bytes += song.bytes;
-    return bytes;
+    return this.#songBytes + this.edgesBytes + this.companionBytes + this.extraBytes;
   }
 
   /** Bytes that are reserved but not yet written, which the file system still counts as free. */
   get unwrittenBytes(): number {
-    let bytes = 0;
-    for (const song of this.all.values()) bytes += song.unwrittenBytes;
-    return bytes;
+    return this.#unwrittenBytes;
   }
 
-  /** The space that would be available after evicting songs up to this class. */
-  roomBytes(evict: Evictable, incoming?: PayloadId): number {
-    return Math.max(
-      0,
-      this.#candidates(evict, incoming).reduce((sum, { bytes }) => sum + bytes, this.leftBytes),
-    );
+  /** The space that would be available after evicting songs up to this class. Counting stops at `enoughBytes`. */
+  roomBytes(evict: Evictable, incoming?: PayloadId, enoughBytes = Infinity): number {
+    let bytes = this.leftBytes;
+    for (const song of bytes < enoughBytes ? this.#candidates(evict, incoming) : []) {
+      bytes += song.bytes;
+      if (bytes >= enoughBytes) break;
+    }
+    return Math.max(0, bytes);
   }
 
   /** The space that would be available after evicting all extras. Negative if the cache is over its limit. */
@@ -119,21 +139,25 @@ export class CachedSongs {
   ): { readonly victims: CacheEntry[]; readonly missing: number } {
     const victims: CacheEntry[] = [];
     for (const candidate of missing > 0 ? this.#candidates(evict, except?.payload) : []) {
-      if (missing <= 0) break;
       if (candidate === except) continue;
       victims.push(candidate);
       missing -= candidate.bytes;
+      if (missing <= 0) break;
     }
     return { victims, missing };
   }
 
   /** The evictable songs, in eviction order. */
-  #candidates(evict: Evictable, incoming?: PayloadId): CacheEntry[] {
+  *#candidates(evict: Evictable, incoming?: PayloadId): Generator<CacheEntry> {
     const held = new Set(this.#held.values());
     const classes = EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
     const songs = new Map<ReturnType<EvictionClassifier>, CacheEntry[]>(classes.map((name) => [name, []]));
-    for (const song of this.all.values())
-      if (!held.has(song.payload)) songs.get(this.judge(song.payload, incoming))?.push(song);
-    return [...songs.values()].flat();
+    for (const song of this.all.values()) {
+      if (held.has(song.payload)) continue;
+      const worth = this.judge(song.payload, incoming);
+      if (worth === EVICTION_ORDER[0]) yield song;
+      else songs.get(worth)?.push(song);
+    }
+    for (const some of songs.values()) yield* some;
   }
 }

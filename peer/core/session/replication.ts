@@ -1,5 +1,4 @@
 // Connects the replica to the network, and keeps this computer's own registers in line with its disk.
-import type { PayloadId } from '../../../lib/ids.ts';
 import { headOf } from '../../../lib/protocol/vector.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Copies } from '../../copies/copies.ts';
@@ -24,10 +23,6 @@ export function openOwnRegisters(
       (await later().catalog.encoding(song))?.copiers.some((peer) => peer !== self) === true,
     onError: trouble('cannot write the catalog'),
   });
-  const announceCopy = (payload: PayloadId): void => {
-    if (chunks.complete(payload)) ownRegisters.cached(payload, chunks.filesOf(payload));
-  };
-  chunks.listen({ completed: announceCopy, edges: announceCopy, lost: (payload) => ownRegisters.evicted(payload) });
   shutdown.add(() => ownRegisters.settled());
   return ownRegisters;
 }

@@ -118,7 +118,6 @@ async function machine(
     hasCopyElsewhere: async () => false,
     onError: (error) => t.fail(String(error)),
   });
-  cache.listen({ completed: (payload) => ownRegisters.cached(payload, cache.filesOf(payload)), edges: (payload) => cache.complete(payload) && ownRegisters.cached(payload, cache.filesOf(payload)), lost: (payload) => ownRegisters.evicted(payload) });
   const made = new Map(knowing.map((one) => [one.song.payload, one]));
   const retagged = new Map<FileId, Made>();
   let greatest = TOKEN;

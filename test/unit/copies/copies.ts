@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import t from 'tap';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { COPIES_MAX, COPIES_QUEUED_MAX, HEALS_QUEUED_MAX, PLACED_SONGS_MAX, PLACED_TARGETS_MAX, SERVICE_MESSAGE_BYTES_MAX } from '../../../lib/limits.ts';
-import { BACKOFF_MS, BACKOFF_MS_MAX, BUSY_MS, Copier, type CopierEffect, type CopierInput, type Job, REFUSED_MS, REST_MS_MAX, TRIES } from '../../../peer/copies/copier.ts';
+import { BACKOFF_MS, BACKOFF_MS_MAX, BUSY_MS, Copier, type CopierEffect, type CopierInput, type Job, REFUSED_MS, SAVING_MAX, TRIES } from '../../../peer/copies/copier.ts';
 import { keptWithout, worthOf } from '../../../peer/copies/judge.ts';
 import { Mending } from '../../../peer/copies/mending.ts';
 import { compareLacking, type Lacking, pageOf, place, type Target } from '../../../peer/copies/placement.ts';
@@ -350,8 +350,8 @@ class CopierWorld {
     return (this.fetched.at(-1) as Job).payload;
   }
 
-  done(tookMs = 0): void {
-    this.feed({ kind: 'fetched', payload: this.fetching, tookMs });
+  done(): void {
+    this.feed({ kind: 'fetched', payload: this.fetching });
   }
 }
 
@@ -367,23 +367,20 @@ t.test('pins come before own copies that are broken, and these before copies for
   t.same(world.fetched, [first, pin, heal, copy]);
 });
 
-t.test('as much rest follows a song as it took, but not before a pin', async (t) => {
+t.test('the next song starts while earlier ones are saved, unless the disk falls behind', async (t) => {
   const world = new CopierWorld();
-  const [one, two, pin] = [job(), job(), job('pin')];
-  world.want(one, two);
-  world.now += 4_000;
-  world.done(4_000);
-  world.run(3_999);
-  t.same(world.fetched, [one]);
-  world.run(1);
-  t.same(world.fetched, [one, two]);
-  world.done(3_600_000);
-  world.want(pin);
-  t.same(world.fetched, [one, two, pin]);
-  world.done(3_600_000);
-  world.want(job());
-  world.run(REST_MS_MAX);
-  t.equal(world.fetched.length, 4, 'and not for ever');
+  const jobs = Array.from({ length: SAVING_MAX + 2 }, () => job());
+  const [first, second] = jobs as [Job, Job];
+  world.want(...jobs);
+  for (let i = 0; i < SAVING_MAX; i++) world.feed({ kind: 'received', payload: world.fetching });
+  world.want(first);
+  t.strictSame([world.fetched, world.copier.jobs], [jobs.slice(0, SAVING_MAX), jobs]);
+  world.feed({ kind: 'failed', payload: first.payload, final: false });
+  t.equal(world.fetched.length, SAVING_MAX + 1);
+  t.ok(world.copier.waits(first.payload), 'a song that could not be saved is tried again');
+  world.feed({ kind: 'unwanted', payload: second.payload });
+  world.feed({ kind: 'failed', payload: second.payload, final: false });
+  t.strictSame([world.copier.has(second.payload), world.calledOff], [false, 0], 'unless it is unwanted');
 });
 
 t.test('nothing is fetched while music is read for somebody; what was called off goes on afterwards and has not failed', async (t) => {
@@ -431,7 +428,7 @@ t.test('what fails is tried again ever later, given up in the end, and not taken
   for (let i = 0; i < TRIES; i++) {
     times.push(world.now);
     t.equal(world.fetched.length, i + 1);
-    world.feed({ kind: 'failed', payload: bad.payload, final: false, tookMs: 0 });
+    world.feed({ kind: 'failed', payload: bad.payload, final: false });
     world.run(BACKOFF_MS * 2 ** i);
   }
   t.same(times.slice(1).map((at, i) => at - (times[i] as number)), [BACKOFF_MS, 2 * BACKOFF_MS, 4 * BACKOFF_MS]);
@@ -443,7 +440,7 @@ t.test('what fails is tried again ever later, given up in the end, and not taken
   t.ok(world.copier.takes(bad.payload, 'copy', world.now));
   const heal = job('heal');
   world.want(heal);
-  world.feed({ kind: 'failed', payload: heal.payload, final: true, tookMs: 0 });
+  world.feed({ kind: 'failed', payload: heal.payload, final: true });
   t.same(world.gaveUp, [bad, heal], 'one that can never succeed at once');
   world.want(heal);
   t.equal(world.fetching, heal.payload, 'but it may be wanted again');
@@ -457,15 +454,15 @@ t.test('a pin is never given up, tried again ever later up to a bound, and at on
   for (let i = 0; i < 12; i++) {
     times.push(world.now);
     t.equal(world.fetched.length, i + 1);
-    world.feed({ kind: 'failed', payload: pin.payload, final: i === 3, tookMs: 0 });
+    world.feed({ kind: 'failed', payload: pin.payload, final: i === 3 });
     t.ok(world.copier.waits(pin.payload));
     world.run(BACKOFF_MS_MAX);
   }
   t.same(world.gaveUp, []);
   t.equal((times[11] as number) - (times[10] as number), BACKOFF_MS_MAX);
-  world.feed({ kind: 'failed', payload: pin.payload, final: false, tookMs: 0 });
+  world.feed({ kind: 'failed', payload: pin.payload, final: false });
   t.equal(world.fetched.length, 13);
-  world.feed({ kind: 'failed', payload: pin.payload, final: false, tookMs: 0 });
+  world.feed({ kind: 'failed', payload: pin.payload, final: false });
   world.want(pin);
   t.equal(world.fetched.length, 14);
   t.notOk(world.copier.waits(pin.payload));
@@ -502,7 +499,7 @@ t.test('what is unwanted while music has called it off is not fetched again', as
   t.same([world.fetched, world.copier.jobs], [[pin], []]);
   world.want(pin);
   world.feed({ kind: 'unwanted', payload: pin.payload });
-  world.feed({ kind: 'failed', payload: pin.payload, final: false, tookMs: 0 });
+  world.feed({ kind: 'failed', payload: pin.payload, final: false });
   world.run(BACKOFF_MS_MAX);
   t.same([world.fetched, world.copier.jobs], [[pin, pin], []], 'nor when it fails as it is called off');
 });
@@ -511,7 +508,7 @@ t.test('while one fails others are fetched', async (t) => {
   const world = new CopierWorld();
   const [bad, good] = [job(), job()];
   world.want(bad, good);
-  world.feed({ kind: 'failed', payload: bad.payload, final: false, tookMs: 0 });
+  world.feed({ kind: 'failed', payload: bad.payload, final: false });
   world.run(1);
   t.equal(world.fetching, good.payload);
 });
@@ -552,7 +549,7 @@ t.test('where nothing can be written a song is given up, and taken again at once
   const one = job();
   world.want(one);
   for (let i = 0; i < TRIES; i++) {
-    world.feed({ kind: 'failed', payload: one.payload, final: false, blameless: true, tookMs: 0 });
+    world.feed({ kind: 'failed', payload: one.payload, final: false, blameless: true });
     world.run(BACKOFF_MS * 2 ** i);
   }
   t.same(world.gaveUp, [one]);

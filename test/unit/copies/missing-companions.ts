@@ -39,7 +39,11 @@ function world(t: Test) {
     missing: new MissingCompanions({
       background: unrestricted,
       reachOf: () => ANYWHERE,
-      cache: { filesOf: (payload) => copied.get(payload) ?? [], keepEdges: async () => true, roomFor: () => 0 },
+      cache: {
+        filesOf: (payload) => copied.get(payload) ?? [],
+        keepEdges: async () => true,
+        fits: (bytes) => bytes <= 0,
+      },
       edges: { read: async () => new Uint8Array() },
       companions: {
         bring: async (file) => {

@@ -77,7 +77,7 @@ t.test('a pin interrupts the backup, which resumes afterwards', async (t) => {
   copier.step({ kind: 'wanted', job: slow, now });
   t.same(copier.step({ kind: 'wanted', job: pin, now }), [{ kind: 'callOff' }]);
   t.same(copier.step({ kind: 'stopped', payload: slow.payload, now }), [{ kind: 'fetch', job: pin }]);
-  t.same(copier.step({ kind: 'fetched', payload: pin.payload, tookMs: 0, now }), [{ kind: 'fetch', job: slow }]);
+  t.same(copier.step({ kind: 'fetched', payload: pin.payload, now }), [{ kind: 'fetch', job: slow }]);
 });
 
 t.test('a rate needs a unit of bits, and has to be within the limits', async (t) => {

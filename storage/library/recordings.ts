@@ -37,6 +37,11 @@ export class Recordings {
     return this.#version();
   }
 
+  /** Like `version`, except that it stays the same when songs are added that stand alone. */
+  get linksVersion(): number {
+    return this.#table.linksVersion;
+  }
+
   /** The id that stands for the whole recording: that of its best encoding. */
   idOf(id: SongId): SongId {
     return this.#recording(id)[0]?.storedId ?? id;

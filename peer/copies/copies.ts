@@ -99,7 +99,7 @@ export interface CopiesOptions {
     readonly edges: EdgeReader;
     readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
   };
-  readonly favourites: Pick<Favourites, 'invalidate' | 'isLikedOrListed' | 'weights'>;
+  readonly favourites: Pick<Favourites, 'choicesChanged' | 'invalidate' | 'isLikedOrListed' | 'weights'>;
   readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags' | 'settled' | 'songs' | 'worthOf'>;
   readonly contentsOf: OfflineOptions['contentsOf'];
   readonly onRoomChange: () => void;
@@ -317,7 +317,7 @@ export class Copies {
 
   handlers(): ReadonlyMap<string, Handler> {
     return new Map<string, Handler>([
-      [ROOM_METHOD, async (_params, { peer }) => ({ kind: 'value', value: encodeRoom(this.#roomFor(peer, await this.#missingFor(peer))) })],
+      [ROOM_METHOD, async (_params, { peer }) => ({ kind: 'value', value: encodeRoom(await this.#roomFor(peer, await this.#missingFor(peer))) })],
       [COPY_METHOD, async (params, { peer }) => ({ kind: 'value', value: encodeRefused(await this.#take(parseCopyParams(params), peer)) })],
       [
         MORE_COPIES_METHOD,
@@ -368,10 +368,11 @@ export class Copies {
     for (const { origin, key, value } of changed)
       if (key === UNREADABLE_FOLDERS_KEY && value) this.machines.folderWent(origin);
     this.keeping.refresh(changed);
+    this.#director.refresh(changed);
     this.pins.refresh(changed).catch(this.#missingTrouble);
     const areFavouritesChanged = changesFavourites(changed);
     void this.#options.people.settled().then(() => {
-      if (areFavouritesChanged) this.#options.favourites.invalidate();
+      if (areFavouritesChanged) this.#options.favourites.choicesChanged();
       this.offline.changed();
       if (areFavouritesChanged) this.#director.changed();
     });
@@ -484,21 +485,22 @@ export class Copies {
     return this.machines.leaves(asker) ? lookForFolders() : folderMissing();
   }
 
-  #roomFor(asker: PeerId, missing: boolean | undefined): Room {
+  async #roomFor(asker: PeerId, missing: boolean | undefined): Promise<Room> {
     const { self, cache, ownRegisters, replica, machine } = this.#options;
+    const roomFor = await cache.measureRoom();
     const { jobs, busy, slots } = this.#copying;
     // what was dropped for want of that knowledge is said when nothing is left to be written
     const said = this.machines.leaves(asker) && !this.machines.leaves(self) && !ownRegisters.leaving && ownRegisters.isSettled;
     const promised = jobs.reduce((sum, { payload, bytes }) => sum + (cache.has(payload) ? 0 : bytes), 0);
     const available = (bytes: number): number => (ownRegisters.leaving || busy ? 0 : Math.max(0, bytes - promised));
-    const spareBytes = cache.roomFor();
+    const spareBytes = roomFor('trash');
     // These songs have their space already, but still count as lacking.
     const reserved = jobs.reduce((sum, { bytes }) => sum + bytes, 0) - promised;
     return {
       roomBytes: available(spareBytes),
       space: {
         spareBytes: spareBytes + reserved,
-        favouriteBytes: available(cache.roomFor('ordinary')),
+        favouriteBytes: available(roomFor('ordinary')),
         limitBytes: cache.bytesMax,
         diskFreeBytes: cache.diskFreeBytes,
       },
@@ -581,17 +583,24 @@ export class Copies {
     return this.#survey.now;
   }
 
+  /** The complete copies of audio that has lost a file. */
+  get #deletedCopies(): PayloadId[] {
+    const { cache, catalog } = this.#options;
+    const holders = catalog.current?.holders;
+    const files = holders ? [...holders.deletedAudios()].flatMap((audio) => holders.deletedFilesOf(audio)) : [];
+    return [...new Set(files.map(({ payload }) => payload))].filter((payload) => cache.complete(payload));
+  }
+
   get cacheUse(): { readonly usedBytes: number; readonly trashBytes: number } {
     const { cache, trash } = this.#options;
-    const deleted = cache.completed().filter((payload) => trash.worthOf(payload) === 'trash');
+    const deleted = this.#deletedCopies.filter((payload) => trash.worthOf(payload) === 'trash');
     return { usedBytes: cache.bytes, trashBytes: deleted.reduce((sum, payload) => sum + cache.bytesOf(payload), 0) };
   }
 
   /** The number of deleted songs whose last copy is here, and is no longer protected from eviction. */
   get trashAtRisk(): number {
-    const { cache, trash } = this.#options;
-    if (trash.songs.length === 0) return 0;
-    return cache.completed().filter((payload) => this.retention.isAtRisk(payload)).length;
+    if (this.#options.trash.songs.length === 0) return 0;
+    return this.#deletedCopies.filter((payload) => this.retention.isAtRisk(payload)).length;
   }
 
   /** Call this when the catalog is complete. */

@@ -1,5 +1,5 @@
-// The holder of the role `music` sees to it that every song is on as many machines as the network wants. In each round it goes
-// through the registers for songs that lack copies, asks every machine what it has room for and what it is fetching, has the
+// The holder of the role `music` sees to it that every song is on as many machines as the network wants. In each round it takes
+// the next songs that lack copies (lacking-songs.ts), asks every machine what it has room for and what it is fetching, has the
 // service decide who fetches what (placement.ts, in its thread), and asks for it. It keeps nothing that the next holder would
 // need: copies that are there are registers, and copies under way are known where they are made. The requests carry the fencing
 // token, and a machine refuses a smaller one than it has seen, so a holder that has slept asks for nothing.
@@ -18,6 +18,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import { Driver } from '../../lib/driver.ts';
+import { LackingSongs } from './lacking-songs.ts';
 import { isOurs, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 import { COPY_METHOD, copyParams, type CopyRequest, decodeRefused, decodeRoom, encodeRoom, type Refused, type Room, ROOM_METHOD } from './messages.ts';
@@ -33,7 +34,7 @@ export interface DirectorOptions {
   readonly self: PeerId;
   readonly clock: Clock;
   readonly background: Background;
-  readonly catalog: Pick<Catalog, 'settled' | 'encodings'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'library'>;
   readonly machines: Pick<Machines, 'awaitsFolders' | 'counts' | 'isDistant' | 'leaves' | 'lives'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
@@ -46,7 +47,7 @@ export interface DirectorOptions {
   /** The weight of each favourite; see favourites.ts. */
   readonly plays: () => ReadonlyMap<SongId, number>;
   /** Of this machine, as others tell theirs. */
-  readonly room: () => Room;
+  readonly room: () => Promise<Room>;
   /** This machine fetches too. */
   readonly copy: (request: CopyRequest) => Promise<Refused>;
   readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
@@ -67,6 +68,16 @@ interface Need {
   readonly isSource: (peer: PeerId) => boolean;
 }
 
+/** The songs that have the same holders, and lack copies. */
+interface Group {
+  readonly holders: Holders;
+  /** The targets that don't have these songs. */
+  readonly takers: readonly Asked[];
+  readonly leaving: boolean;
+  /** The number of copies that each song lacks. */
+  readonly missing: number;
+}
+
 interface Candidate extends Lacking {
   readonly song: SongId;
   readonly file: FileId;
@@ -84,10 +95,12 @@ export class Director {
   /** Distant computers that are leaving, and have nobody on their own LAN to take their songs. */
   #stranded: ReadonlySet<PeerId> = new Set();
   #defers = false;
-  #stopped = false;
+  readonly #stop = new AbortController();
+  readonly #songs: LackingSongs;
 
   constructor(options: DirectorOptions) {
     this.#options = options;
+    this.#songs = new LackingSongs(options.catalog, this.#stop.signal);
     this.#refused = new LRUCache({ max: REFUSED_MAX, ttl: REFUSED_MS, perf: options.clock });
     this.#driver = new Driver(
       { state: createRounds(), step },
@@ -112,6 +125,11 @@ export class Director {
     this.#driver.feed({ kind: 'changed' });
   }
 
+  /** These registers have changed. */
+  refresh(changed: readonly { readonly key: string }[]): void {
+    this.#songs.refresh(changed);
+  }
+
   /** A copier has asked for more songs. */
   low(): void {
     this.#driver.feed({ kind: 'low' });
@@ -123,7 +141,7 @@ export class Director {
 
   /** Resolves when nothing is read any more; what machines were asked for nobody waits for. */
   async stop(): Promise<void> {
-    this.#stopped = true;
+    this.#stop.abort();
     this.#driver.stop();
     await this.#walking;
   }
@@ -135,13 +153,13 @@ export class Director {
       ({ left, walkedMs } = await this.#options.background.run('copy-planning', () => this.#look()));
     } catch (error) {
       // the role may have passed on in the middle
-      if (this.#options.token()) this.#options.trouble(error);
+      if (this.#options.token() && !this.#stop.signal.aborted) this.#options.trouble(error);
     }
     this.#driver.feed({ kind: 'looked', tookMs: walkedMs, left });
   }
 
   async #look(): Promise<{ readonly left: Left; readonly walkedMs: Millis }> {
-    const { catalog, clock } = this.#options;
+    const { clock } = this.#options;
     const idle = { left: 'nothing', walkedMs: 0 } as const;
     if (!this.#options.token() || this.#options.living()[Symbol.iterator]().next().done) return idle;
     const { targets, silent } = await this.#rooms();
@@ -153,13 +171,13 @@ export class Director {
     const isAlone = [...this.#options.living()].every(this.#options.machines.isDistant);
     if (isAlone && this.#stranded.size === 0 && !silent) return idle;
     if (targets.length === 0) return silent ? { left: 'later', walkedMs: 0 } : idle;
-    await catalog.settled();
+    const groups = await this.#songs.groups();
     const startedAt = clock.now();
-    if (this.#stopped) return idle;
-    const walk = this.#lacking(targets);
+    if (this.#stop.signal.aborted) return idle;
+    const walk = this.#lacking(groups, targets);
     this.#walking = walk.catch(() => undefined);
     const { candidates, blocked, underWay } = await walk;
-    if (this.#stopped) return idle;
+    if (this.#stop.signal.aborted) return idle;
     const walkedMs = clock.now() - startedAt;
     if (candidates.length === 0) return { left: underWay ? 'soon' : blocked || silent ? 'later' : 'nothing', walkedMs };
     const goesOn = await this.#give(pageOf(candidates), targets);
@@ -184,7 +202,7 @@ export class Director {
     };
     const [asked, leaving] = [others.map(roomOf), leavers.map(roomOf)];
     // read back as the others' are, so that this machine is no special case
-    const own = machines.leaves(self) ? [] : [{ peer: self, ...decodeRoom(encodeRoom(room())) }];
+    const own = machines.leaves(self) ? [] : [{ peer: self, ...decodeRoom(encodeRoom(await room())) }];
     const targets = [...own, ...(await Promise.all(asked)).filter((target) => target !== undefined)];
     this.#stranded = new Set((await Promise.all(leaving)).flatMap((room) => (room?.isAlone ? room.peer : [])));
     return { targets, silent };
@@ -208,30 +226,46 @@ export class Director {
 
   /** Songs that some target could fetch and that are on too few machines, the most urgent first. `blocked`: others lack copies too, and
    *  nobody has room for them now: they are no candidates, because a page full of them would keep all others waiting. */
-  async #lacking(targets: readonly Asked[]): Promise<{ readonly candidates: readonly Candidate[]; readonly blocked: boolean; readonly underWay: boolean }> {
-    const { catalog } = this.#options;
-    const plays = this.#options.plays();
+  async #lacking(groups: readonly Holders[], targets: readonly Asked[]): Promise<{ readonly candidates: readonly Candidate[]; readonly blocked: boolean; readonly underWay: boolean }> {
     const places = new Map(targets.map(({ peer }, place) => [peer, place]));
     const fetching = new Map<PayloadId, number[]>();
     for (const [place, { payloads }] of targets.entries()) for (const payload of payloads) fetching.set(payload, [...(fetching.get(payload) ?? []), place]);
-    let candidates: Candidate[] = [];
+    const underWay = fetching.size > 0;
+    const lacking = groups.flatMap((holders) => this.#groupOf(holders, targets) ?? []).sort((a, b) => b.missing - a.missing);
+    if (lacking.length === 0) return { candidates: [], blocked: false, underWay };
+    const context = { plays: this.#options.plays(), places, fetching, targets };
+    const candidates = new Map<SongId, Candidate>();
     let blocked = false;
-    const cut = (): Candidate[] => candidates.sort(compareLacking).slice(0, PLACED_SONGS_MAX);
-    const mayLack = (holders: Holders): boolean => {
-      const peers = [...machinesOf(holders)];
-      const { count, goal, isSource } = this.#needOf(holders);
-      return count < goal && peers.some(isSource) && targets.some(({ peer }) => !peers.includes(peer));
+    const select = (song: Song<HeldFile>): Candidate | undefined => {
+      const candidate = this.#candidate(song, context);
+      blocked ||= candidate === 'blocked';
+      return candidate === 'blocked' ? undefined : candidate;
     };
-    for await (const songs of catalog.encodings(mayLack)) {
-      if (this.#stopped) break;
-      for (const song of songs) {
-        const candidate = this.#candidate(song, { plays, places, fetching, targets });
-        if (candidate === 'blocked') blocked = true;
-        else if (candidate) candidates.push(candidate);
+    const slotsFor = ({ holders, takers, leaving }: Group, isFavourite: boolean): number =>
+      takers
+        .filter((taker) => roomIn(taker, isFavourite) >= Math.max(1, this.#songs.smallestBytes(holders)))
+        .reduce((sum, { slots }) => sum + (leaving ? COPIES_QUEUED_MAX : slots), 0);
+    for (const leaving of [true, false]) {
+      const tier = lacking.filter((group) => group.leaving === leaving);
+      const open = { groups: tier.flatMap((group) => (slotsFor(group, true) > 0 ? group.holders : [])), count: PLACED_SONGS_MAX };
+      const favourites = open.groups.length > 0 ? await this.#songs.favourites(context.plays, open, select) : [];
+      for (const candidate of favourites) candidates.set(candidate.song, candidate);
+      for (const group of tier) {
+        const count = Math.min(slotsFor(group, false), PLACED_SONGS_MAX - candidates.size);
+        if (count <= 0) blocked = true;
+        else for (const candidate of await this.#songs.next(group.holders, count, select)) candidates.set(candidate.song, candidate);
       }
-      if (candidates.length >= 2 * PLACED_SONGS_MAX) candidates = cut();
     }
-    return { candidates: cut(), blocked, underWay: fetching.size > 0 };
+    return { candidates: [...candidates.values()].sort(compareLacking), blocked, underWay };
+  }
+
+  /** Undefined unless songs with these holders lack a copy that a target could make. */
+  #groupOf(holders: Holders, targets: readonly Asked[]): Group | undefined {
+    const peers = [...machinesOf(holders)];
+    const { count, goal, isSource } = this.#needOf(holders);
+    const takers = targets.filter(({ peer }) => !peers.includes(peer));
+    if (count >= goal || !peers.some(isSource) || takers.length === 0) return undefined;
+    return { holders, takers, leaving: count === 0, missing: goal - count };
   }
 
   #candidate(

@@ -34,11 +34,15 @@ function* chosenSongs({ profiles, stars, playlists }: People, library: Library):
   for (const { id } of playlists.all()) for (const { song } of playlists.items(id)) yield song;
 }
 
+const audioOf = (library: Library, song: SongId): SongId => library.song(library.recordings.idOf(song))?.audio ?? song;
+
 export class Favourites {
   readonly #options: FavouritesOptions;
-  #latest:
-    | { readonly weights: ReadonlyMap<SongId, number>; readonly at: Millis; readonly maxAgeMs: Millis }
-    | undefined;
+  #weights = new Map<SongId, number>();
+  #expiresAt: Millis = -Infinity;
+  /** The liked and listed songs that are included in the weights, each with its encoding. */
+  readonly #chosen = new Map<SongId, SongId>();
+  #areChoicesStale = false;
   #likedAlbums: ReadonlySet<string> = new Set();
 
   constructor(options: FavouritesOptions) {
@@ -50,19 +54,40 @@ export class Favourites {
     const { clock, catalog, people } = this.#options;
     const library = catalog.current;
     if (!library) return new Map();
-    if (this.#latest && clock.now() - this.#latest.at < this.#latest.maxAgeMs) return this.#latest.weights;
     const startedAt = clock.now();
-    const weights = new Map<SongId, number>();
-    const add = (song: SongId, weight: number): void => {
-      const audio = library.song(library.recordings.idOf(song))?.audio ?? song;
-      weights.set(audio, (weights.get(audio) ?? 0) + weight);
-    };
-    for (const [song, plays] of people.plays.ofAll()) add(song, plays);
-    for (const song of new Set(chosenSongs(people, library))) add(song, CHOSEN_WEIGHT);
+    if (startedAt >= this.#expiresAt) {
+      this.#weights = new Map();
+      this.#chosen.clear();
+      for (const [song, plays] of people.plays.ofAll()) this.#add(audioOf(library, song), plays);
+      this.#updateChoices(library);
+      this.#expiresAt = clock.now() + Math.max(AGE_MS_MIN, (clock.now() - startedAt) / BUSY_SHARE);
+    } else if (this.#areChoicesStale) this.#updateChoices(library);
+    return this.#weights;
+  }
+
+  /** Looks up only the songs that were liked or listed since the last time, and leaves the history alone. */
+  #updateChoices(library: Library): void {
+    const { people } = this.#options;
+    const chosen = new Set(chosenSongs(people, library));
+    for (const [song, audio] of this.#chosen) {
+      if (chosen.delete(song)) continue;
+      this.#chosen.delete(song);
+      this.#add(audio, -CHOSEN_WEIGHT);
+    }
+    for (const song of chosen) {
+      const audio = audioOf(library, song);
+      this.#chosen.set(song, audio);
+      this.#add(audio, CHOSEN_WEIGHT);
+    }
     const albums = people.profiles.all().flatMap(({ profile }) => people.stars.albumsOf(profile));
     this.#likedAlbums = new Set(albums.map(({ id }) => id));
-    this.#latest = { weights, at: clock.now(), maxAgeMs: Math.max(AGE_MS_MIN, (clock.now() - startedAt) / BUSY_SHARE) };
-    return weights;
+    this.#areChoicesStale = false;
+  }
+
+  #add(audio: SongId, weight: number): void {
+    const total = (this.#weights.get(audio) ?? 0) + weight;
+    if (total > 0) this.#weights.set(audio, total);
+    else this.#weights.delete(audio);
   }
 
   /** Whether anyone likes this audio or its album, or has it in a playlist. This also works for deleted songs. */
@@ -77,7 +102,12 @@ export class Favourites {
     );
   }
 
+  /** A like or a playlist has changed. */
+  choicesChanged(): void {
+    this.#areChoicesStale = true;
+  }
+
   invalidate(): void {
-    this.#latest = undefined;
+    this.#expiresAt = -Infinity;
   }
 }

@@ -1,5 +1,6 @@
 // What the cache asks before it drops a song (judge.ts): who else holds what is cached here, kept in memory for that alone and in
 // step with registers and members, because the cache asks often and cannot wait.
+import { setImmediate } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
@@ -13,14 +14,19 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Holders, Song } from '../../storage/library/song-view.ts';
 import { type Worth, worthOf } from './judge.ts';
+import { holdersKey } from './lacking-songs.ts';
 import type { Machines } from './machines.ts';
+import { readEncodings } from './read-encodings.ts';
 
 /** Songs of Ogg files heard or copied lately: their payloads do not tell their songs. */
 const NOTED_MAX = 512;
 /** What nobody describes stays for so long: the registers that do may be on their way, as after a disk was lost or while machines take a new key. */
 export const UNKNOWN_MS: Millis = 3_600_000;
+/** Songs in one read of the database: some 10 ms. */
+const READ_AT_ONCE = 128;
 
-interface Kept extends Holders {
+interface Kept {
+  readonly holders: Holders;
   readonly song: SongId;
   /** As it was judged last; undefined when something has changed since. */
   worth: Worth | undefined;
@@ -29,7 +35,7 @@ interface Kept extends Holders {
 export interface KeepingOptions {
   readonly self: PeerId;
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'payloads' | 'songs'>;
-  readonly catalog: Pick<Catalog, 'complete' | 'encoding' | 'audiosOf'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'songs' | 'audiosOf'>;
   readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
   /** Whether a computer knows about unreadable files. Releases before 0.4 still count on them, and may drop a copy. */
   readonly keepsLastCopies: (peer: PeerId) => boolean;
@@ -48,12 +54,16 @@ export interface KeepingOptions {
 export class Keeping {
   readonly #options: KeepingOptions;
   readonly #kept = new Map<PayloadId, Kept>();
+  /** One object for each combination of holders, which many songs share. */
+  readonly #holders = new Map<string, Holders>();
+  /** Only the payloads that differ from the id of their song. */
   readonly #payloads = new Map<SongId, Set<PayloadId>>();
   readonly #noted = new LRUCache<PayloadId, SongId>({ max: NOTED_MAX });
   /** Cached here and part of no song that is known, each since when. Of Ogg files the payload does not tell the song. */
   readonly #unknown = new Map<PayloadId, Millis>();
   /** To be read again. */
   readonly #stale = new Set<PayloadId>();
+  readonly #beingRead = new Set<PayloadId>();
   #reading: Promise<void> = Promise.resolve();
   #loaded = false;
   #hasFailed = false;
@@ -82,11 +92,12 @@ export class Keeping {
     this.#stale.clear();
     this.#kept.clear();
     this.#payloads.clear();
-    for (const audio of new Set(cache.payloads().flatMap((payload) => catalog.audiosOf(payload)))) {
-      const song = await catalog.encoding(audio);
-      if (song) this.#take(song);
+    this.#holders.clear();
+    for (const payloads = cache.payloads(); payloads.length > 0; await setImmediate()) {
+      const some = payloads.splice(-READ_AT_ONCE);
+      for (const song of await readEncodings(catalog, some.flatMap((payload) => catalog.audiosOf(payload)))) if (song) this.#take(song);
+      for (const payload of some) if (!this.#kept.has(payload)) this.#miss(payload);
     }
-    for (const payload of cache.payloads()) if (!this.#kept.has(payload)) this.#miss(payload);
     for (const payload of this.#unknown.keys()) if (!cache.has(payload)) this.#unknown.delete(payload);
     this.#loaded = true;
   }
@@ -95,15 +106,15 @@ export class Keeping {
     const { self, cache, clock, machines, keepsLastCopies, wanted } = this.#options;
     // A copy that has its tags was whole once. If a chunk is damaged, the rest may still be all that is left of a song.
     const complete = cache.complete(payload) || cache.filesOf(payload).length > 0;
-    if (!this.#loaded || this.#stale.has(payload)) return complete ? 'last' : 'free';
+    if (!this.#loaded || this.#stale.has(payload) || this.#beingRead.has(payload)) return complete ? 'last' : 'free';
     const kept = this.#kept.get(payload);
     if (kept)
       return (kept.worth ??= worthOf({
         self,
         complete,
-        owners: kept.owners,
-        copiers: kept.copiers,
-        stays: (peer) => machines.stays(peer) && (!kept.unreadable || peer === self || keepsLastCopies(peer)),
+        owners: kept.holders.owners,
+        copiers: kept.holders.copiers,
+        stays: (peer) => machines.stays(peer) && (!kept.holders.unreadable || peer === self || keepsLastCopies(peer)),
         isDistant: machines.isDistant,
         wanted: wanted(),
       }));
@@ -172,7 +183,8 @@ export class Keeping {
   #refreshSong(holding: { readonly song: SongId; readonly file: FileId }, value: Value | null): void {
     const { song } = holding;
     const own = song as string as PayloadId;
-    for (const known of this.#payloads.get(song) ?? (this.#options.cache.has(own) ? [own] : [])) this.#read(known);
+    if (this.#options.cache.has(own)) this.#read(own);
+    for (const known of this.#payloads.get(song) ?? []) this.#read(known);
     if (!value || (this.#unknown.size === 0 && this.#loads === 0)) return;
     try {
       const { payload } = decodeHolding(holding, value);
@@ -193,15 +205,29 @@ export class Keeping {
   #read(payload: PayloadId): void {
     if (this.#stale.has(payload)) return;
     this.#stale.add(payload);
-    this.#enqueue(async () => {
-      if (!this.#stale.delete(payload)) return; // all were read meanwhile
-      const { cache, catalog } = this.#options;
-      const song = cache.has(payload) ? await catalog.encoding(catalog.audiosOf(payload)[0] ?? this.songOf(payload)) : undefined;
-      this.#drop(payload);
-      if (song) this.#take(song);
+    this.#enqueue(async () => (this.#stale.has(payload) ? this.#readStale() : undefined));
+  }
+
+  /** Reads the payloads that have been stale the longest. */
+  async #readStale(): Promise<void> {
+    const { cache, catalog } = this.#options;
+    for (const payload of this.#stale) {
+      this.#stale.delete(payload);
+      if (this.#beingRead.add(payload).size === READ_AT_ONCE) break;
+    }
+    const payloads = [...this.#beingRead];
+    const audios = payloads.flatMap((payload) => (cache.has(payload) ? (catalog.audiosOf(payload)[0] ?? this.songOf(payload)) : []));
+    try {
+      const songs = await readEncodings(catalog, audios);
+      for (const payload of payloads) this.#drop(payload);
+      for (const song of songs) if (song) this.#take(song);
+    } finally {
+      this.#beingRead.clear();
+    }
+    for (const payload of payloads) {
       if (!cache.has(payload)) this.#unknown.delete(payload);
       else if (!this.#kept.has(payload)) this.#miss(payload);
-    });
+    }
   }
 
   #miss(payload: PayloadId): void {
@@ -210,11 +236,14 @@ export class Keeping {
 
   #take(song: Song): void {
     const { id, files, owners, copiers, unreadable } = song;
+    const key = holdersKey(song);
+    const holders = this.#holders.get(key) ?? { owners, copiers, ...(unreadable && { unreadable }) };
+    this.#holders.set(key, holders);
     for (const { description: { payload } } of files) {
       if (!this.#options.cache.has(payload)) continue;
       if (this.#unknown.delete(payload)) this.#options.onFound(payload);
-      this.#kept.set(payload, { song: id, owners, copiers, ...(unreadable && { unreadable }), worth: undefined });
-      this.#payloads.set(id, (this.#payloads.get(id) ?? new Set()).add(payload));
+      this.#kept.set(payload, { song: id, holders, worth: undefined });
+      if ((payload as string) !== id) this.#payloads.set(id, (this.#payloads.get(id) ?? new Set()).add(payload));
       this.#options.onRead(song, payload);
     }
   }

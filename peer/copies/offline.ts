@@ -38,7 +38,7 @@ export type FullCopy = 'off' | 'others' | 'all';
 export interface OfflineOptions {
   readonly self: PeerId;
   readonly store: Pick<PinStore, 'collections' | 'setCollection'>;
-  readonly cache: Pick<ChunkCache, 'bytesMax' | 'has' | 'roomFor'>;
+  readonly cache: Pick<ChunkCache, 'bytesMax' | 'has' | 'roomFor' | 'unusedBytes'>;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
   readonly machines: Lan;
   readonly copying: Pick<Copying, 'comes' | 'has' | 'jobs' | 'takes' | 'unwant' | 'want'>;
@@ -237,10 +237,12 @@ export class Offline {
     const { cache, copying, machines } = this.#options;
     const queued = copying.jobs.filter((job) => job.why === why && copying.comes(job.payload));
     const unreserved = (job: Job): number => (cache.has(job.payload) ? 0 : job.bytes);
-    let roomBytes = queued.reduce(
-      (left, job) => left - unreserved(job),
-      cache.roomFor(why === 'pin' ? 'wanted' : 'trash'),
-    );
+    const evict = why === 'pin' ? 'wanted' : 'trash';
+    let promisedBytes = queued.reduce((sum, job) => sum + unreserved(job), 0);
+    // Only a cache that is nearly full has to judge its songs, and then only once.
+    let roomBytes: number | undefined;
+    const fits = (bytes: number): boolean =>
+      bytes <= cache.unusedBytes || bytes <= (roomBytes ??= cache.roomFor(evict));
     let [slots, skips, isAny] = [QUEUED_MAX - queued.length, SKIPPED_MAX, false];
     for (const { id, shown, files, owners } of songs) {
       isAny = true;
@@ -249,12 +251,12 @@ export class Offline {
       const { description } = [shown, ...files].find(({ providers }) => providers.some(isSource)) ?? shown;
       const job = { payload: description.payload, song: id, file: description.file, why, bytes: sizeOf(description) };
       if (queued.some(({ payload }) => payload === job.payload)) continue;
-      if (unreserved(job) > roomBytes || (why !== 'pin' && !copying.takes(job.payload, 'copy'))) {
+      if (!fits(promisedBytes + unreserved(job)) || (why !== 'pin' && !copying.takes(job.payload, 'copy'))) {
         skips -= 1;
         continue;
       }
       if (why === 'pin') this.#requested.set(id, job.payload);
-      roomBytes -= unreserved(job);
+      promisedBytes += unreserved(job);
       slots -= 1;
       copying.want(job);
     }

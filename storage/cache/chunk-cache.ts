@@ -183,6 +183,18 @@ export class ChunkCache {
     return this.takes ? this.#songs.roomBytes(evict, incoming) : 0;
   }
 
+  /** Bytes that could be taken without evicting any song. */
+  get unusedBytes(): number {
+    return this.takes ? this.#songs.leftBytes : 0;
+  }
+
+  /** `roomFor` for planning and reports, which don't need a large cache to be judged anew each time. */
+  async measureRoom(): Promise<(evict: Evictable) => number> {
+    void this.#disk.refresh();
+    const roomFor = await this.#songs.measureRoom(this.#clock.now());
+    return (evict) => (this.takes ? roomFor(evict) : 0);
+  }
+
   /** Whether `roomFor` has this many bytes. It judges no song while there is unused space. */
   fits(bytes: number, evict: Evictable, incoming?: PayloadId): boolean {
     if (this.takes && this.#songs.roomBytes(evict, incoming, bytes) >= bytes) return true;

@@ -1,6 +1,8 @@
 // The songs of one cache in LRU order, and the choice of which to evict. Songs that are being read or filled are never
 // evicted, nor are those classified as the last copy.
+import { setImmediate } from 'node:timers/promises';
 import type { PayloadId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
 import type { DiskSpace } from './disk-space.ts';
 import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
 
@@ -15,10 +17,20 @@ export interface Extras {
   drop(bytes: number): Promise<void>;
 }
 
+/** Songs that are judged before the event loop gets its turn. A smaller cache is measured anew every time. */
+const JUDGED_PER_TURN = 2_048;
+/** The measurement of a larger cache is reused for this long, so that measuring takes less than 1% of the time. */
+const MEASURED_MS_PER_SONG: Millis = 0.2;
+
+type BytesByClass = ReadonlyMap<ReturnType<EvictionClassifier>, number>;
+
+const classesUpTo = (evict: Evictable): Evictable[] => EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
+
 export class CachedSongs {
   /** Least recently used first. */
   readonly #all = new Map<PayloadId, CacheEntry>();
   readonly all: ReadonlyMap<PayloadId, CacheEntry> = this.#all;
+  #measured: { readonly until: Millis; readonly bytes: Promise<BytesByClass> } | undefined;
   #songBytes = 0;
   #unwrittenBytes = 0;
   judge: EvictionClassifier;
@@ -60,6 +72,7 @@ export class CachedSongs {
 
   remove(song: CacheEntry): void {
     this.#all.delete(song.payload);
+    this.#measured = undefined;
     this.#count(song, -1);
   }
 
@@ -102,6 +115,28 @@ export class CachedSongs {
       if (bytes >= enoughBytes) break;
     }
     return Math.max(0, bytes);
+  }
+
+  /** Like `roomBytes`, without blocking. In a large cache, the classes of the songs may be some seconds old. */
+  async measureRoom(now: Millis): Promise<(evict: Evictable) => number> {
+    if (this.all.size < JUDGED_PER_TURN) return (evict) => this.roomBytes(evict);
+    if (!this.#measured || now >= this.#measured.until)
+      this.#measured = { until: now + this.all.size * MEASURED_MS_PER_SONG, bytes: this.#bytesByClass() };
+    const bytes = await this.#measured.bytes;
+    const add = (sum: number, worth: Evictable): number => sum + (bytes.get(worth) ?? 0);
+    return (evict) => Math.max(0, classesUpTo(evict).reduce(add, this.leftBytes));
+  }
+
+  async #bytesByClass(): Promise<BytesByClass> {
+    const held = new Set(this.#held.values());
+    const bytes = new Map<ReturnType<EvictionClassifier>, number>();
+    for (const [i, song] of [...this.all.values()].entries()) {
+      if (i % JUDGED_PER_TURN === 0) await setImmediate();
+      if (held.has(song.payload) || !this.holds(song)) continue;
+      const worth = this.judge(song.payload);
+      bytes.set(worth, (bytes.get(worth) ?? 0) + song.bytes);
+    }
+    return bytes;
   }
 
   /** The space that would be available after evicting all extras. Negative if the cache is over its limit. */
@@ -150,7 +185,7 @@ export class CachedSongs {
   /** The evictable songs, in eviction order. */
   *#candidates(evict: Evictable, incoming?: PayloadId): Generator<CacheEntry> {
     const held = new Set(this.#held.values());
-    const classes = EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
+    const classes = classesUpTo(evict);
     const songs = new Map<ReturnType<EvictionClassifier>, CacheEntry[]>(classes.map((name) => [name, []]));
     for (const song of this.all.values()) {
       if (held.has(song.payload)) continue;

@@ -157,7 +157,7 @@ async function machine(
     },
     trash: { songs: [], settled: async () => {}, worthOf: () => undefined, ageOf: () => undefined, hasWipedTags: () => false },
     people: { settled: async () => {} },
-    favourites: { weights: new Map(), isLikedOrListed: () => false, invalidate: () => {} },
+    favourites: { weights: new Map(), isLikedOrListed: () => false, invalidate: () => {}, choicesChanged: () => {} },
     contentsOf: async () => undefined,
     onRoomChange: () => undefined,
     members: {

@@ -4,8 +4,9 @@ import t, { type Test } from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import { type FileId, idToBytes, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import type { FencingToken } from '../../../lib/protocol/roles.ts';
-import type { FileDescription } from '../../../lib/music/song.ts';
+import { type FileDescription, holdingKey } from '../../../lib/music/song.ts';
 import { Director } from '../../../peer/copies/director.ts';
+import { holdersKey } from '../../../peer/copies/lacking-songs.ts';
 import { COPIES_QUEUED_MAX, PLACED_SONGS_MAX } from '../../../lib/limits.ts';
 import { COPY_METHOD, type CopyRequest, decodeRoom, encodeRefused, encodeRoom, parseCopyParams, type Refused, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
 import { LATE_MS, REST_MS_MIN, SOON_MS as ROUND_MS } from '../../../peer/copies/rounds.ts';
@@ -46,6 +47,8 @@ interface World {
   token: FencingToken | undefined;
   wanted: number;
   rounds: number;
+  /** The number of songs that were read from the library. */
+  read: number;
   /** A song that these machines have files of. */
   song(...owners: readonly PeerId[]): Song;
   large(bytes: number, ...owners: readonly PeerId[]): Song;
@@ -73,16 +76,26 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
   };
   const songs = new Map<SongId, Song>();
   const [clock, background] = [new ManualClock(), new BackgroundControl()];
+  const library = {
+    get holderCounts() {
+      return [...new Map([...songs.values()].map((song) => [holdersKey(song), [song]])).values()];
+    },
+    *encodings(isWanted: (holders: Song) => boolean) {
+      for (const song of songs.values()) if (isWanted(song)) yield this.filesOf({ holders: song });
+    },
+    entry: (id: SongId) => ({ exists: songs.has(id), holders: songs.get(id) }),
+    filesOf({ holders }: { readonly holders: Song }) {
+      it.read += 1;
+      return holders;
+    },
+  };
   const director = new Director({
     self: SELF,
     clock,
     background,
     catalog: {
-      settled: async () => undefined,
-      async *encodings(isWanted) {
-        it.rounds += 1;
-        yield [...songs.values()].filter(isWanted).map((song) => ({ ...song, names: song.shown.description.tags }));
-      },
+      complete: async () => void (it.rounds += 1),
+      library: async () => library as never,
     },
     isOnOtherSubnet: (peer) => it.otherSubnet.has(peer),
     isOlder: () => false,
@@ -96,7 +109,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     living: () => others.filter((peer) => machines.has(peer)),
     wanted: () => it.wanted,
     plays: () => it.plays,
-    room: () => (machines.get(SELF) as Machine).room,
+    room: async () => (machines.get(SELF) as Machine).room,
     copy: async (request) => take(SELF, request),
     ask: async (peer, method, params) => {
       const asked = machines.get(peer) as Machine;
@@ -123,11 +136,13 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     token: { term: 3, coordinator: ANN, number: 7 },
     wanted: 2,
     rounds: 0,
+    read: 0,
     song: (...owners) => it.large(100, ...owners),
     large(bytes, ...owners) {
       const description = { ...describeFile(), payloadBytes: bytes - 20 };
       const song = mergeSong(description.song, owners.map((origin) => ({ origin, description })), { self: SELF, copies: new Map() }) as Song;
       songs.set(song.id, song);
+      director.refresh([{ key: holdingKey(song.id, description.file) }]);
       return song;
     },
     given: (peer) => (machines.get(peer) as Machine).asked.flatMap((request) => request.songs.map(({ song }) => song)),
@@ -344,4 +359,70 @@ t.test('of the holders on the subnets of one home, only the one with the smalles
     await it.pass(2_000);
     t.same([it.given(other).length, it.director.plans], [songs, songs > 0]);
   }
+});
+
+/** A computer finishes its queue, and asks for more. @returns the songs that it gets, without any time passing */
+async function refill(it: World, peer: PeerId, room: Partial<Room> = {}): Promise<SongId[]> {
+  const given = it.given(peer);
+  for (const song of given.flatMap((id) => it.songs.get(id) ?? [])) it.songs.set(song.id, { ...song, copiers: [peer] });
+  (it.machines.get(peer) as Machine).room = roomOf(room);
+  it.director.low();
+  await it.pass(0);
+  return it.given(peer).slice(given.length);
+}
+
+const manySongs = (it: World, count: number, bytes = 100): SongId[] =>
+  Array.from({ length: count }, () => it.large(bytes, SELF).id);
+
+t.test('copying a library reads each song a few times, however many rounds it takes', async (t) => {
+  const it = world(t, [ANN]);
+  manySongs(it, 1_000, 200 * MB);
+  const songs = manySongs(it, 3_000);
+  await look(it);
+  while ((await refill(it, ANN)).length > 0);
+  t.equal(it.given(ANN).join(), songs.join(), 'each song that fits is handed out once');
+  t.ok(it.read <= 2 * it.songs.size, `${it.read} songs were read`);
+});
+
+t.test('in the middle of a pass, liked and leaving songs go first, and deleted ones are left out', async (t) => {
+  const it = world(t, [ANN, BEN]);
+  (it.machines.get(BEN) as Machine).room = roomOf({ roomBytes: 0 });
+  (it.machines.get(SELF) as Machine).room = roomOf({ roomBytes: 0 });
+  const songs = manySongs(it, 1_000);
+  await look(it);
+  const [deleted, next] = songs.slice(COPIES_QUEUED_MAX) as [SongId, SongId];
+  const [liked, last] = [songs.at(-1) as SongId, it.song(BEN).id];
+  it.songs.delete(deleted);
+  it.plays.set(liked, 1);
+  it.leaving.add(BEN);
+  t.strictSame((await refill(it, ANN)).slice(0, 3), [last, liked, next]);
+  while ((await refill(it, ANN)).length > 0);
+  t.equal(it.given(ANN).sort().join(), [...it.songs.keys()].sort().join());
+});
+
+t.test('no song is skipped when a copier goes offline, or the role is away for a while', async (t) => {
+  const it = world(t, [ANN, BEN]);
+  const songs = manySongs(it, 1_000);
+  await look(it);
+  t.not(it.given(BEN).length, 0);
+  it.machines.delete(BEN);
+  it.director.dropped();
+  t.strictSame(await refill(it, ANN), []);
+  await look(it);
+  while ((await refill(it, ANN)).length > 0);
+  t.equal(it.given(ANN).sort().join(), songs.sort().join());
+});
+
+t.test('while the caches are full, a new song is the only one that is read', async (t) => {
+  const it = world(t, [ANN]);
+  manySongs(it, 1_000, 10_000);
+  await look(it);
+  const full = { roomBytes: 5_000 };
+  t.strictSame(await refill(it, ANN, full), []);
+  it.read = 0;
+  it.large(9_000, SELF);
+  t.strictSame([await refill(it, ANN, full), it.read], [[], 1]);
+  const small = it.song(SELF).id;
+  t.strictSame(await refill(it, ANN, full), [small], 'a song that fits is still found');
+  t.equal((await refill(it, ANN)).length, COPIES_QUEUED_MAX, 'and so are the others once there is room');
 });

@@ -372,7 +372,6 @@ export class ChunkCache {
         await removed;
         if (song.edges.has(file) || !this.#songs.holds(song)) return this.#songs.holds(song);
         await this.#files.writeEdges(song, file, header, edges);
-        await this.#files.flush(song, file);
       } finally {
         this.#songs.edgesBytes -= bytes;
       }

@@ -12,6 +12,8 @@ const RESERVE_SHARE = 0.1;
 /** Pause after a failed write. */
 const RETRY_MS: Millis = 60_000;
 const REPORT_INTERVAL_MS: Millis = 3_600_000;
+/** This much free space isn't used up within a second, so the file system needn't be asked again for each song. */
+const PLENTY = { bytes: 4e9, forMs: 1_000 };
 
 interface DiskSpaceOptions {
   readonly fs: Pick<CacheFileSystem, 'statfs'>;
@@ -26,6 +28,7 @@ export class DiskSpace {
   leftBytes = Number.POSITIVE_INFINITY;
   readonly #folder: string;
   readonly #options: DiskSpaceOptions;
+  #measuredAt: Millis = Number.NEGATIVE_INFINITY;
   #stoppedAt: Millis = Number.NEGATIVE_INFINITY;
   #reportedAt: Millis = Number.NEGATIVE_INFINITY;
 
@@ -36,8 +39,11 @@ export class DiskSpace {
 
   /** Updates `leftBytes` from the file system. */
   async refresh(): Promise<void> {
+    const now = this.#options.clock.now();
+    if (this.leftBytes >= PLENTY.bytes && now - this.#measuredAt < PLENTY.forMs) return;
     try {
       const { bsize, blocks, bavail } = await this.#options.fs.statfs(this.#folder);
+      this.#measuredAt = now;
       this.leftBytes =
         bsize * bavail - Math.min(RESERVE_BYTES_MAX, RESERVE_SHARE * bsize * blocks) - this.#options.unwritten();
     } catch {

@@ -9,7 +9,7 @@
 //
 // Both hashes and the payload make the file's id, which is in the name of this file: a damaged header shows. A file that a kill
 // left half written is shorter than its header says.
-import { fileIdOf, sha256 } from '../../lib/music/content.ts';
+import { fileIdOf, HASH_BYTES, sha256 } from '../../lib/music/content.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { PREFIX_BYTES_MAX } from '../../lib/limits.ts';
 import type { Edge } from '../local-files.ts';
@@ -33,15 +33,21 @@ export interface Edges {
 export interface EdgesHeader {
   readonly prefixBytes: number;
   readonly suffixBytes: number;
-  readonly prefixHash: Uint8Array;
-  readonly suffixHash: Uint8Array;
+  /** The hashes of the prefix and the suffix, as Latin-1 text, which takes a fraction of the memory of two buffers. */
+  readonly hashes: string;
 }
+
+const packed = (header: Lengths & Record<'prefixHash' | 'suffixHash', Uint8Array>): EdgesHeader => ({
+  prefixBytes: header.prefixBytes,
+  suffixBytes: header.suffixBytes,
+  hashes: Buffer.concat([header.prefixHash, header.suffixHash]).toString('latin1'),
+});
 
 /** @returns null where these are not the edges of that file */
 export function edgesHeader(payload: PayloadId, file: FileId, { prefix, suffix }: Edges): EdgesHeader | null {
   const header = { prefixBytes: prefix.byteLength, suffixBytes: suffix.byteLength, prefixHash: sha256(prefix), suffixHash: sha256(suffix) };
   const fits = header.prefixBytes <= PREFIX_BYTES_MAX && header.suffixBytes <= PREFIX_BYTES_MAX;
-  return fits && fileIdOf({ payload, ...header }) === file ? header : null;
+  return fits && fileIdOf({ payload, ...header }) === file ? packed(header) : null;
 }
 
 export function encodeEdgesHeader(edges: EdgesHeader): Buffer {
@@ -49,8 +55,7 @@ export function encodeEdgesHeader(edges: EdgesHeader): Buffer {
   MAGIC.copy(bytes);
   bytes.writeUInt32BE(edges.prefixBytes, PREFIX_BYTES_AT);
   bytes.writeUInt32BE(edges.suffixBytes, SUFFIX_BYTES_AT);
-  bytes.set(edges.prefixHash, PREFIX_HASH_AT);
-  bytes.set(edges.suffixHash, SUFFIX_HASH_AT);
+  bytes.write(edges.hashes, PREFIX_HASH_AT, 'latin1');
   return bytes;
 }
 
@@ -63,7 +68,7 @@ export function edgesFromHeader(payload: PayloadId, file: FileId, bytes: Buffer,
     prefixHash: bytes.subarray(PREFIX_HASH_AT, SUFFIX_HASH_AT),
     suffixHash: bytes.subarray(SUFFIX_HASH_AT, EDGES_AT),
   };
-  return size === edgesFileBytes(edges) && fileIdOf({ payload, ...edges }) === file ? edges : null;
+  return size === edgesFileBytes(edges) && fileIdOf({ payload, ...edges }) === file ? packed(edges) : null;
 }
 
 type Lengths = Pick<EdgesHeader, 'prefixBytes' | 'suffixBytes'>;
@@ -75,5 +80,5 @@ export const edgesDiskBytes = (edges: Lengths): number => blockBytes(edgesFileBy
 /** Where an edge lies in the file, and its hash. */
 export const placeOf = (edges: EdgesHeader, edge: Edge): { readonly position: number; readonly bytes: number; readonly hash: Uint8Array } =>
   edge === 'prefix'
-    ? { position: EDGES_AT, bytes: edges.prefixBytes, hash: edges.prefixHash }
-    : { position: EDGES_AT + edges.prefixBytes, bytes: edges.suffixBytes, hash: edges.suffixHash };
+    ? { position: EDGES_AT, bytes: edges.prefixBytes, hash: Buffer.from(edges.hashes.slice(0, HASH_BYTES), 'latin1') }
+    : { position: EDGES_AT + edges.prefixBytes, bytes: edges.suffixBytes, hash: Buffer.from(edges.hashes.slice(HASH_BYTES), 'latin1') };

@@ -9,13 +9,11 @@
 //     ..  at the next multiple of 4 KiB: the chunks, each at its place; the file is sparse
 //
 // Only complete copies are synced, so the bitmap is only a hint: every chunk is checked by its hash when it is read.
-import type { FileHandle } from 'node:fs/promises';
 import { bitmapBytes, chunkCount, hasBit, HASH_BYTES, sha256 } from '../../lib/music/content.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { WallClock } from '../../lib/time.ts';
-import { readAt } from '../open-files.ts';
 import { blockBytes, edgesDiskBytes, type EdgesHeader } from './edges.ts';
 
 const MAGIC = Buffer.from('SPchunk1', 'latin1');
@@ -124,8 +122,8 @@ export class CacheEntry {
 }
 
 /** @returns null where the file does not hold that payload @throws as reading does */
-export async function readEntry(payload: PayloadId, handle: FileHandle): Promise<CacheEntry | null> {
-  const head = await readAt(handle, 0, HEAD_BYTES);
+export async function readEntry(payload: PayloadId, readHead: (length: number) => Promise<Buffer>): Promise<CacheEntry | null> {
+  const head = await readHead(HEAD_BYTES);
   if (head.byteLength < BITMAP_AT || !head.subarray(0, MAGIC.byteLength).equals(MAGIC)) return null;
   if (!checksum(payload, head).equals(head.subarray(SUM_AT, LAST_USED_AT))) return null;
   const payloadBytes = Number(head.readBigUInt64BE(MAGIC.byteLength));
@@ -133,7 +131,7 @@ export async function readEntry(payload: PayloadId, handle: FileHandle): Promise
   if (chunks < 1 || chunks * HASH_BYTES > MANIFEST_BYTES_MAX) return null;
   const lastUsed = head.readDoubleBE(LAST_USED_AT);
   const entry = new CacheEntry(payload, payloadBytes, Number.isFinite(lastUsed) ? lastUsed : 0);
-  const bitmap = entry.manifestAt <= HEAD_BYTES ? head.subarray(BITMAP_AT) : await readAt(handle, BITMAP_AT, entry.bitmap.byteLength);
+  const bitmap = (entry.manifestAt <= HEAD_BYTES ? head : await readHead(entry.manifestAt)).subarray(BITMAP_AT);
   for (let index = 0; index < chunks; index++) if (hasBit(bitmap, index)) entry.add(index);
   entry.isSaved = true;
   return entry;

@@ -50,15 +50,13 @@ export class CacheFiles {
     await this.#files.use(path, open, (handle) => writeAt(handle, 0, Buffer.concat([song.header(), manifest])));
   }
 
-  /** Makes a song's audio, and the edges of `file`, survive a power cut. */
-  async flush(song: CacheEntry, file?: FileId): Promise<void> {
+  /** Makes a song's audio survive a power cut. */
+  async flush(song: CacheEntry): Promise<void> {
     if (!song.isSaved) await this.writeHeader(song);
-    await this.#flushes.run(async () => {
-      await this.#use(song.payload, sync);
-      if (!file) return;
-      const edges = await this.#fs.open(this.pathOf(edgesName(song.payload, file)), 'r+');
-      await sync(edges).finally(() => edges.close());
-    });
+    await this.#flushes.run(() => this.#use(song.payload, sync));
+  }
+
+  async #flushFolder(): Promise<void> {
     await (this.#folderFlush ??= this.#flushes.run(async () => {
       this.#folderFlush = undefined;
       // Some systems can neither open nor sync a folder, and don't need to.
@@ -89,10 +87,19 @@ export class CacheFiles {
     return this.#files.use(path, () => this.#fs.open(path, 'r+').catch(() => this.#fs.open(path, 'r')), work);
   }
 
-  async writeEdges({ payload }: CacheEntry, file: FileId, header: EdgesHeader, { prefix, suffix }: Edges): Promise<void> {
-    const name = edgesName(payload, file);
+  /** Edges make a song count as a copy, also at the next start, so its audio is flushed before they are written. */
+  async writeEdges(song: CacheEntry, file: FileId, header: EdgesHeader, { prefix, suffix }: Edges): Promise<void> {
+    const name = edgesName(song.payload, file);
+    await this.flush(song);
     try {
-      await this.#fs.writeFile(join(this.#folder, name), Buffer.concat([encodeEdgesHeader(header), prefix, suffix]));
+      const handle = await this.#fs.open(this.pathOf(name), 'w');
+      try {
+        await writeAt(handle, 0, Buffer.concat([encodeEdgesHeader(header), prefix, suffix]));
+        await this.#flushes.run(() => sync(handle));
+      } finally {
+        await handle.close();
+      }
+      await this.#flushFolder();
     } catch (error) {
       await this.remove(name);
       throw error;

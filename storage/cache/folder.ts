@@ -4,11 +4,11 @@ import type * as fileSystem from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
-import { readAt } from '../open-files.ts';
 import { EDGES_AT, edgesFromHeader } from './edges.ts';
 import { type CacheEntry, readEntry } from './entry.ts';
+import { HeadReader } from './heads.ts';
 
-export type CacheFileSystem = Pick<typeof fileSystem, 'mkdir' | 'open' | 'readdir' | 'statfs' | 'unlink' | 'writeFile'>;
+export type CacheFileSystem = Pick<typeof fileSystem, 'mkdir' | 'open' | 'readdir' | 'statfs' | 'unlink'>;
 
 /** Headers read at once; more only fill the thread pool. */
 const READING_AT_ONCE = 8;
@@ -20,20 +20,22 @@ export const edgesName = (payload: PayloadId, file: FileId): string => `${payloa
 export async function loadFolder(fs: CacheFileSystem, folder: string): Promise<CacheEntry[]> {
   await fs.mkdir(folder, { recursive: true });
   const names = await fs.readdir(folder);
+  const heads = new HeadReader(fs);
   const songs = new Map<string, CacheEntry | 'unreadable'>();
   await eachOf(names.filter((name) => name.endsWith('.chunks')), async (name) => {
     const payload = name.slice(0, -'.chunks'.length) as PayloadId;
-    const song = await readOrRemove(fs, join(folder, name), (handle) => readEntry(payload, handle));
+    const song = await readOrRemove(fs, join(folder, name), (path) => readEntry(payload, async (length) => (await heads.read(path, length)).bytes));
     if (song) songs.set(payload, song);
   });
   await eachOf(names.filter((name) => name.includes('.edges')), async (name) => {
     const [payload, file] = name.split('.') as [PayloadId, FileId];
     const song = songs.get(payload);
     if (song === 'unreadable') return;
-    const edges = await readOrRemove(fs, join(folder, name), async (handle) => {
+    const edges = await readOrRemove(fs, join(folder, name), async (path) => {
       // a kill of an earlier version may leave `.edges.new`
       if (!song || name !== edgesName(payload, file)) return null;
-      return edgesFromHeader(payload, file, await readAt(handle, 0, EDGES_AT), (await handle.stat()).size);
+      const { bytes, fileBytes } = await heads.read(path, EDGES_AT);
+      return edgesFromHeader(payload, file, bytes, fileBytes);
     });
     if (song && edges && edges !== 'unreadable') song.edges.set(file, edges);
   });
@@ -41,10 +43,9 @@ export async function loadFolder(fs: CacheFileSystem, folder: string): Promise<C
 }
 
 /** @param read returns null for a file that makes no sense */
-async function readOrRemove<T>(fs: CacheFileSystem, path: string, read: (handle: fileSystem.FileHandle) => Promise<T | null>): Promise<T | 'unreadable' | null> {
+async function readOrRemove<T>(fs: CacheFileSystem, path: string, read: (path: string) => Promise<T | null>): Promise<T | 'unreadable' | null> {
   try {
-    const handle = await fs.open(path, 'r');
-    const found = await read(handle).finally(() => handle.close());
+    const found = await read(path);
     if (found === null) await fs.unlink(path);
     return found;
   } catch (error) {

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import { NETWORK_HASH_BYTES } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';
+import { readAt } from '../open-files.ts';
 import { rename } from '../rename.ts';
 import { readEntry } from './entry.ts';
 import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
@@ -25,7 +26,8 @@ async function contentOf(path: string): Promise<number> {
   if (!path.endsWith(CHUNKS)) return (await unlessMissing(stat(path)))?.size ?? -1;
   const handle = await unlessMissing(open(path));
   if (handle === undefined) return -1;
-  const entry = await readEntry(payloadOfName(basename(path)), handle).finally(() => handle.close());
+  const readHead = (length: number): Promise<Buffer> => readAt(handle, 0, length);
+  const entry = await readEntry(payloadOfName(basename(path)), readHead).finally(() => handle.close());
   return entry?.heldChunks ?? 0;
 }
 

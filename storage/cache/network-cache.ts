@@ -45,6 +45,7 @@ async function shareOf(network: string, options: NetworkCacheOptions): Promise<n
  *  each start. */
 export async function defaultCacheBytes(data: string): Promise<number> {
   const { bavail, bsize } = await statfs(data);
+  if (BYTES_SHARE * bavail * bsize >= BYTES_MAX) return BYTES_MAX;
   return Math.floor(Math.min(BYTES_MAX, BYTES_SHARE * (bavail * bsize + (await bytesOfCaches(cachesFolder({ data }))))));
 }
 

@@ -4,6 +4,7 @@ import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { PayloadId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import { eachOf } from './folder.ts';
 import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
 import { TRANSCODED } from './transcoded-songs.ts';
 
@@ -26,11 +27,11 @@ const namesIn = (folder: string): Promise<string[]> => readdir(folder).catch(() 
 
 async function filesIn(folder: string): Promise<CachedFile[]> {
   const files: CachedFile[] = [];
-  for (const name of await namesIn(folder)) {
+  await eachOf(await namesIn(folder), async (name) => {
     const path = join(folder, name);
     const facts = await stat(path).catch(() => undefined); // it has just gone
     if (facts) files.push({ path, bytes: facts.blocks * STAT_BLOCK_BYTES, usedAt: facts.mtimeMs });
-  }
+  });
   return files;
 }
 

@@ -17,7 +17,7 @@ import { Shutdown } from '../../../lib/shutdown.ts';
 import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { Copies } from '../../../peer/copies/copies.ts';
 import { GRACE_MS } from '../../../peer/copies/machines.ts';
-import { COPY_METHOD, copyParams, decodeRefused, decodeRoom, encodeRoom, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
+import { COPY_METHOD, copyParams, decodeRefused, decodeRoom, encodeRoom, MORE_COPIES_METHOD, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
 import { UNKNOWN_MS } from '../../../peer/copies/keeping.ts';
 import { QUIET_MS, REST_MS_MIN } from '../../../peer/copies/rounds.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
@@ -167,7 +167,8 @@ async function machine(
       isDistant: () => false,
       supports: () => true,
       distantLinks: { isFast: () => false, obstacleTo: () => undefined },
-      ask: async (peer: PeerId) => {
+      ask: async (peer: PeerId, method: string) => {
+        events.emit(method, peer);
         const room = await it.rooms.get(peer)?.();
         if (!room) throw new PeerError('UNSUPPORTED', 'there is no method room');
         return encodeRoom({ roomBytes: 0, uptimeMs: 1, payloads: [], busy: false, slots: 1, scanning: undefined, log: undefined, missing: undefined, ...room });
@@ -906,4 +907,15 @@ t.test('a copy names its files, and one of a version before names none', { buffe
   t.same(decodeCopy(encodeCopy(files)), files);
   t.same(decodeCopy(Uint8Array.of(0xf5)), []);
   t.same(decodeCopy(Uint8Array.of(0x81, 0x81, 0x41, 0x00)), []);
+});
+
+t.test('a copier asks for more once, at half of its queue, and carries on if that is refused', { buffered: true }, async (t) => {
+  const it = await machine(t);
+  const songs: Made[] = [];
+  for (let i = 0; i < 32; i++) songs.push(await it.has(BEN, 100));
+  const asked: unknown[] = [];
+  it.events.on(MORE_COPIES_METHOD, (peer) => asked.push([peer, it.brought.length >= 16 && it.brought.length < 24]));
+  await it.ask(COPY_METHOD, copyParams({ token: TOKEN, songs: songs.map(({ description }) => description) }));
+  for (const song of songs) await isCopied(it, song);
+  t.strictSame(asked, [[ANN, true]]);
 });

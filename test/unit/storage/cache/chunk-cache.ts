@@ -1,6 +1,6 @@
 // The cache of others' music, on real temporary folders: it keeps its bound, gives no wrong byte, and is no trouble when its disk is.
 import { randomBytes } from 'node:crypto';
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import * as fileSystem from 'node:fs/promises';
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -50,7 +50,7 @@ async function overwrite(path: string, position: number, bytes: Buffer): Promise
 const failure = (code: string): Error => Object.assign(new Error(`${code}: the disk says so`), { code });
 
 /** A disk whose steps fail for as long as `fails` says so. */
-function sickDisk(): CacheFileSystem & { fails: (step: 'open' | 'read' | 'write', path: string, flags?: unknown) => string | undefined } {
+function sickDisk(): CacheFileSystem & { fails: (step: 'open' | 'read' | 'write' | 'datasync', path: string, flags?: unknown) => string | undefined } {
   const check = (...step: Parameters<typeof disk.fails>): void => {
     const code = disk.fails(...step);
     if (code !== undefined) throw failure(code);
@@ -61,15 +61,11 @@ function sickDisk(): CacheFileSystem & { fails: (step: 'open' | 'read' | 'write'
     open: async (path, flags, mode) => {
       check('open', String(path), flags);
       const handle = await fileSystem.open(path, flags, mode);
-      for (const step of ['read', 'write'] as const) {
+      for (const step of ['read', 'write', 'datasync'] as const) {
         const work = handle[step].bind(handle) as (...some: unknown[]) => Promise<unknown>;
         Object.defineProperty(handle, step, { value: async (...some: unknown[]) => (check(step, String(path)), work(...some)) });
       }
       return handle;
-    },
-    writeFile: async (path, ...rest) => {
-      check('write', String(path));
-      return fileSystem.writeFile(path, ...rest);
     },
   };
   return disk;
@@ -433,4 +429,40 @@ t.test('a folder that cannot be used gives a cache that holds nothing, and says 
   t.equal(cache.bytes, 0);
   t.ok(await fillCache(cache, song));
   t.equal(troubles.length, 1);
+});
+
+t.test('a copy only counts once its audio and its edges are flushed', async (t) => {
+  const [disk, steps] = [sickDisk(), [] as string[]];
+  const cache = await opened(t, t.testdir(), { fileSystem: disk, listener: { edges: () => steps.push('reported') } });
+  const copy = async (code?: string): Promise<number> => {
+    disk.fails = (step, path) => (step === 'datasync' ? (steps.push(path.split('.').at(-1) as string), code) : undefined);
+    const song = madeSong(100);
+    const edges = withEdges(song);
+    await fillCache(cache, song);
+    await cache.keepEdges(song.payload, edges.file, edges);
+    return cache.filesOf(song.payload).length;
+  };
+  t.strictSame([await copy(), steps], [1, ['chunks', 'edges', 'reported']]);
+  t.equal(await copy('EINVAL'), 1, 'a file system that never flushes still takes copies');
+  t.equal(await copy('EIO'), 0);
+});
+
+t.test('a large cache is judged once for many reports, and not at all for a song that fits', async (t) => {
+  const [folder, songs] = [t.testdir(), 2_100];
+  for (let i = 0; i < songs; i++) {
+    const entry = new CacheEntry(randomId<PayloadId>(), 100, i);
+    writeFileSync(join(folder, chunksName(entry.payload)), entry.header());
+  }
+  let [judged, now] = [0, 0];
+  const judge: EvictionClassifier = (payload) => (judged++, now === 0 && payload < '8' ? 'free' : 'ordinary');
+  const cache = await opened(t, folder, { judge, clock: { ...systemClock, now: () => now } });
+  t.ok(cache.fits(100, 'trash') && (await fillCache(cache, madeSong(100))));
+  for (let i = 0; i < 3; i++) await cache.measureRoom();
+  t.equal(judged, songs + 1);
+  await cache.delete(cache.payloads()[0] as PayloadId);
+  t.equal(cache.bytes, songs * wholeDiskBytes(100));
+  for (now of [0, 1_000]) {
+    const roomFor = await cache.measureRoom();
+    t.strictSame([roomFor('trash'), roomFor('ordinary')], [cache.roomFor('trash'), cache.roomFor('ordinary')]);
+  }
 });

@@ -135,8 +135,9 @@ export class Recordings {
   }
 
   scopeOf(songs: readonly LibrarySong[]): CorrectionScope {
-    const ids = distinct(songs.flatMap((song) => [song.storedId, song.stableId]));
-    return { ids, includes: (id, origin) => songs.includes(this.#corrected(id, origin) as LibrarySong) };
+    const ids = new Set<SongId>();
+    for (const song of songs) ids.add(song.storedId).add(song.stableId);
+    return { ids: [...ids], includes: (id, origin) => songs.includes(this.#corrected(id, origin) as LibrarySong) };
   }
 
   /** The id of the track that a stored correction applies to, or of its deleted file if no encoding is left. */

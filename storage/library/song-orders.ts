@@ -4,7 +4,8 @@ import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
 import { LETTERS, NAMELESS } from './search/letters.ts';
 import type { IndexParts, SongIndex } from './search/song-index.ts';
-import { indexesBy, numbersOf, sortTexts } from './search/text-order.ts';
+import { compareTexts, indexesBy, letterOfText, numbersOf, sortTexts, type TextSource } from './search/text-order.ts';
+import { merged, partitionPoint, without } from './sorted-rows.ts';
 
 export type TextOrder = 'title' | 'artist' | 'album';
 
@@ -18,10 +19,13 @@ export interface SongOrder {
 }
 
 const VALUE_MAX = 2 ** 32 - 1;
+/** Moving more songs than this would block the event loop for longer than sorting all of them in steps. */
+const MOVED_MAX = 128;
 
 export class SongOrders {
   readonly index: SongIndex;
   readonly #parts: IndexParts;
+  readonly #kept = new Map<TextOrder, { readonly version: number; readonly songs: Uint32Array }>();
 
   constructor(index: SongIndex) {
     this.index = index;
@@ -66,23 +70,14 @@ export class SongOrders {
   }
 
   async byText(order: TextOrder): Promise<SongOrder> {
-    const { vocabulary, songs, titles, names, releases } = this.#parts;
-    const all = releases.all(songs.size);
-    if (order === 'title') {
-      const { ids, letters } = await sortTexts(all, { texts: titles, vocabulary });
-      return { songs: ids, letters: startsOf(letters) };
-    }
-    const nameOf = (song: number): number =>
-      order === 'artist' ? songs.artistOf(song) : releases.albumOf(songs.releaseOf(song));
-    const used = Uint32Array.from(new Set(numbersOf(all.length, (i) => nameOf(all[i] as number))));
-    const sorted = await sortTexts(used, { texts: names.texts, vocabulary });
-    const places = new Uint32Array(names.end);
-    for (const [place, name] of sorted.ids.entries()) places[name] = place;
-    await setImmediate();
-    const placeOf = (song: number): number => places[nameOf(song)] ?? 0;
-    const ordered = reordered(all, placeOf);
-    const letters = numbersOf(ordered.length, (i) => sorted.letters[placeOf(ordered[i] as number)] as number);
-    return { songs: ordered, letters: startsOf(letters) };
+    const { version } = this;
+    const kept = this.#kept.get(order);
+    const changed = kept && this.index.changes.since(kept.version);
+    const sorted =
+      changed && changed.size <= MOVED_MAX ? this.#updated(order, kept.songs, changed) : await this.#sorted(order);
+    // An order may be slightly wrong if songs changed while it was sorted.
+    if (version === this.version) this.#kept.set(order, { version, songs: sorted.songs });
+    return sorted;
   }
 
   /** @param valueOf returns an integer below 2^32 */
@@ -90,6 +85,55 @@ export class SongOrders {
     const { songs, releases } = this.#parts;
     const all = releases.all(songs.size);
     return { songs: reordered(all, descending ? (song) => VALUE_MAX - valueOf(song) : valueOf), letters: [] };
+  }
+
+  #sourceOf(order: TextOrder): TextSource & { readonly textOf: (song: number) => number } {
+    const { vocabulary, songs, titles, names, releases } = this.#parts;
+    if (order === 'title') return { vocabulary, texts: titles, textOf: (song) => song };
+    if (order === 'artist') return { vocabulary, texts: names.texts, textOf: (song) => songs.artistOf(song) };
+    return { vocabulary, texts: names.texts, textOf: (song) => releases.albumOf(songs.releaseOf(song)) };
+  }
+
+  async #sorted(order: TextOrder): Promise<SongOrder> {
+    const { songs, names, releases } = this.#parts;
+    const { textOf, ...source } = this.#sourceOf(order);
+    const all = releases.all(songs.size);
+    if (order === 'title') {
+      const { ids, letters } = await sortTexts(all, source);
+      return { songs: ids, letters: startsOf(letters) };
+    }
+    const used = new Uint32Array(new Set(numbersOf(all.length, (i) => textOf(all[i] as number))));
+    const sorted = await sortTexts(used, source);
+    const places = new Uint32Array(names.end);
+    for (const [place, name] of sorted.ids.entries()) places[name] = place;
+    await setImmediate();
+    const placeOf = (song: number): number => places[textOf(song)] ?? 0;
+    const ordered = reordered(all, placeOf);
+    const letters = numbersOf(ordered.length, (i) => sorted.letters[placeOf(ordered[i] as number)] as number);
+    return { songs: ordered, letters: startsOf(letters) };
+  }
+
+  #updated(order: TextOrder, before: Uint32Array, changed: ReadonlySet<number>): SongOrder {
+    const { textOf, ...source } = this.#sourceOf(order);
+    const byText = (a: number, b: number): number => compareTexts(textOf(a), textOf(b), source);
+    const byCatalog = (a: number, b: number): number => this.index.compare(a, b);
+    const gaps: number[] = [];
+    const kept = without(before, changed, (at) => gaps.push(at - 1, at));
+    const added = [...changed].filter((song) => this.numberOf(this.idOf(song)) === song);
+    const songs = merged(kept, added, order === 'title' ? (a, b) => byText(a, b) || byCatalog(a, b) : byText);
+    // Names that sort alike, such as "Doors" and "The Doors", follow their first songs, which may be others now.
+    const touched = order === 'title' ? [] : [...added, ...gaps.flatMap((at) => kept[at] ?? [])];
+    for (const song of new Map(touched.map((each) => [textOf(each), each])).values()) {
+      const start = partitionPoint(songs, (other) => byText(other, song) < 0);
+      const end = partitionPoint(songs, (other) => byText(other, song) <= 0);
+      const alike = [...songs.subarray(start, end)].sort(byCatalog);
+      const names = [...new Set(alike.map(textOf))];
+      alike.sort((a, b) => names.indexOf(textOf(a)) - names.indexOf(textOf(b)));
+      songs.set(alike, start);
+    }
+    const startOf = (letter: number): number =>
+      partitionPoint(songs, (song) => letterOfText(textOf(song), source) < letter);
+    return { songs, letters: Array.from({ length: NAMELESS + 2 }, (_, letter) => startOf(letter)) };
   }
 }
 

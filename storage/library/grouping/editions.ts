@@ -76,9 +76,13 @@ function partsBy<T extends Row>(songs: readonly T[], keyOf: (song: T) => string 
 /** The text that tells an edition from others of its name, as long as there are any. */
 export const editionMarkOf = ({ albumTags, year }: Row): string => albumTags.release ?? String(year);
 
+const areOnePart = (a: Row, b: Row): boolean =>
+  a.exists === b.exists && a.cell(COLUMN.folder) === b.cell(COLUMN.folder) && editionMarkOf(a) === editionMarkOf(b);
+
 /** @returns the songs of each album, the most telling one first. The order of `entries` makes no difference. */
 export function editionsOf<T extends Row>(entries: readonly T[]): (readonly T[])[] {
   const sorted = entries.toSorted((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1));
+  if (sorted.length > 0 && sorted.every((song) => areOnePart(song, sorted[0] as T))) return [sorted];
   const exists = ({ songs }: Edition<T>): number => Number(songs[0]?.exists);
   const parts = partsBy(sorted, (song) => `${song.exists} ${editionMarkOf(song)}`)
     .flatMap((part) => (part.contradictsItself ? partsBy(part.songs, (song) => song.cell(COLUMN.folder)) : [part]))

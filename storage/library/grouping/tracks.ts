@@ -12,8 +12,15 @@ const clearestFirst = (a: Row, b: Row): number =>
   a.durationMs - b.durationMs ||
   (a.id < b.id ? -1 : 1);
 
+/** On most albums, no two entries share a title or a recording id. */
+function areAllDifferent(entries: readonly Row[]): boolean {
+  const ids = entries.filter(hasRecordingId).map((entry) => entry.cell(COLUMN.recording));
+  return new Set(entries.map(({ titleHash }) => titleHash)).size === entries.length && new Set(ids).size === ids.length;
+}
+
 /** @returns the encodings of each track, the best first. The order of `entries` makes no difference. */
 export function tracksOf<T extends Row>(entries: readonly T[]): T[][] {
+  if (areAllDifferent(entries)) return entries.map((entry) => [entry]);
   const tracks: T[][] = [];
   const byKey = new Map<string, Set<T[]>>();
   for (const entry of entries.toSorted(clearestFirst)) {

@@ -11,12 +11,12 @@ const spellingsOf = ({ words, joined }: Words): readonly string[] => [...words, 
 /** The songs of an album mostly have the same keywords. */
 const recent = new LRUCache<string, readonly string[]>({
   max: 64,
-  memoMethod: (keywords) => keywords.split('\n').flatMap((text) => spellingsOf(wordsOf(text))),
+  memoMethod: (keywords) => [...new Set(keywords.split('\n').flatMap((text) => spellingsOf(wordsOf(text))))],
 });
 
 /** The words of `keywords` that the title lacks, each once. */
 export function keywordsBeside(title: Words, keywords: string): readonly string[] {
-  const words = new Set(recent.memo(keywords));
-  for (const word of spellingsOf(title)) words.delete(word);
-  return [...words].slice(0, KEYWORDS_MAX);
+  const inTitle = spellingsOf(title);
+  const words = recent.memo(keywords).filter((word) => !inTitle.includes(word));
+  return words.slice(0, KEYWORDS_MAX);
 }

@@ -12,6 +12,7 @@
 // A search lists the songs of its rarest term and ranks those that have the others too, reading their words from texts.ts.
 import type { SongId } from '../../../lib/ids.ts';
 import { SEARCH_RESULTS_MAX } from '../../../lib/limits.ts';
+import { ChangeLog } from '../change-log.ts';
 import type { Archive } from '../snapshot/archive.ts';
 import { Best } from './best.ts';
 import { Lists } from './lists.ts';
@@ -90,6 +91,8 @@ export class SongIndex {
     releases: this.#releases,
   };
   #version = 0;
+  /** The numbers of the songs that were put or deleted. */
+  readonly changes = new ChangeLog<number>(this.#version);
 
   /** Grows with every song that comes, goes or changes. */
   get version(): number {
@@ -106,13 +109,13 @@ export class SongIndex {
 
   /** Inserts a song, or gives it new tags. */
   put(song: IndexedSong): void {
-    this.#version += 1;
     const artist = this.#names.retain(song.artist || song.albumArtist);
     const albumArtist = this.#names.retain(song.albumArtist || song.artist);
     const album = this.#names.retain(song.album);
     const known = this.#songs.find(song.id);
     if (known >= 0) this.#detach(known);
     const number = known >= 0 ? known : this.#songs.addSought();
+    this.#changed(number);
     // Only now, because words of names that are gone by this are gone too.
     const title = wordsOf(song.title);
     this.#title.fill(title, this.#vocabulary);
@@ -134,7 +137,7 @@ export class SongIndex {
   delete(id: SongId): void {
     const song = this.#songs.find(id);
     if (song < 0) return;
-    this.#version += 1;
+    this.#changed(song);
     this.#detach(song);
     this.#titles.delete(song);
     this.#songs.delete(song);
@@ -163,6 +166,18 @@ export class SongIndex {
 
   persist(archive: Archive): void {
     for (const part of [this.#vocabulary, this.#songs, this.#titles, this.#names, this.#releases, this.#guests]) part.persist(archive);
+  }
+
+  /** Compares songs in the catalog's order. */
+  compare(a: number, b: number): number {
+    const { ranks } = this.#releases;
+    const order = (ranks[this.#songs.releaseOf(a)] as number) - (ranks[this.#songs.releaseOf(b)] as number);
+    return order || this.#compareWithinRelease(a, b);
+  }
+
+  #changed(song: number): void {
+    this.changes.note(song);
+    this.changes.commit(++this.#version);
   }
 
   /** Adds a song to its release and artist. */

@@ -6,8 +6,9 @@ import { NAMELESS } from './letters.ts';
 import type { Texts } from './texts.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** Exceeds the length of any list. A 32-bit value and an index below this still fit into one safe integer. */
-const INDEXES = 2 ** 21;
+/** The radix sort takes three passes over 32 bits. */
+const DIGIT_BITS = 11;
+const DIGIT_MAX = 2 ** DIGIT_BITS - 1;
 /** The number of texts to compare before yielding to the event loop: about 5 ms of work. */
 const TEXTS_PER_TURN = 8_192;
 const WORDS_OF_MOST_TEXTS = 6;
@@ -23,12 +24,49 @@ export function numbersOf(length: number, numberOf: (index: number) => number): 
  * Sorts the indexes from 0 to `length - 1` by their values. The sort is stable.
  * @param valueOf returns an integer below 2^32
  */
-export function indexesBy(length: number, valueOf: (index: number) => number): Float64Array {
-  const keys = new Float64Array(length);
-  for (let i = 0; i < length; i++) keys[i] = valueOf(i) * INDEXES + i;
-  keys.sort();
-  for (let i = 0; i < length; i++) keys[i] = (keys[i] as number) % INDEXES;
-  return keys;
+export function indexesBy(length: number, valueOf: (index: number) => number): Uint32Array {
+  const values = numbersOf(length, valueOf);
+  let [order, spare] = [new Uint32Array(length), new Uint32Array(length)];
+  for (let i = 0; i < length; i++) order[i] = i;
+  for (let shift = 0; shift < 32; shift += DIGIT_BITS) {
+    sortByDigit(values, shift, { from: order, to: spare });
+    [order, spare] = [spare, order];
+  }
+  return order;
+}
+
+function sortByDigit(values: Uint32Array, shift: number, { from, to }: Record<'from' | 'to', Uint32Array>): void {
+  const starts = new Uint32Array(DIGIT_MAX + 2);
+  for (let i = 0; i < values.length; i++) (starts[(((values[i] as number) >>> shift) & DIGIT_MAX) + 1] as number)++;
+  for (let digit = 1; digit <= DIGIT_MAX; digit++) (starts[digit] as number) += starts[digit - 1] as number;
+  for (let i = 0; i < from.length; i++) {
+    const index = from[i] as number;
+    to[(starts[((values[index] as number) >>> shift) & DIGIT_MAX] as number)++] = index;
+  }
+}
+
+export interface TextSource {
+  readonly texts: Texts;
+  readonly vocabulary: Vocabulary;
+}
+
+/** The index in LETTERS under which a text is listed. */
+export function letterOfText(id: number, { texts, vocabulary }: TextSource): number {
+  const first = texts.sortWords(id)[0];
+  return first === undefined ? NAMELESS : vocabulary.letterOf(first);
+}
+
+/** Compares two texts in the order of `sortTexts`. */
+export function compareTexts(a: number, b: number, { texts, vocabulary }: TextSource): number {
+  if (a === b) return 0;
+  const one = texts.sortWords(a).slice();
+  const other = texts.sortWords(b);
+  if (one.length === 0 || other.length === 0) return other.length - one.length;
+  for (let i = 0; i < one.length && i < other.length; i++) {
+    const [x, y] = [one[i] as number, other[i] as number];
+    if (x !== y) return vocabulary.letterOf(x) - vocabulary.letterOf(y) || vocabulary.compare(x, y);
+  }
+  return one.length - other.length;
 }
 
 export interface SortedTexts {
@@ -41,10 +79,7 @@ export interface SortedTexts {
  * Sorts texts in the order that users expect in a list. The sort is stable. Texts that change during the sort may end
  * up in their old position.
  */
-export async function sortTexts(
-  ids: Uint32Array,
-  { texts, vocabulary }: { readonly texts: Texts; readonly vocabulary: Vocabulary },
-): Promise<SortedTexts> {
+export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSource): Promise<SortedTexts> {
   const { length } = ids;
   // The words of all texts are unpacked into one array, because comparing them packed takes several times as long.
   let words = new Uint32Array(length * WORDS_OF_MOST_TEXTS) as Uint32Array;

@@ -51,7 +51,11 @@ export class WordNumbers {
     const from = this.joinedCount * 3;
     this.otherCount = words.length;
     this.joined = grown(this.joined, from + words.length * 3);
-    words.forEach((word, i) => this.joined.set([OF_OTHERS, 0, vocabulary.intern(word)], from + i * 3));
+    words.forEach((word, i) => {
+      this.joined[from + i * 3] = OF_OTHERS;
+      this.joined[from + i * 3 + 1] = 0;
+      this.joined[from + i * 3 + 2] = vocabulary.intern(word);
+    });
   }
 }
 

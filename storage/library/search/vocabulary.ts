@@ -135,7 +135,7 @@ export class Vocabulary {
     const byLetter: number[][] = LETTERS.map(() => []);
     for (let i = 0; i < length; i++) {
       const word = this.#sorted.at(i);
-      const letter = letterOf(this.#firstCodePoint(word));
+      const letter = this.letterOf(word);
       letters[word] = letter;
       (byLetter[letter] as number[]).push(word);
     }
@@ -144,6 +144,11 @@ export class Vocabulary {
     let place = 0;
     for (const words of byLetter) for (const word of words) places[word] = place++;
     return { places, letters };
+  }
+
+  /** The index in LETTERS of a word's first letter. */
+  letterOf(word: number): number {
+    return letterOf(this.#firstCodePoint(word));
   }
 
   persist(archive: Archive): void {

@@ -6,14 +6,19 @@ import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
 import type { Entry } from '../entries.ts';
 import { hashOf, isVague, leadArtist, plainName, splitDisc, withoutEdition } from '../names.ts';
 import { qualityOf } from '../quality.ts';
+import { cellOf, ID_CELLS } from './cells.ts';
 import { COLUMN, type Columns, DESCRIBED_CELLS, FLAG } from './columns.ts';
+import { areEqual } from './last-values.ts';
 import { NO_BYTES } from './row-bytes.ts';
 import { albumCreditOf, albumTagsOf, creditOf, formatOf, keywordsOf } from './shared-tags.ts';
 
 const CELL_MAX = 2 ** 32 - 1;
 
 const cells = new Uint32Array(DESCRIBED_CELLS);
-const bytes = Buffer.from(cells.buffer);
+
+function writeId(column: number, id: string, length = ID_CELLS): void {
+  if (id !== '') for (let i = 0; i < length; i++) cells[column + i] = cellOf(id, i);
+}
 
 export interface DescribedRow {
   /** Valid until the next row is described. */
@@ -30,6 +35,7 @@ const KEPT_DETAILS = [
 ];
 
 function encodeKept(details: FileDetails): Buffer {
+  if (KEPT_DETAILS.every((name) => areEqual(details[name], NO_DETAILS[name]))) return NO_BYTES;
   const kept = { ...NO_DETAILS };
   for (const name of KEPT_DETAILS) (kept as Record<string, unknown>)[name] = details[name];
   const groups = encodeDetails(kept);
@@ -38,7 +44,6 @@ function encodeKept(details: FileDetails): Buffer {
 
 /** Identifies the files that say they are the same position of an album, in any of its editions. */
 function matchOf(description: FileDescription): string {
-  if (isVague(description)) return '';
   const { title, artist, album, disc, track } = description.tags;
   const split = splitDisc(album);
   const position = track > 0 ? `${split.disc || disc || 1}.${track}` : '';
@@ -56,10 +61,11 @@ export function describeRow(columns: Columns, entry: Entry, shown: FileDescripti
   const { album, disc } = splitDisc(tags.album);
   const others = shown === original ? entry.others : [original, ...entry.others];
   cells.fill(0);
-  bytes.write(entry.id, 4 * COLUMN.id, 'hex');
-  bytes.write(shown.song, 4 * COLUMN.audio, 'hex');
-  bytes.write(details.musicBrainz.recording, 4 * COLUMN.recording, 8, 'hex');
-  bytes.write(matchOf(original), 4 * COLUMN.match, 8, 'hex');
+  writeId(COLUMN.id, entry.id);
+  writeId(COLUMN.audio, shown.song);
+  writeId(COLUMN.recording, details.musicBrainz.recording, 2);
+  const isOriginalVague = isVague(original);
+  if (!isOriginalVague) writeId(COLUMN.match, matchOf(original), 2);
   const sizeBytes = excerpt ? Math.round((shown.bitrate * shown.durationMs) / 8_000) : sizeOf(shown);
   cells[COLUMN.sizeBytes] = sizeBytes % 2 ** 32;
   cells[COLUMN.sizeBytes + 1] = Math.floor(sizeBytes / 2 ** 32);
@@ -67,7 +73,7 @@ export function describeRow(columns: Columns, entry: Entry, shown: FileDescripti
     (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
     (excerpt ? FLAG.cueTrack : entry.id === shown.song ? 0 : FLAG.reissue) |
     (isOwn ? FLAG.own : 0) |
-    (isVague(shown) ? FLAG.vague : 0);
+    ((shown === original ? isOriginalVague : isVague(shown)) ? FLAG.vague : 0);
   cells[COLUMN.titleHash] = hashOf(plainName(tags.title));
   cells[COLUMN.artistHash] = hashOf(leadArtist(tags.artist));
   // "Live (Disc 2)" is often the only sign of the disc, while the disc tag says 1.
@@ -98,7 +104,7 @@ export function describeRow(columns: Columns, entry: Entry, shown: FileDescripti
   cells[COLUMN.bitrate] = Math.min(shown.bitrate, CELL_MAX);
   cells[COLUMN.taggedDisc] = Math.min(tags.disc, CELL_MAX);
   cells[COLUMN.changedSeconds] = Math.min(Math.floor(details.changedMs / 1_000), CELL_MAX);
-  bytes.write(shown.file, 4 * COLUMN.shownFile, 4, 'hex');
+  cells[COLUMN.shownFile] = cellOf(shown.file);
   cells[COLUMN.startFrames] = Math.min(excerpt?.startFrames ?? 0, CELL_MAX);
   cells[COLUMN.endFrames] = Math.min(excerpt?.endFrames ?? 0, CELL_MAX);
   return { cells, title: Buffer.from(tags.title), details: encodeKept(details) };

@@ -5,7 +5,7 @@ import { type FileDescription, GONE_SUFFIX, holdingKey } from '../../../lib/musi
 import type { RegisterId } from '../../operation-batch.ts';
 import type { Archive } from '../snapshot/archive.ts';
 import type { Copy, Holding } from '../song-view.ts';
-import { cellOf, Cells } from './cells.ts';
+import { cellOf, Cells, ID_CELLS } from './cells.ts';
 import { RowIndex } from './row-index.ts';
 import { SharedValues } from './shared-values.ts';
 import { UnreadableTable } from './unreadable-table.ts';
@@ -30,14 +30,16 @@ const COPY_CELLS = 10;
 
 export class HolderTable {
   readonly #peers = new SharedValues<PeerId | ''>('');
-  readonly #holdings = new Cells(HOLDING_CELLS);
+  readonly #holdings = new Cells(HOLDING_CELLS, [{ column: HOLDING.payload, of: HOLDING.audio, cells: ID_CELLS }]);
   readonly #byAudio = new RowIndex((row) => this.#holdings.get(row, HOLDING.audio) || 1);
   /** Only for Ogg files, whose payload has another id than their audio. */
-  readonly #byPayload = new RowIndex((row) =>
-    [0, 1, 2, 3].every((i) => this.#holdings.get(row, HOLDING.payload, i) === this.#holdings.get(row, HOLDING.audio, i))
-      ? 0
-      : this.#holdings.get(row, HOLDING.payload) || 1,
-  );
+  readonly #byPayload = new RowIndex((row) => {
+    const cells = this.#holdings;
+    for (let i = 0; i < ID_CELLS; i++)
+      if (cells.get(row, HOLDING.payload, i) !== cells.get(row, HOLDING.audio, i))
+        return cells.get(row, HOLDING.payload) || 1;
+    return 0;
+  });
   readonly #copies = new Cells(COPY_CELLS);
   readonly #copiesByPayload = new RowIndex((row) => this.#copies.get(row, COPY.payload) || 1);
   /** When each deleted file was deleted, by its row. */

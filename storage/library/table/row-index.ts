@@ -1,15 +1,20 @@
-// Finds the rows that have a given key. It is a hash table with doubly linked chains in typed arrays, so adding and
-// removing take constant time however many rows share a key.
+// Finds the rows that have a given key. It is a hash table with linked chains, which grows by splitting one chain at a
+// time (linear hashing), so adding a row never rehashes the others.
 import { mix } from '../../../lib/mix.ts';
-import { grown } from '../search/arena.ts';
 import type { Archive } from '../snapshot/archive.ts';
+import { NumberColumn } from './number-column.ts';
+
+/** Removing a row searches this far along its chain before it resorts to backward links. */
+const SEARCHED_MAX = 64;
 
 export class RowIndex {
   readonly #keyOf: (row: number) => number;
   /** The first row of each chain. Row 0 does not exist, so it ends a chain. */
-  #heads = new Uint32Array(256);
-  #next: Uint32Array = new Uint32Array(256);
-  #previous: Uint32Array = new Uint32Array(256);
+  readonly #heads = new NumberColumn();
+  readonly #next = new NumberColumn();
+  /** Hints for long chains from which rows were removed. They may be outdated, and are not saved. */
+  readonly #previous = new NumberColumn();
+  #chains = 1;
   #size = 0;
 
   /** @param keyOf rows whose key is 0 are not indexed; remove a row before its key changes */
@@ -17,12 +22,11 @@ export class RowIndex {
     this.#keyOf = keyOf;
   }
 
-  /** @param limit stops after so many rows */
+  /** The order is arbitrary. @param limit stops after so many rows */
   rowsWith(key: number, limit = Infinity): number[] {
     const rows: number[] = [];
     if (key === 0) return rows;
-    let row = this.#heads[this.#chainOf(key)] as number;
-    for (; row !== 0 && rows.length < limit; row = this.#next[row] as number)
+    for (let row = this.#heads.get(this.#chainOf(key)); row !== 0 && rows.length < limit; row = this.#next.get(row))
       if (this.#keyOf(row) === key) rows.push(row);
     return rows;
   }
@@ -31,59 +35,67 @@ export class RowIndex {
   isShared(row: number): boolean {
     const key = this.#keyOf(row);
     if (key === 0) return false;
-    for (let other = this.#heads[this.#chainOf(key)] as number; other !== 0; other = this.#next[other] as number)
+    for (let other = this.#heads.get(this.#chainOf(key)); other !== 0; other = this.#next.get(other))
       if (other !== row && this.#keyOf(other) === key) return true;
     return false;
   }
 
   add(row: number): void {
     if (this.#keyOf(row) === 0) return;
-    this.#next = grown(this.#next, row + 1);
-    this.#previous = grown(this.#previous, row + 1);
-    if (++this.#size > this.#heads.length) this.#grow();
+    if (++this.#size > this.#chains) this.#split();
     this.#link(row);
   }
 
   remove(row: number): void {
     const key = this.#keyOf(row);
     if (key === 0) return;
-    const next = this.#next[row] as number;
-    const previous = this.#previous[row] as number;
-    if (previous === 0) this.#heads[this.#chainOf(key)] = next;
-    else this.#next[previous] = next;
-    this.#previous[next] = previous;
+    const chain = this.#chainOf(key);
+    const [previous, next] = [this.#before(row, chain), this.#next.get(row)];
+    if (previous === 0) this.#heads.set(chain, next);
+    else this.#next.set(previous, next);
+    if (this.#previous.get(next) !== 0) this.#previous.set(next, previous);
+    // An outdated hint must not find this row linked.
+    this.#next.set(row, 0);
     this.#size -= 1;
   }
 
   persist(archive: Archive): void {
-    this.#heads = archive.array(this.#heads);
-    this.#next = archive.array(this.#next);
-    this.#previous = archive.array(this.#previous);
+    for (const part of [this.#heads, this.#next]) part.persist(archive);
+    this.#chains = archive.value(this.#chains);
     this.#size = archive.value(this.#size);
   }
 
+  #before(row: number, chain: number): number {
+    if (this.#next.get(this.#previous.get(row)) === row) return this.#previous.get(row);
+    let previous = 0;
+    for (let at = this.#heads.get(chain), steps = 0; at !== row; previous = at, at = this.#next.get(at)) {
+      if (at === 0) throw new Error('the row is not in the index');
+      if (++steps > SEARCHED_MAX) this.#previous.set(at, previous);
+    }
+    return previous;
+  }
+
   #chainOf(key: number): number {
-    return mix(key) & (this.#heads.length - 1);
+    const mask = -1 >>> Math.clz32(this.#chains);
+    const chain = mix(key) & mask;
+    return chain < this.#chains ? chain : chain & (mask >>> 1);
   }
 
   #link(row: number): void {
     const chain = this.#chainOf(this.#keyOf(row));
-    const first = this.#heads[chain] as number;
-    this.#next[row] = first;
-    this.#previous[row] = 0;
-    this.#previous[first] = row;
-    this.#heads[chain] = row;
+    this.#next.set(row, this.#heads.get(chain));
+    this.#heads.set(chain, row);
   }
 
-  #grow(): void {
-    const heads = this.#heads;
-    this.#heads = new Uint32Array(2 * heads.length);
-    for (let row of heads) {
-      while (row !== 0) {
-        const next = this.#next[row] as number;
-        this.#link(row);
-        row = next;
-      }
+  #split(): void {
+    const chain = this.#chains - (1 << (31 - Math.clz32(this.#chains)));
+    this.#chains += 1;
+    let row = this.#heads.get(chain);
+    if (row !== 0) this.#heads.set(chain, 0);
+    while (row !== 0) {
+      const next = this.#next.get(row);
+      this.#link(row);
+      row = next;
     }
   }
 }

@@ -106,13 +106,10 @@ export const albumTagsOf = ({ tags, details }: FileDescription): AlbumTags => ({
  *  @param others further descriptions of the same audio */
 export function keywordsOf({ tags, details }: FileDescription, others: readonly FileDescription[]): string {
   const shown = [tags.title, tags.artist, tags.album, tags.albumArtist];
-  const texts = new Set([
-    ...others.flatMap(({ tags: { title, artist, album, albumArtist } }) => [title, artist, album, albumArtist]),
-    ...details.composers,
-    ...details.works,
-    ...details.contributors.flatMap(({ role, name }) => (role === 'conductor' || role === 'performer' ? name : [])),
-    ...tags.genre,
-    tags.year > 0 ? String(tags.year) : '',
-  ]);
-  return [...texts].filter((text) => text !== '' && !shown.includes(text)).join('\n');
+  const texts: string[] = [];
+  for (const { tags: other } of others) texts.push(other.title, other.artist, other.album, other.albumArtist);
+  texts.push(...details.composers, ...details.works);
+  for (const { role, name } of details.contributors) if (role === 'conductor' || role === 'performer') texts.push(name);
+  texts.push(...tags.genre, tags.year > 0 ? String(tags.year) : '');
+  return [...new Set(texts)].filter((text) => text !== '' && !shown.includes(text)).join('\n');
 }

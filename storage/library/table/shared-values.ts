@@ -1,8 +1,10 @@
-// Values that many songs have in common, such as an album's tags. Each is stored once, and rows refer to it by number.
+// Values that many songs have in common, such as their format. Each is stored once, and rows refer to it by number.
 import type { Archive } from '../snapshot/archive.ts';
+import { LastValues } from './last-values.ts';
 
 export class SharedValues<T> {
   #values: T[];
+  readonly #last = new LastValues<T>();
   /** Built on first use, which after a restart may be never. */
   #numbers: Map<string, number> | undefined;
 
@@ -13,11 +15,11 @@ export class SharedValues<T> {
 
   /** Adds the value if it is new. Values are equal when their JSON is. */
   numberOf(value: T): number {
+    const last = this.#last.get(value);
+    if (last !== undefined) return last;
     const [key, numbers] = [keyOf(value), this.#byKey()];
-    const known = numbers.get(key);
-    if (known !== undefined) return known;
-    numbers.set(key, this.#values.length);
-    return this.#values.push(value) - 1;
+    if (!numbers.has(key)) numbers.set(key, this.#values.push(value) - 1);
+    return this.#last.set(value, numbers.get(key) as number);
   }
 
   /** Returns 0 for a value that no row has ever had. */

@@ -20,9 +20,11 @@ import { toSongJson } from '../../../../peer/library/song-json.ts';
 import { Catalog } from '../../../../storage/library/catalog.ts';
 import type { CorrectionScope } from '../../../../storage/library/correction.ts';
 import { sectionsOf } from '../../../../storage/library/snapshot/archive.ts';
+import { openSaved } from '../../../../storage/library/snapshot/saved-library.ts';
 import { SNAPSHOT_FORMAT } from '../../../../storage/library/snapshot/snapshots.ts';
 import { OperationStore } from '../../../../storage/operation-store.ts';
 import { file, libraryWith } from '../../../fixtures/library.ts';
+import { listsOf } from '../../../fixtures/library-lists.ts';
 import { files, viewOf } from '../../../fixtures/random-files.ts';
 import { openReplica } from '../../../fixtures/replica.ts';
 
@@ -92,7 +94,7 @@ async function everythingIn(catalog: Catalog) {
   const ids = library.index.search('', { limit: 1_000 });
   return {
     ...(await viewOf(catalog)),
-    counts: catalog.counts,
+    lists: await listsOf(library, await catalog.orders()),
     json: ids.map((id) => toSongJson(id, { library, isOnline: () => true })),
     found: ['rain', 'ann', 'sno', 'snaw', '1979', 'edited'].map((words) => library.index.find(words, { limit: 99 })),
     holders: [...catalog.holderCounts!].map((each) => JSON.stringify(each)).sort(),
@@ -160,6 +162,7 @@ t.test('a snapshot that is damaged or stale is deleted, and the catalog is rebui
   const cases: [string, Buffer, object?][] = [
     ...places.map((at): [string, Buffer] => [`byte ${at} changed`, flipped(at)]),
     ...places.map((at): [string, Buffer] => [`cut at ${at}`, good.subarray(0, at)]),
+    ['from an older version', Buffer.concat([Buffer.from(Uint32Array.of(1, 0, 2).buffer), Buffer.from('{}')])],
     ['zeros', Buffer.alloc(good.length)],
     ['ahead of the database', good, { vectors: () => new Map() }],
     ['older than a repair of the database', good, { isDatabaseRepaired: true }],
@@ -170,6 +173,19 @@ t.test('a snapshot that is damaged or stale is deleted, and the catalog is rebui
     t.same(await everythingIn(it.start(options)), expected, name);
     t.same([it.store.rebuilds, existsSync(it.path)], [rebuilds + 1, false]);
   }
+});
+
+t.test('another process gets a snapshot that is recent enough, and one song does not rewrite it', async (t) => {
+  const it = await computer(t);
+  const catalog = it.start();
+  const songsIn = async (changesMax: number) => (await openSaved((await catalog.saved(changesMax))!))?.size;
+  await it.holds(file('Rain'));
+  t.equal(await songsIn(5), 1);
+  await it.holds(file('Snow'));
+  t.equal(await songsIn(5), 1);
+  t.equal(await songsIn(0), 2);
+  t.equal(await openSaved({ ...(await catalog.saved(0))!, subject: 'another network' }), undefined);
+  t.ok(existsSync(it.path));
 });
 
 t.test('a library that could not be read is not mistaken for an empty one, and is read again', async (t) => {
@@ -196,7 +212,7 @@ t.test('the format number changes whenever snapshots do', async (t) => {
     hash.update('array' in section ? section.array : JSON.stringify(section.value));
   t.same(
     [SNAPSHOT_FORMAT, hash.digest('hex').slice(0, 16)],
-    [4, 'eb724d14ffc097a9'],
+    [5, '2cf01ed332109b09'],
     'if this fails, increment SNAPSHOT_FORMAT and update both values here',
   );
 });

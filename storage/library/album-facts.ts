@@ -1,0 +1,140 @@
+// Derives an album's name, artist, year and other facts from its songs.
+import type { PeerId } from '../../lib/ids.ts';
+import type { Album, Artist, Credited, LibrarySong } from './album-artist-genre.ts';
+import type { Genre } from './genres.ts';
+import { editionMarkOf } from './grouping/editions.ts';
+import { mostUsed, tally } from './most-used.ts';
+import { type AlbumId, albumIdOf, editionIdOf, OTHER_SONGS, splitDisc, VARIOUS_ARTISTS } from './names.ts';
+import { COLUMN } from './table/columns.ts';
+import { NAMED } from './table/named-rows.ts';
+
+export interface AlbumFacts {
+  /** Name of the artist as most songs write it. */
+  readonly artist: string;
+  readonly mainArtist: Artist | undefined;
+  /** Named by most songs; 0 when unknown. */
+  readonly year: number;
+  /** Its latest song. */
+  readonly addedSeconds: number;
+  readonly addedBy: PeerId | undefined;
+  readonly cover: string;
+}
+
+/** The figures that only an album's page needs. */
+export interface AlbumTotals {
+  readonly durationMs: number;
+  /** The size of all encodings together. */
+  readonly sizeBytes: number;
+  readonly artists: ReadonlySet<Artist>;
+  readonly genres: ReadonlySet<Genre>;
+}
+
+/** Fills an album's row. */
+export function describeAlbum(album: Album): void {
+  const {
+    row,
+    isOthers,
+    listings: {
+      columns,
+      albums: { rows },
+    },
+  } = album;
+  const songs = [...album.songs];
+  const [names, sorts] = [new Map<string, number>(), new Map<string, number>()];
+  for (const { albumTags } of isOthers ? [] : songs) {
+    tally(names, splitDisc(albumTags.name).album);
+    tally(sorts, albumTags.sort);
+  }
+  const { artist, mainArtist, year, addedSeconds, addedBy, cover } = factsOf(songs);
+  const genres = songs[0]?.cell(COLUMN.genres) ?? 0;
+  rows.set(row, NAMED.year, year);
+  rows.set(row, NAMED.addedSeconds, addedSeconds);
+  rows.set(row, NAMED.addedBy, columns.peers.find(addedBy ?? ''));
+  rows.set(row, NAMED.cover, columns.covers.find(cover));
+  rows.set(row, NAMED.mainArtist, mainArtist?.row ?? 0);
+  rows.set(row, NAMED.genres, songs.every((song) => song.cell(COLUMN.genres) === genres) ? genres + 1 : 0);
+  rows.describe(row, {
+    name: isOthers ? OTHER_SONGS : mostUsed(names),
+    sortName: mostUsed(sorts),
+    artist,
+    formerIds: isOthers ? [] : formerIdsOf(album.id, songs),
+  });
+}
+
+export const withVersions = (song: LibrarySong): readonly LibrarySong[] => [song, ...(song.versions ?? [])];
+
+/** Songs on no album are gathered under their own main artist. */
+const albumArtistsOf = (song: LibrarySong): readonly Credited[] =>
+  song.album ? song.albumArtists : song.artists.slice(0, 1);
+
+export function totalsOf(songs: Iterable<LibrarySong>): AlbumTotals {
+  const [artists, genres] = [new Set<Artist>(), new Set<Genre>()];
+  let [durationMs, sizeBytes] = [0, 0];
+  for (const song of [...songs].sort((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1))) {
+    for (const { of } of albumArtistsOf(song)) artists.add(of);
+    for (const { of } of song.genres) genres.add(of);
+    for (const encoding of withVersions(song)) sizeBytes += encoding.sizeBytes;
+    durationMs += song.durationMs;
+  }
+  return { durationMs, sizeBytes, artists, genres };
+}
+
+function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
+  const artists = new Map<string, number>();
+  const artistsByName = new Map<string, Artist>();
+  const years = new Map<string, number>();
+  const releaseYears = new Map<string, number>();
+  const covers = new Map<string, number>();
+  let last: LibrarySong | undefined;
+  for (const song of songs) {
+    const [first] = albumArtistsOf(song);
+    if (first) artistsByName.set(first.text, first.of);
+    tally(artists, first?.text ?? '');
+    // The best encoding is not always the best tagged one.
+    const encodings = withVersions(song);
+    tally(years, String(encodings.find(({ year }) => year > 0)?.year ?? ''));
+    tally(releaseYears, song.albumTags.releaseDate?.slice(0, 4) ?? '');
+    tally(covers, encodings.find(({ cover }) => cover !== '')?.cover ?? '');
+    if (
+      last === undefined ||
+      song.addedSeconds > last.addedSeconds ||
+      (song.addedSeconds === last.addedSeconds && song.id < last.id)
+    )
+      last = song;
+  }
+  const artist = mostUsed(artists);
+  return {
+    artist,
+    mainArtist: artistsByName.get(artist),
+    // The songs of a compilation have their original years, and none of these is the album's.
+    year: Number(mostUsed(years.size > 1 && releaseYears.size === 1 ? releaseYears : years)),
+    addedSeconds: last?.addedSeconds ?? 0,
+    addedBy: last?.addedBy,
+    cover: mostUsed(covers),
+  };
+}
+
+/** The ids that an album had before its tags were corrected, while it shared its name with another album, while its
+ *  discs were separate albums, and while too few of its songs were known to tell its artist. */
+function formerIdsOf(id: AlbumId, songs: readonly LibrarySong[]): readonly AlbumId[] {
+  const ids = new Set<AlbumId>();
+  const artists = new Set<string>();
+  const names = new Set<string>();
+  const marks = new Set<string>();
+  let base = id;
+  for (const song of songs.flatMap(withVersions)) {
+    const { albumTags, albumCredit, credit } = song;
+    const name = splitDisc(albumTags.name).album;
+    for (const former of albumTags.former ?? []) ids.add(`al-${former}` as AlbumId);
+    if (artists.size === 0) base = albumIdOf(albumCredit.text, name);
+    artists.add(albumCredit.text);
+    names.add(name).add(albumTags.name);
+    marks.add(editionMarkOf(song));
+    const [own = ''] = credit.names;
+    if (!song.namesAlbumArtist && own !== '' && own !== albumCredit.text) artists.add(own).add(VARIOUS_ARTISTS);
+  }
+  for (const artist of artists) for (const name of names) ids.add(albumIdOf(artist, name));
+  for (const mark of marks) ids.add(editionIdOf(base, mark));
+  ids.delete(id);
+  return [...ids];
+}

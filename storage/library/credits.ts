@@ -1,0 +1,90 @@
+// Relates artists to the credits that name them, and counts the tracks of each credit. An artist is described from these
+// counts, so that takes no longer for Various Artists than for anyone else.
+import type { Artist, Credited } from './album-artist-genre.ts';
+import { mostUsed, tally } from './most-used.ts';
+import type { NamedTable } from './named-table.ts';
+import { artistIdOf } from './names.ts';
+import type { Archive } from './snapshot/archive.ts';
+import { Links } from './table/links.ts';
+import type { Description } from './table/named-rows.ts';
+import { NumberColumn } from './table/number-column.ts';
+import type { PackedValues } from './table/packed-values.ts';
+import { Recent } from './table/recent.ts';
+import type { Credit } from './table/shared-tags.ts';
+
+/** Decodes the name only on demand, as a pass over many songs seldom needs it. */
+class CreditedArtist implements Credited {
+  readonly of: Artist;
+  readonly #credit: number;
+  readonly #position: number;
+
+  constructor(of: Artist, credit: number, position: number) {
+    this.of = of;
+    this.#credit = credit;
+    this.#position = position;
+  }
+
+  get text(): string {
+    return this.of.listings.columns.credits.at(this.#credit).names[this.#position - 1] as string;
+  }
+}
+
+export class Credits {
+  /** The number of tracks that have each credit as their artist, and as their album artist. */
+  readonly songs = new NumberColumn();
+  readonly albumSongs = new NumberColumn();
+  readonly #values: PackedValues<Credit>;
+  readonly #artists: NamedTable<Artist>;
+  /** From a credit to its artists, each with the position of their first mention, counted from 1. */
+  readonly #links = new Links();
+  readonly #recent = new Recent<readonly Credited[]>();
+
+  constructor(values: PackedValues<Credit>, artists: NamedTable<Artist>) {
+    this.#values = values;
+    this.#artists = artists;
+  }
+
+  /** Links a credit to its artists, unless that was done before. */
+  link(credit: number): void {
+    if (credit === 0 || this.artistsOf(credit).length > 0) return;
+    const rows = this.#values.at(credit).names.map((name) => this.#artists.rows.rowOf(artistIdOf(name)));
+    for (const row of new Set(rows)) this.#links.add({ from: credit, to: row }, rows.indexOf(row) + 1);
+    this.#recent.delete(credit);
+  }
+
+  artistsOf(credit: number): readonly Credited[] {
+    const known = this.#recent.get(credit);
+    if (known) return known;
+    const links = this.#links.from(credit);
+    if (links.length > 1) links.sort((a, b) => a.value - b.value);
+    const artists = links.map(({ row, value }) => new CreditedArtist(this.#artists.at(row), credit, value));
+    return this.#recent.set(credit, artists);
+  }
+
+  naming(artist: Artist): number[] {
+    return this.#links.to(artist.row).map(({ row }) => row);
+  }
+
+  describe(artist: Artist): Description {
+    const [names, sorts, ids] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
+    const formerIds = new Set<string>();
+    for (const { row, value: position } of this.#links.to(artist.row)) {
+      const [credit, songs] = [this.#values.at(row), this.songs.get(row)];
+      tally(names, credit.names[position - 1], songs + this.albumSongs.get(row));
+      tally(sorts, credit.sorts?.[position - 1], songs + this.albumSongs.get(row));
+      if (credit.ids && credit.ids.length === this.artistsOf(row).length) tally(ids, credit.ids[position - 1], songs);
+      // The id that a song had before its credit changed goes to its main artist.
+      if (position === 1 && songs > 0) for (const id of credit.former ?? []) formerIds.add(`ar-${id}`);
+    }
+    return {
+      name: mostUsed(names),
+      sortName: mostUsed(sorts),
+      musicBrainzId: mostUsed(ids),
+      formerIds: [...formerIds],
+    };
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.songs, this.albumSongs, this.#links]) part.persist(archive);
+  }
+}

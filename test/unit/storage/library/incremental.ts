@@ -47,7 +47,10 @@ function restarted(library: Library): Library {
 }
 
 function* history(): Generator<{ audio: SongId; files: FileDescription[]; next: string }> {
-  for (const { audio, files: all, successor, next } of fc.sample(fc.noBias(changes), effort(100, 2_000))) {
+  for (const { audio, files: all, successor, next } of fc.sample(
+    fc.noBias(changes),
+    effort({ short: 100, long: 2_000 }),
+  )) {
     const files = all.map((options) => file(audio, options));
     const gone = files.map((each) => ({ ...deleted(each), successor: audioNamed(successor) }));
     yield { audio: audioNamed(audio), files: next === 'delete' ? gone : files, next };

@@ -1,72 +1,80 @@
-// Two peers started together on two hosts: how long until each holds the other's catalog.
+// The wall time from starting two computers that have never met until each has the other's songs, for this build and
+// release 0.2 in turn: with empty data folders, and again in a new network once their music has been scanned.
 //   node build/bench/meet.js [rounds]
-import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
-import { mkdirSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Lab } from '../test/lab/lab.ts';
-import { type Peer, startPeer } from '../test/lab/peers.ts';
-import { summary } from './figures.ts';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { StatusJson } from '../lib/api/status.ts';
+import { COMMITS, releasedProgram, SECOND, type Started, startProgram } from '../test/fixtures/released.ts';
+import { quantile } from './figures.ts';
 import { writeSongs } from './songs.ts';
 
-const ROUNDS = Number(process.argv[2] ?? 20);
+const ROUNDS = Number(process.argv[2] ?? 5);
 const SONGS = 100;
+const LOOK_EVERY_MS = 25;
 const GIVE_UP_MS = 30_000;
-const WATCHER = `
-const [url, songs] = process.argv.slice(1);
-for (const end = Date.now() + ${GIVE_UP_MS}; Date.now() < end; ) {
-  const { catalog } = await (await fetch(url + '/api/status')).json();
-  if (catalog.songs === Number(songs)) { console.log(Date.now()); process.exit(0); }
-  await new Promise((resolve) => setTimeout(resolve, 5));
-}
-process.exit(1);`;
+/** Node reads extra certificates before it runs anything, which would add the same time to both builds. */
+const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined, SPOTIFY_PEER_NO_ROUTER_PROBES: '1' };
 
-if (skip) throw new Error(`this bench needs network namespaces: ${skip}`);
-const lab = await Lab.create({ name: 'meet', hosts: 2 });
-try {
-  const folders = lab.hosts.map((host, i) => {
-    const folder = join(host.directory, 'songs');
-    mkdirSync(folder, { recursive: true });
-    writeSongs(folder, SONGS * (i + 1), () => ({ soundBytes: 20_000 }));
-    // the second host has the first one's songs too, and as many again
-    return folder;
-  });
-  /** Each with a scanned library, so that meeting is measured and not scanning. */
-  const start = (round: number): Promise<Peer[]> =>
-    Promise.all(lab.hosts.map((host, i) => startPeer(host, { folders: [folders[i] as string], args: ['--network', `meet${round}`], data: join(host.directory, 'data') })));
-  const whenWhole = async (peers: readonly Peer[]): Promise<number> => {
-    const times = await Promise.all(
-      peers.map(async ({ host, http }) => {
-        const { code, stdout } = await host.exec(process.execPath, ['--input-type=module', '-e', WATCHER, http, String(2 * SONGS)], { timeoutMs: GIVE_UP_MS + 5_000 });
-        if (code !== 0) throw new Error('the two never had the same catalog');
-        return Number(stdout);
-      }),
-    );
-    return Math.max(...times);
-  };
-  const stop = (peers: readonly Peer[]): Promise<unknown> =>
-    Promise.all(
-      peers.map(({ process }) => {
-        process.kill('SIGTERM');
-        return process.exit;
-      }),
-    );
-  const first = await start(0);
-  await whenWhole(first);
-  await stop(first);
-  const fromSpawn: number[] = [];
-  const fromReady: number[] = [];
-  for (let round = 1; round <= ROUNDS; round++) {
-    const spawnedAt = Date.now();
-    const peers = await start(round); // a new network each time: nothing of the other is known
-    const readyAt = Date.now();
-    const wholeAt = await whenWhole(peers);
-    fromSpawn.push(wholeAt - spawnedAt);
-    fromReady.push(Math.max(0, wholeAt - readyAt));
-    await stop(peers);
+/** Bundles the release with its own script. Its unbundled modules start much more slowly than what users ran. */
+function bundledRelease(): string {
+  const cwd = join(releasedProgram(SECOND), '../../..');
+  const program = join(cwd, 'build/program/spotify-peer.js');
+  if (!existsSync(program)) {
+    const input = execFileSync('git', ['show', `${COMMITS[SECOND]}:scripts/bundle.mjs`], { cwd });
+    execFileSync(process.execPath, ['--input-type=module'], { cwd, input });
   }
-  console.log(`from starting two processes to each holding the other's ${SONGS} songs, ms: ${summary(fromSpawn, 0)}`);
-  console.log(`  of that after both served: ${summary(fromReady, 0)}`);
-  for (const host of lab.hosts) rmSync(host.directory, { recursive: true, force: true });
+  return program;
+}
+
+async function hasAllSongs({ http }: Started): Promise<void> {
+  for (const deadline = performance.now() + GIVE_UP_MS; performance.now() < deadline; await pause(LOOK_EVERY_MS)) {
+    const { catalog } = (await (await fetch(`${http}/api/status`)).json()) as StatusJson;
+    if (catalog.songs === 2 * SONGS) return;
+  }
+  throw new Error("a computer didn't receive the other's songs in time");
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'bench-meet-'));
+let meetings = 0;
+
+async function meetMs(program: string, data: string): Promise<number> {
+  const stops: (() => unknown)[] = [];
+  const network = `meet-${process.pid}-${meetings++}`;
+  const startedAt = performance.now();
+  try {
+    await Promise.all(
+      // writeSongs puts each hundred songs into a numbered folder.
+      ['0', '1'].map(async (name) => {
+        const args = [join(folder, name), '--data', join(data, name), '--network', network];
+        await hasAllSongs(await startProgram({ teardown: (stop) => void stops.push(stop) }, program, args, ENV));
+      }),
+    );
+    return performance.now() - startedAt;
+  } finally {
+    await Promise.all(stops.map((stop) => stop()));
+  }
+}
+
+try {
+  writeSongs(folder, 2 * SONGS, () => ({ soundBytes: 20_000 }));
+  const timesOf = (program: string) => ({ program, new: [] as number[], scanned: [] as number[] });
+  const current = timesOf(join(import.meta.dirname, '../program/spotify-peer.js'));
+  const released = timesOf(bundledRelease());
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const build of [current, released]) {
+      const data = mkdtempSync(join(folder, 'data-'));
+      build.new.push(await meetMs(build.program, data));
+      build.scanned.push(await meetMs(build.program, data));
+    }
+  }
+  for (const kind of ['new', 'scanned'] as const) {
+    const [ms, beforeMs] = [quantile(current[kind], 0.5), quantile(released[kind], 0.5)];
+    const figures = `${ms.toFixed(0)} ms against ${beforeMs.toFixed(0)} for ${SECOND} (${(ms / beforeMs).toFixed(2)})`;
+    console.log(`two ${kind} computers with ${SONGS} songs each, median of ${ROUNDS}: ${figures}`);
+  }
 } finally {
-  await lab.close();
+  rmSync(folder, { recursive: true, force: true });
 }

@@ -20,7 +20,8 @@ export const isHost = (text: unknown): text is string =>
  *  @throws PeerError ADDRESS_INVALID */
 export function parseAddress(text: string, portDefault: number): Address {
   const bracketed = /^\[([^\]]+)\](?::(\d+))?$/.exec(text);
-  const plain = isIP(text) === 6 ? [text, text, undefined] : /^([^:]+)(?::(\d+))?$/.exec(text);
+  // Node takes milliseconds to compile its pattern for IPv6 addresses.
+  const plain = /:.*:/.test(text) && isIP(text) === 6 ? [text, text, undefined] : /^([^:]+)(?::(\d+))?$/.exec(text);
   const [, host, portText] = bracketed ?? plain ?? [];
   const port = portText === undefined ? portDefault : Number(portText);
   if (!isHost(host) || !isPort(port)) throw new PeerError('ADDRESS_INVALID', `'${text}' is not HOST[:PORT], as in 192.168.1.20:17784`);

@@ -70,13 +70,18 @@ export function noticeFor(folder) {
   return `${parts.join('\n\n').trim()}\n`;
 }
 
-/** @returns {import('rolldown').Plugin} */
+/**
+ * Several builds into one folder can share the plugin. The last one then writes the notices of all.
+ * @returns {import('rolldown').Plugin}
+ */
 export function notices() {
+  /** @type {Set<string>} */
+  const folders = new Set();
   return {
     name: 'third-party-notices',
     generateBundle(_options, bundle) {
       const moduleIds = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
-      const folders = new Set(moduleIds.flatMap((id) => packageFolder(id) ?? []));
+      for (const folder of moduleIds.flatMap((id) => packageFolder(id) ?? [])) folders.add(folder);
       const entries = new Set([...folders].map(noticeFor));
       this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: [...entries].sort().join(SEPARATOR) });
     },

@@ -1,4 +1,5 @@
 // Runs a peer until it is told to stop.
+import { setTimeout as pause } from 'node:timers/promises';
 import { hostName } from '../../discovery/instance.ts';
 import { setCommand } from '../../lib/command.ts';
 import type { Log } from '../../lib/log.ts';
@@ -6,7 +7,7 @@ import { findMpv } from '../../lib/programs.ts';
 import { Peer } from '../../peer/peer.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
-import { inFolder, version } from '../program.ts';
+import { inFolder, program, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
@@ -16,10 +17,13 @@ import { onStopSignal } from '../stop-signals.ts';
 
 /** How long a polite end may take before the process ends anyway. */
 const STOP_MS = 6_000;
+/** By this time a peer has usually met the others and answered its first requests. */
+const WARM_UP_MS = 3_000;
 
-export async function start(folders: readonly string[], options: StartOptions): Promise<void> {
+/** @param saveCode is called once, when the code that a start needs has been compiled */
+export async function start(folders: readonly string[], options: StartOptions, saveCode?: () => void): Promise<void> {
   // Anyone on the network can read these hints, and a full path often contains the user's name.
-  if (inFolder !== undefined) setCommand(inFolder);
+  setCommand(inFolder ?? program);
   const parsed = await parseStart(folders, options);
   // An explicit --speaker without mpv fails before anything is started or remembered.
   if (options.speaker) await findMpv();
@@ -42,9 +46,9 @@ export async function start(folders: readonly string[], options: StartOptions): 
   for (const what of peer.plan.warnings) log('trouble', { what });
   onAppPassword(peer.core, (password) => console.apps(peer, password));
   onExposure(peer.core, (exposure) => console.exposure(exposure));
-  void peer.core
-    .session()
-    .then(({ catalog }) => catalog.loaded)
+  void Promise.race([pause(WARM_UP_MS), stopRequested])
+    .then(saveCode)
+    .then(async () => (await peer.core.session()).catalog.loaded)
     .then(preferSize, preferSize);
 
   await stopRequested;

@@ -25,7 +25,10 @@ export function reasonJson(reason: Reason, song: SongJson, { titleOf, nameOf }: 
   };
 }
 
-const MONTH = new Intl.DateTimeFormat('en', { month: 'long', year: 'numeric' });
+/** Created on first use, because loading the calendar data would slow every start. */
+let months: Intl.DateTimeFormat | undefined;
+const monthOf = (atMs: number): string =>
+  (months ??= new Intl.DateTimeFormat('en', { month: 'long', year: 'numeric' })).format(atMs);
 
 /** The sentence, without a capital and a full stop. */
 export function reasonText(
@@ -48,7 +51,7 @@ export function reasonText(
     case 'genre':
       return year > 0 ? `${genre} from ${year}` : genre;
     case 'favourite':
-      return lastAtMs > 0 ? `${person} liked it and last played it in ${MONTH.format(lastAtMs)}` : `${person} likes it`;
+      return lastAtMs > 0 ? `${person} liked it and last played it in ${monthOf(lastAtMs)}` : `${person} likes it`;
     case 'both':
       return `${person} plays it too`;
     case 'rest':

@@ -14,8 +14,6 @@ import { entriesOf, isMusic, reasonOf } from '../../../storage/scanner/folders/f
 /** A network drive that is offline can take a minute to say so. */
 const SHORTCUT_WAIT_MS: Millis = 1_000;
 
-const byName = new Intl.Collator(undefined, { numeric: true });
-
 /** @throws PeerError BAD_USAGE */
 export function fullPath(typed: string): string {
   // "Copy as path" on Windows adds quotes.
@@ -91,7 +89,7 @@ export async function browse(
   const folders = await filterAsync(entries, (entry) =>
     entry.isSymbolicLink() ? isFolder(join(path, entry.name)) : !entry.isFile(),
   );
-  const names = folders.map(({ name }) => name).sort(byName.compare);
+  const names = folders.map(({ name }) => name).sort(new Intl.Collator(undefined, { numeric: true }).compare);
   const [realPath, realHome] = await Promise.all([realPathOf(path), realPathOf(home)]);
   return {
     path,

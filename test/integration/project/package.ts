@@ -124,7 +124,7 @@ for (const [folder, example] of Object.entries({ 'build/program': 'fastify', 'bu
 
 t.test('the LGPL decoders are imported from node_modules, not bundled', async (t) => {
   const folder = join(ROOT, 'build/program');
-  const scripts = readdirSync(folder).filter((name) => name.endsWith('.js'));
+  const scripts = readdirSync(folder).filter((name) => /\.c?js$/.test(name));
   // mpg123-decoder declares MIT although it embeds mpg123, so the notices alone wouldn't show it.
   t.same(
     scripts.filter((name) => /mpeg_frame_decoder|CodecParser/.test(readFileSync(join(folder, name), 'utf8'))),

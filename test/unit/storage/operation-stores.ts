@@ -9,6 +9,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import { EMPTY_VECTOR, type Vector } from '../../../lib/protocol/vector.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import type { OperationBatch, RegisterId, StoredState } from '../../../storage/operation-batch.ts';
+import { operationSections, registerRow } from '../../../storage/operation-rows.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { MemoryOperations } from '../../sim/memory-operations.ts';
 
@@ -174,4 +175,17 @@ t.test('a copy in memory and what it was made of go their own ways', async (t) =
   t.same(store.registers('').map(({ key }) => key), ['only here', 'x']);
   t.same(copy.registers('').map(({ key }) => key), ['only there', 'x']);
   t.same(copy.load().vectors, new Map([[A, new Map([[FIRST, 1]])]]));
+});
+
+t.test("registersOf returns one origin's winners under the prefixes, and reads nobody else's", async (t) => {
+  const database = await openDatabase(t.testdir());
+  const store = new OperationStore(database, 'home');
+  await store.load();
+  const own = ['a/1', 'a/2', 'b', 'bb', 'c/1'].map((key, i) => operation({ key, seq: i + 1 }));
+  const [foreign, deleted] = [operation({ origin: B, key: 'a/2' }), operation({ epoch: SECOND, key: 'a/1', value: null })];
+  await store.commit(batch({ puts: [...own, foreign] }));
+  await store.commit(batch({ puts: [deleted], superseded: own.slice(0, 1) }));
+  await operationSections(database, 'home', 0).registers.put(registerRow(foreign), Buffer.from('unreadable'));
+  same(t, await all(store.registersOf(A, ['a/', 'b\0'])), [own[1], own[2], deleted]);
+  await database.close();
 });

@@ -1,33 +1,19 @@
 // Derives an album's name, artist, year and other facts from its songs.
-import type { PeerId } from '../../lib/ids.ts';
-import type { Album, Artist, Credited, LibrarySong } from './album-artist-genre.ts';
+import {
+  type Album,
+  type AlbumFacts,
+  type AlbumTotals,
+  type Artist,
+  type Credited,
+  type LibrarySong,
+  withVersions,
+} from './album-artist-genre.ts';
 import type { Genre } from './genres.ts';
 import { editionMarkOf } from './grouping/editions.ts';
 import { mostUsed, tally } from './most-used.ts';
 import { type AlbumId, albumIdOf, editionIdOf, OTHER_SONGS, splitDisc, VARIOUS_ARTISTS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 import { NAMED } from './table/named-rows.ts';
-
-export interface AlbumFacts {
-  /** Name of the artist as most songs write it. */
-  readonly artist: string;
-  readonly mainArtist: Artist | undefined;
-  /** Named by most songs; 0 when unknown. */
-  readonly year: number;
-  /** Its latest song. */
-  readonly addedSeconds: number;
-  readonly addedBy: PeerId | undefined;
-  readonly cover: string;
-}
-
-/** The figures that only an album's page needs. */
-export interface AlbumTotals {
-  readonly durationMs: number;
-  /** The size of all encodings together. */
-  readonly sizeBytes: number;
-  readonly artists: ReadonlySet<Artist>;
-  readonly genres: ReadonlySet<Genre>;
-}
 
 /** Fills an album's row. */
 export function describeAlbum(album: Album): void {
@@ -60,8 +46,6 @@ export function describeAlbum(album: Album): void {
     formerIds: isOthers ? [] : formerIdsOf(album.id, songs),
   });
 }
-
-export const withVersions = (song: LibrarySong): readonly LibrarySong[] => [song, ...(song.versions ?? [])];
 
 /** Songs on no album are gathered under their own main artist. */
 const albumArtistsOf = (song: LibrarySong): readonly Credited[] =>

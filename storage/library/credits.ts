@@ -1,5 +1,5 @@
-// Relates artists to the credits that name them, and counts the tracks of each credit. An artist is described from these
-// counts, so that takes no longer for Various Artists than for anyone else.
+// Relates artists to the credits that name them, and counts the tracks of each credit. An artist is described from
+// these counts, so that takes no longer for Various Artists than for anyone else.
 import type { Artist, Credited } from './album-artist-genre.ts';
 import { mostUsed, tally } from './most-used.ts';
 import type { NamedTable } from './named-table.ts';

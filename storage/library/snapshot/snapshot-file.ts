@@ -1,6 +1,6 @@
 // Reads and writes a snapshot file. It has the length and CRC-32 of a table of contents, that table as JSON, the arrays
-// without their trailing zeros, and a CRC-32 of it all. Numbers are in the computer's own byte order, since the file never
-// leaves it.
+// without their trailing zeros, and a CRC-32 of it all. Numbers are in the computer's own byte order, since the file
+// never leaves it.
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import { rename } from '../../rename.ts';

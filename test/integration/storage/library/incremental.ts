@@ -117,3 +117,17 @@ t.test('after a restart, a new song describes and compares only a few rows', asy
   t.ok(compared().length <= 20);
   t.ok(titlesRead().length < 500);
 });
+
+t.test('albums whose names sort alike change places when the first song of one is removed', async (t) => {
+  const library = libraryWith([
+    file('Rain', { artist: 'Ann', album: 'One' }),
+    file('Snow', { artist: 'Ben', album: 'The One' }),
+    file('Sun', { artist: 'Cleo', album: 'One' }),
+  ]);
+  const orders = new SongOrders(library.index);
+  const titles = async () =>
+    Array.from((await orders.byText('album')).songs, (song) => library.song(orders.idOf(song))?.title);
+  t.strictSame(await titles(), ['Rain', 'Sun', 'Snow']);
+  putFiles(library, audioNamed('Rain'), []);
+  t.strictSame(await titles(), ['Snow', 'Sun']);
+});

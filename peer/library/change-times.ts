@@ -1,6 +1,7 @@
 // The time at which a list last changed, which music apps compare to decide whether to load it again. Nothing records
 // when a song was removed or moved, so each computer notes when it first sees the list with new contents.
-import { hash } from 'node:crypto';
+import { createHash } from 'node:crypto';
+import { inTurns, type Steps } from '../../lib/in-turns.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 
@@ -15,6 +16,20 @@ interface Version {
  *  given the time that it already has, for a list that has lost a song since. */
 const SPREAD_MS: Millis = 1_000;
 
+const HASHED_PER_STEP = 1024 * 1024;
+
+function* digestOf(parts: readonly (string | Buffer)[]): Steps<string> {
+  const hash = createHash('sha256');
+  let hashed = 0;
+  for (const part of parts) {
+    hash.update(part);
+    if ((hashed += part.length) < HASHED_PER_STEP) continue;
+    hashed = 0;
+    yield;
+  }
+  return hash.digest('hex').slice(0, 32);
+}
+
 export class ChangeTimes {
   readonly #store: Store;
   readonly #wall: () => WallClock;
@@ -27,11 +42,11 @@ export class ChangeTimes {
 
   /** Returns a time that grows whenever the contents differ from those of the previous call, even across restarts.
    *  @param recordedAt the latest change whose time is known, if any */
-  async of(list: string, contents: string, recordedAt?: WallClock): Promise<WallClock> {
+  async of(list: string, contents: string | readonly Buffer[], recordedAt?: WallClock): Promise<WallClock> {
     const name = `changed/${list}`;
+    const digest = await inTurns(digestOf([contents].flat()));
     const saved = this.#versions.has(name) ? undefined : await this.#load(name);
     const before = this.#versions.get(name) ?? saved;
-    const digest = hash('sha256', contents).slice(0, 32);
     if (before?.digest === digest) {
       this.#versions.set(name, before);
       return before.changedAt;

@@ -131,9 +131,19 @@ export class SongList {
     const earlier = version === undefined ? undefined : this.#lists.get(version);
     if (earlier?.asked === asked && earlier.orders === orders && orders.areNumbersValid(earlier.moment)) return earlier;
 
-    const lone = only === 'alone' ? this.#loneSongs(await catalog.library(), orders) : undefined;
-    const isPersonal = profile !== undefined || order === 'plays' || only === 'unplayed';
-    const state = `${orders.version} ${isPersonal ? this.#userData : ''} ${lone?.state ?? ''}`;
+    const library = await catalog.library();
+    const lone = only === 'alone' ? this.#loneSongs(library, orders) : undefined;
+    const usesListening = order === 'plays' || only === 'unplayed' || only === 'loved';
+    const hidden =
+      profile === undefined
+        ? ''
+        : people.hidden
+            .of(profile)
+            .map(({ id }) => id)
+            .join();
+    // Another encoding can bring a like or a play to a song without changing the orders.
+    const links = usesListening || hidden !== '' ? library.version : '';
+    const state = `${orders.version} ${links} ${usesListening ? this.#userData : ''} ${hidden} ${lone?.state ?? ''}`;
     for (const [known, list] of this.#lists.entries())
       if (list.asked === asked && list.state === state && list.orders === orders) return this.#lists.get(known) ?? list;
     const key = `${asked} ${state}`;

@@ -4,7 +4,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
-import { type SongJsonOptions, toSongJson, toSongsJson } from './song-json.ts';
+import { type SongDetail, type SongJsonOptions, toSongJson, toSongsJson } from './song-json.ts';
 
 export interface LookupSession {
   readonly catalog: Pick<Catalog, 'library'>;
@@ -19,8 +19,12 @@ export class SongLookup {
   }
 
   /** @param words an empty string finds everything, ordered by artist and album */
-  async search(words: string, page: { readonly limit: number; readonly offset: number }): Promise<SearchJson> {
-    const view = await this.#view();
+  async search(
+    words: string,
+    page: { readonly limit: number; readonly offset: number },
+    detail?: SongDetail,
+  ): Promise<SearchJson> {
+    const view = await this.#view(detail);
     const { total, ids } = view.library.index.find(words, page);
     return { total, songs: toSongsJson(ids, view) };
   }
@@ -33,13 +37,13 @@ export class SongLookup {
   }
 
   /** The songs with these full ids, in the same order; null for a song that nobody has. */
-  async getMany(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]> {
-    const view = await this.#view();
+  async getMany(ids: readonly SongId[], detail?: SongDetail): Promise<readonly (SongJson | null)[]> {
+    const view = await this.#view(detail);
     return ids.map((id) => toSongJson(id, view) ?? null);
   }
 
-  async #view(): Promise<SongJsonOptions> {
+  async #view(detail?: SongDetail): Promise<SongJsonOptions> {
     const { catalog, members } = await this.#session();
-    return { library: await catalog.library(), isOnline: members.isOnline };
+    return { library: await catalog.library(), isOnline: members.isOnline, ...detail };
   }
 }

@@ -1,9 +1,10 @@
-// The part of the library that ranking needs. The library itself provides it, and so does its copy in the builder
-// process (library-copy.ts).
+// The part of the library that ranking needs.
 import type { SongId } from '../../lib/ids.ts';
 
 export interface Track {
   readonly id: SongId;
+  /** Its position in the library's table. */
+  readonly row: number;
   readonly year: number;
   readonly titleHash: number;
   readonly artists: readonly { readonly of: TrackArtist }[];

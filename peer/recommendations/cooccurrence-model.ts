@@ -88,7 +88,7 @@ export class CooccurrenceModel {
     const played = [...updated].flatMap(([person, { archived, recent }]) =>
       sharing.has(person) ? [archived.lists, recent].map((lists) => ({ way: 'played' as const, person, lists })) : [],
     );
-    const state = `${changes} ${this.#changes} ${people.recordings().version}`;
+    const state = `${changes} ${this.#changes} ${people.recordings().linksVersion}`;
     if (this.#chosen?.state !== state) this.#chosen = { state, evidence: chosenBy(people) };
     return new Cooccurrence([...played, ...this.#chosen.evidence]);
   }

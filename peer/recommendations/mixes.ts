@@ -88,7 +88,7 @@ export async function mixesFor(profile: Profile, options: MixOptions): Promise<M
   await add([...moreLikeArtists(person), () => forgotten(person), () => together(person), () => neverPlayed(person)]);
   // a house without history has mixes too
   await add(ofGenres(person), GENRES);
-  await add(likeSomeArtists(person));
+  if (mixes.length < MIXES) await add(likeSomeArtists(person));
   return mixes;
 }
 
@@ -167,7 +167,10 @@ function moreLikeArtists(person: Person): (() => Mix | undefined)[] {
 const likeArtist = ({ name, songs }: TrackArtist, times: number, person: Person): Mix | undefined => {
   // The author of an audiobook gets no mix.
   if (![...songs].some(person.sources.isHere)) return undefined;
-  const own = recordingsOf(songs, person);
+  const own = recordingsOf(
+    [...songs].sort((a, b) => a.row - b.row),
+    person,
+  );
   return { kind: 'artist', about: name, times, ...like(own, person, { own: OWN }) };
 };
 
@@ -216,10 +219,15 @@ function neverPlayed(person: Person): Mix | undefined {
 
 /** Artists by lot. */
 function likeSomeArtists(person: Person): (() => Mix | undefined)[] {
-  const artists = person.sources.library.artists.filter(
-    ({ name, songs }) => name !== VARIOUS_ARTISTS && songs.size > 0,
+  const artists = person.sources.library.artists
+    .filter(({ name, songs }) => name !== VARIOUS_ARTISTS && songs.size > 0)
+    .map((artist) => ({ id: artist.id, artist }))
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
+  return draw(artists, 2 * MIXES, person.random).map(
+    ({ artist }) =>
+      () =>
+        likeArtist(artist, 0, person),
   );
-  return draw(artists, 2 * MIXES, person.random).map((artist) => () => likeArtist(artist, 0, person));
 }
 
 /** Genres by lot. */
@@ -228,7 +236,7 @@ function ofGenres(person: Person): (() => Mix)[] {
     sources: { library },
     random,
   } = person;
-  const genres = library.genres.filter(({ songs }) => songs >= SONGS_MIN);
+  const genres = library.genres.filter(({ songs }) => songs >= SONGS_MIN).sort((a, b) => (a.name < b.name ? -1 : 1));
   return draw(genres, 2 * GENRES, random).map((genre) => () => {
     const tracks = [...library.songs].filter((song) => song.genres.some(({ of }) => of === genre));
     const drawn = recordingsOf(draw(tracks.filter(isWanted(person)), CHOICE, random), person);

@@ -102,9 +102,10 @@ export class Marks {
     this.#marks = marks;
   }
 
-  /** The mark of a thing. A song has that of its recording, and an album keeps its mark when edits change its id. */
-  get(profile: Profile, id: string): MarkedThing | undefined {
-    return this.#stored(profile, id)[0];
+  /** The mark of a thing. A song has that of its recording, and an album keeps its mark when edits change its id.
+   *  @param storedIds those of a song, if the caller has already looked them up */
+  get(profile: Profile, id: string, storedIds?: readonly SongId[]): MarkedThing | undefined {
+    return this.#stored(profile, id, storedIds)[0];
   }
 
   /** Marked things of a person, the latest first. Each is listed once, under its current id and name. */
@@ -167,11 +168,11 @@ export class Marks {
   }
 
   /** The marks under all ids of a thing, starting with the one that counts. */
-  #stored(profile: Profile, id: string): readonly MarkedThing[] {
+  #stored(profile: Profile, id: string, storedIds?: readonly SongId[]): readonly MarkedThing[] {
     const marks = this.#marks().get(profile);
     if (marks === undefined) return [];
-    const isSong = isId(id);
-    const ids = isSong ? this.#writer.recordings.storedIds(id as SongId) : this.#albumOrArtistIds(id);
+    const isSong = storedIds !== undefined || isId(id);
+    const ids = isSong ? (storedIds ?? this.#writer.recordings.storedIds(id as SongId)) : this.#albumOrArtistIds(id);
     // Every entry of a list is looked up here, and few have a mark.
     if (!ids.some((each) => marks.has(each))) return [];
     const found = ids.flatMap((each) => marks.get(each) ?? []);

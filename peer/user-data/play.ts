@@ -92,8 +92,8 @@ function mergeTimes(some: Times | undefined, others: Times): Times {
 function byRecording(stored: TimesOfSongs | undefined, recordings: SongRelations): TimesOfSongs {
   if (stored === undefined) return new Map();
   let group = grouped.get(stored);
-  if (group?.recordings !== recordings || group.version !== recordings.version) {
-    const { version } = recordings;
+  if (group?.recordings !== recordings || group.version !== recordings.linksVersion) {
+    const version = recordings.linksVersion;
     group = { recordings, version, times: new Map(), otherIds: new Map(), changed: new Set(stored.keys()) };
     grouped.set(stored, group);
   }
@@ -244,18 +244,19 @@ class Plays {
     return counts.sort((a, b) => b.times - a.times || (a.song < b.song ? -1 : 1));
   }
 
-  /** How often a person played a song. Undefined for never. */
-  countOf(profile: Profile, song: SongId): Count | undefined {
-    const times = this.timesOfRecording(profile, song);
+  /** How often a person played a song. Undefined for never.
+   *  @param storedIds those of the song, if the caller has already looked them up */
+  countOf(profile: Profile, song: SongId, storedIds?: readonly SongId[]): Count | undefined {
+    const times = this.timesOfRecording(profile, song, storedIds);
     return times.length === 0 ? undefined : countOf(times);
   }
 
   /** When a person played a song in any encoding, in order. */
-  timesOfRecording(profile: Profile, song: SongId): readonly WallClock[] {
+  timesOfRecording(profile: Profile, song: SongId, storedIds?: readonly SongId[]): readonly WallClock[] {
     const stored = this.#heard().play.get(profile);
     if (stored === undefined) return [];
     let times: Times | undefined;
-    for (const id of this.#writer.recordings.storedIds(song)) {
+    for (const id of storedIds ?? this.#writer.recordings.storedIds(song)) {
       const some = stored.get(id);
       if (some) times = mergeTimes(times, some);
     }

@@ -24,7 +24,8 @@ export const stars = defineMarks({
   words: (profile, thing, { deleted }) => `${profile} ${deleted ? 'unliked' : 'liked'} ${thing}`,
   actions: (marks) => ({
     /** When a person starred a song, an album or an artist. Undefined without a star. */
-    at: (profile: Profile, id: string): WallClock | undefined => marks.get(profile, id)?.number,
+    at: (profile: Profile, id: string, storedIds?: readonly SongId[]): WallClock | undefined =>
+      marks.get(profile, id, storedIds)?.number,
 
     /** Starred songs of a person, the latest first. */
     of: (profile: Profile): readonly { readonly song: SongId; readonly at: WallClock }[] =>

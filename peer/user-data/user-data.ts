@@ -94,6 +94,8 @@ class PeopleIndex {
   readonly #summaries: Summaries | undefined;
   /** Merged data by kind. A full read replaces a kind in one step, so that nobody sees half of it. */
   shown: Shown = emptyData();
+  /** Increases with every change to `shown`. */
+  version = 0;
   /** Changed units that have to be read again, by kind. */
   readonly #stale: ReadonlyMap<KindName, Stale>;
   /** The machines that have written registers of each kind. Complete for kinds without a summary. */
@@ -172,7 +174,7 @@ class PeopleIndex {
       const operations = units.flatMap(([, operation]) => operation ?? []);
       return this.#mergeKeys(name, operations, data);
     }
-    for (const [unit] of units) for await (const winners of this.#units(name, unit)) put(data, winners);
+    for (const [unit] of units) for await (const winners of this.#units(name, unit)) this.#put(data, winners);
     const unsaved = (this.#unsaved.get(name) ?? 0) + units.length;
     this.#unsaved.set(name, unsaved);
     if (unsaved >= SAVE_AFTER_UNITS) await this.#saveSummary(name, kind);
@@ -192,7 +194,10 @@ class PeopleIndex {
         ),
       );
       for (const [i, operation] of some.entries())
-        put(data, [operation, ...held.slice(i * others, (i + 1) * others).filter((other) => other !== undefined)]);
+        this.#put(data, [
+          operation,
+          ...held.slice(i * others, (i + 1) * others).filter((other) => other !== undefined),
+        ]);
     }
   }
 
@@ -202,8 +207,8 @@ class PeopleIndex {
     this.#staleOf(name).clear();
     const data = kind.empty();
     for (const first of Object.keys(kind.registers))
-      for await (const winners of this.#units(name, `${first}/`)) put(data, winners);
-    this.shown = { ...this.shown, [name]: data };
+      for await (const winners of this.#units(name, `${first}/`)) this.#put(data, winners);
+    this.#show(name, data);
     if (kind.summary) await this.#saveSummary(name, kind);
   }
 
@@ -222,7 +227,7 @@ class PeopleIndex {
       }
       if (needsFullRead(stale)) return false;
       stale.delete('');
-      this.shown = { ...this.shown, [name]: data };
+      this.#show(name, data);
       await this.#readStale(name, kind, data);
       return true;
     } catch (error) {
@@ -238,6 +243,19 @@ class PeopleIndex {
     if (!summary || !this.#summaries || this.#staleOf(name).size > 0) return;
     this.#unsaved.set(name, 0);
     await this.#summaries.save(name, () => summary.pack(this.shown[name]));
+  }
+
+  #show(name: KindName, data: unknown): void {
+    this.shown = { ...this.shown, [name]: data };
+    this.version += 1;
+  }
+
+  #put(data: unknown, winners: Winners): void {
+    const [first] = winners;
+    const register = first && REGISTERS.get(kindOf(first.key))?.register;
+    const parts = register?.parts(first?.key ?? '');
+    if (parts) register?.put(data, parts, winners);
+    this.version += 1;
   }
 
   #staleOf(name: KindName): Stale {
@@ -282,11 +300,4 @@ function unitOf(key: string): string | undefined {
   const register = REGISTERS.get(kindOf(key))?.register;
   const parts = register?.parts(key);
   return parts && (register?.unit?.(parts) ?? `${key}\0`);
-}
-
-function put(data: unknown, winners: Winners): void {
-  const [first] = winners;
-  const register = first && REGISTERS.get(kindOf(first.key))?.register;
-  const parts = register?.parts(first?.key ?? '');
-  if (parts) register?.put(data, parts, winners);
 }

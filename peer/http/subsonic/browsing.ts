@@ -6,11 +6,13 @@ import type { SongId } from '../../../lib/ids.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
+import { artistIndex, hasAlbums, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
 import { FOLDER } from './system.ts';
+import { Written } from './written.ts';
 
 /** Articles that the order of names leaves out. */
 const IGNORED_ARTICLES = 'The El La Los Las Le Les';
@@ -22,57 +24,40 @@ export const found = <T>(value: T | null | undefined, what: string): T => {
   return value;
 };
 
-/** Artists under their first letters. */
-function byLetter(artists: readonly ArtistJson[], shown: readonly Content[]): Content[] {
-  const letters = new Map<string, Content[]>();
-  for (const [i, { sort = '' }] of artists.entries()) {
-    const [first = ''] = sort;
-    const letter = /\p{L}/u.test(first) ? first.toUpperCase() : '#';
-    const under = letters.get(letter);
-    if (under === undefined) letters.set(letter, [shown[i] as Content]);
-    else under.push(shown[i] as Content);
-  }
-  return [...letters].map(([name, artist]) => ({ name, artist }));
-}
-
-/** Artists of albums. Guests of single songs are found by searching. */
 async function artistsOfAlbums(call: Call): Promise<ArtistJson[]> {
-  const { library } = await call.peer.session();
+  const { library, catalog } = await call.peer.session();
   const { artists } = await library.artists('', ALL);
-  const unknown = await unknownArtist(call);
-  return [...artists, unknown.artist].filter(({ albums, otherSongs }) => albums > 0 || otherSongs);
+  return [...artists, unknownArtistIn(await catalog.library())].filter(hasAlbums);
 }
 
-async function artistIndex(call: Call): Promise<Content[]> {
-  const artists = await artistsOfAlbums(call);
-  return byLetter(artists, await toSubsonicArtists(call, artists));
-}
+const indexFor = async (call: Call): Promise<Written> =>
+  new Written(await artistIndex(call, call.format.kind === 'xml' ? 'xml' : 'json'));
 
 /** Leaves out the artists if the app already has them. */
 async function indexes(call: Call): Promise<Content> {
-  const index = await artistIndex(call);
+  const json = await artistIndex(call, 'json');
   const { changeTimes } = await call.peer.session();
   // Each person has their own index, because it includes their likes and ratings.
-  const lastModified = await changeTimes.of(`artists/${call.who.profile}`, JSON.stringify(index));
-  const isKnown = Number(call.parameters.maybeText('ifModifiedSince')) >= lastModified;
-  return { ignoredArticles: IGNORED_ARTICLES, lastModified, index: isKnown ? undefined : index };
+  const lastModified = await changeTimes.of(`artists/${call.who.profile}`, json);
+  const fields = { ignoredArticles: IGNORED_ARTICLES, lastModified };
+  if (Number(call.parameters.maybeText('ifModifiedSince')) >= lastModified) return { indexes: fields };
+  return { indexes: { ...fields, index: await indexFor(call) } };
 }
 
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: Content[] }> {
   const { library } = await call.peer.session();
-  const { album, tracks } = found(await library.album(id), 'album');
+  const { album, tracks } = found(await library.album(id, { withHolders: false }), 'album');
   const [shown] = await toSubsonicAlbums(call, [album]);
   return { album: shown as Content, song: await toSubsonicSongs(call, tracks) };
 }
 
 type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;
 
-/** Whoever made the albums and songs that name no artist. */
 async function unknownArtist({ peer }: Call): Promise<ArtistWithAlbums> {
   const query = { words: '', order: 'name', seed: 0, otherSongs: true, artist: NO_ARTIST, ...ALL } as const;
-  const { library } = await peer.session();
+  const { library, catalog } = await peer.session();
   const { albums } = await library.albums(query);
-  return { artist: { id: NO_ARTIST, name: '', albums: albums.length, songs: 0, cover: null }, albums };
+  return { artist: unknownArtistIn(await catalog.library()), albums };
 }
 
 /** An artist's own albums. A guest has none, and gets those of others with its songs, so that its page is not empty. */
@@ -80,7 +65,7 @@ async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbum
   if (id === NO_ARTIST) return unknownArtist(call);
   const { library } = await call.peer.session();
   const { artist, albums, appearsOn } = found(await library.artist(id), 'artist');
-  const others = artist.otherSongs ? await library.album(otherSongsIdOf(id)) : null;
+  const others = artist.otherSongs ? await library.album(otherSongsIdOf(id), { withHolders: false }) : null;
   const own = others === null ? albums : [...albums, others.album];
   return { artist, albums: own.length > 0 ? own : appearsOn };
 }
@@ -129,8 +114,8 @@ async function topSongs(call: Call): Promise<readonly SongJson[]> {
 }
 
 export const browsing: Endpoints = {
-  getArtists: async (call) => ({ artists: { ignoredArticles: IGNORED_ARTICLES, index: await artistIndex(call) } }),
-  getIndexes: async (call) => ({ indexes: await indexes(call) }),
+  getArtists: async (call) => ({ artists: { ignoredArticles: IGNORED_ARTICLES, index: await indexFor(call) } }),
+  getIndexes: indexes,
   getArtist: async (call) => {
     const { artist, albums } = await artistWithAlbums(call, artistIdOf(call.parameters.text('id')));
     const [shown] = await toSubsonicArtists(call, [artist]);

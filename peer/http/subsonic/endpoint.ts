@@ -2,7 +2,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Core } from '../../core/core.ts';
 import type { PlayUrls } from '../../streaming/play-urls.ts';
-import type { Content } from './response.ts';
+import type { Content, Format } from './response.ts';
 import type { Listener } from './login.ts';
 import type { Parameters } from './parameters.ts';
 
@@ -11,6 +11,7 @@ export interface Call {
   /** The person who logged in. */
   readonly who: Listener;
   readonly parameters: Parameters;
+  readonly format: Format;
   readonly playUrls: PlayUrls;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;

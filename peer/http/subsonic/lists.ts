@@ -1,15 +1,15 @@
 // Calls that list albums and songs: newest, random, by genre, starred, and by search.
-import type { AlbumsJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
-import type { AlbumQuery, Page } from '../../library/browse.ts';
+import type { AlbumQuery, FoundAlbums, Page } from '../../library/browse.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
 import { songData } from '../shared.ts';
+import { albumEntries, type AlbumForm } from './album-entries.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
-import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
+import { toSubsonicArtists, toSubsonicSongs } from './to-subsonic.ts';
 
 const PAGE = 10;
 const FOUND = 20;
@@ -48,7 +48,7 @@ async function highestRated({ peer, who }: Call): Promise<string[]> {
   return [...ratings].sort(([, a], [, b]) => b - a).map(([id]) => id);
 }
 
-async function albumsIn(call: Call): Promise<AlbumsJson> {
+async function albumsIn(call: Call): Promise<FoundAlbums> {
   const { peer, parameters, who } = call;
   const type = parameters.text('type');
   const page = pageIn(call);
@@ -65,24 +65,24 @@ async function albumsIn(call: Call): Promise<AlbumsJson> {
   if (order === undefined) throw new Refusal('other', 'unknown list type');
   const query = { words: '', order, seed: Math.floor(Math.random() * SEEDS), otherSongs: true, ...page };
   if (type === 'byGenre')
-    return (await peer.session()).library.albums({ ...query, genre: genreIdOf(parameters.text('genre')) });
-  if (type !== 'byYear') return (await peer.session()).library.albums(query);
-  return (await peer.session()).library.albums({
+    return (await peer.session()).library.findAlbums({ ...query, genre: genreIdOf(parameters.text('genre')) });
+  if (type !== 'byYear') return (await peer.session()).library.findAlbums(query);
+  return (await peer.session()).library.findAlbums({
     ...query,
     years: { from: parameters.whole('fromYear', YEARS), to: parameters.whole('toYear', YEARS) },
   });
 }
 
 const listOf =
-  (name: string, show: typeof toSubsonicAlbums): Endpoint =>
+  (name: string, form: AlbumForm): Endpoint =>
   async (call) => {
     const { total, albums } = await albumsIn(call);
     call.reply.header('x-total-count', total);
-    return { [name]: { album: await show(call, albums) } };
+    return { [name]: { album: await albumEntries(call, albums, form) } };
   };
 
 const starredAs =
-  (name: string, show: typeof toSubsonicAlbums): Endpoint =>
+  (name: string, form: AlbumForm): Endpoint =>
   async (call) => {
     const { peer, who } = call;
     const { songs, albums, artists } = await songData(peer, ({ stars }) => ({
@@ -101,7 +101,7 @@ const starredAs =
           call,
           foundArtists.flatMap((found) => found?.artist ?? []),
         ),
-        album: await show(call, foundAlbums.albums),
+        album: await albumEntries(call, foundAlbums.albums, form),
         song: await toSubsonicSongs(call, await songsOf(call, songs)),
       },
     };
@@ -109,34 +109,35 @@ const starredAs =
 
 /** Songs by their ids, without those that nobody has any more. */
 export async function songsOf({ peer }: Pick<Call, 'peer'>, ids: readonly SongId[]): Promise<SongJson[]> {
-  return (await peer.songs.getMany(ids)).filter((song) => song !== null);
+  return (await peer.songs.getMany(ids, { withHolders: false })).filter((song) => song !== null);
 }
 
 /** Some apps send `""` for all. */
 const wordsIn = (call: Call, name: string): string =>
   (call.parameters.maybeText(name) ?? '').replace(/^"(.*)"$/, '$1').trim();
 
-async function search(call: Call, show: typeof toSubsonicAlbums): Promise<Content> {
+async function search(call: Call, form: AlbumForm): Promise<Content> {
   const { library } = await call.peer.session();
   const words = wordsIn(call, 'query');
   const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
   const [artistPage, albumPage, page] = [pageOf('artist'), pageOf('album'), pageOf('song')];
   const albumQuery = { words, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
   const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
-  const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.albums(albumQuery);
-  const { songs } = page.limit === 0 ? { songs: [] } : await call.peer.songs.search(words, page);
+  const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.findAlbums(albumQuery);
+  const { songs } =
+    page.limit === 0 ? { songs: [] } : await call.peer.songs.search(words, page, { withHolders: false });
   return {
     artist: await toSubsonicArtists(call, artists),
-    album: await show(call, albums),
+    album: await albumEntries(call, albums, form),
     song: await toSubsonicSongs(call, songs),
   };
 }
 
 export const lists: Endpoints = {
-  getAlbumList: listOf('albumList', toSubsonicFolders),
-  getAlbumList2: listOf('albumList2', toSubsonicAlbums),
-  getStarred: starredAs('starred', toSubsonicFolders),
-  getStarred2: starredAs('starred2', toSubsonicAlbums),
+  getAlbumList: listOf('albumList', 'folder'),
+  getAlbumList2: listOf('albumList2', 'album'),
+  getStarred: starredAs('starred', 'folder'),
+  getStarred2: starredAs('starred2', 'album'),
   getRandomSongs: async (call) => {
     const { parameters, peer, who } = call;
     const [from, to] = [parameters.maybeWhole('fromYear', YEARS), parameters.maybeWhole('toYear', YEARS)];
@@ -162,10 +163,10 @@ export const lists: Endpoints = {
       .filter(Boolean)
       .join(' ');
     const page = pageIn(call, { size: 'count', usual: FOUND });
-    const { total, songs } = await call.peer.songs.search(words, page);
+    const { total, songs } = await call.peer.songs.search(words, page, { withHolders: false });
     const match = await toSubsonicSongs(call, songs);
     return { searchResult: { offset: page.offset, totalHits: total ?? songs.length, match } };
   },
-  search2: async (call) => ({ searchResult2: await search(call, toSubsonicFolders) }),
-  search3: async (call) => ({ searchResult3: await search(call, toSubsonicAlbums) }),
+  search2: async (call) => ({ searchResult2: await search(call, 'folder') }),
+  search3: async (call) => ({ searchResult3: await search(call, 'album') }),
 };

@@ -1,5 +1,7 @@
 // Subsonic responses: the envelope around every result and error, in XML or JSON.
 import { httpErrorOf } from '../errors.ts';
+import { asText } from '../server/compression.ts';
+import { type Part, Written } from './written.ts';
 import { xmlOf } from './xml.ts';
 
 /** The content of a response, without the envelope. Undefined fields are omitted. */
@@ -41,7 +43,7 @@ function errorOf(error: unknown): { readonly code: number; readonly message: str
 
 export interface SerializedResponse {
   readonly type: string;
-  readonly text: string;
+  readonly text: string | Buffer;
 }
 
 export class Responses {
@@ -77,8 +79,27 @@ export function formatOf(parameters: URLSearchParams): Format {
 }
 
 function write(response: Content, { kind, callback }: Format): SerializedResponse {
-  if (kind === 'xml') return { type: 'text/xml; charset=utf-8', text: xmlOf('subsonic-response', response) };
-  const text = JSON.stringify({ 'subsonic-response': response });
-  if (kind === 'json') return { type: 'application/json; charset=utf-8', text };
-  return { type: 'text/javascript; charset=utf-8', text: `${callback}(${text});` };
+  if (kind === 'xml') return { type: 'text/xml; charset=utf-8', text: joined(xmlOf('subsonic-response', response)) };
+  const parts = jsonOf(response);
+  if (kind === 'json') return { type: 'application/json; charset=utf-8', text: joined(parts) };
+  return { type: 'text/javascript; charset=utf-8', text: joined([`${callback}(`, ...parts, ');']) };
+}
+
+function jsonOf(response: Content): Part[] {
+  const name = Object.keys(response).at(-1) as string;
+  const fields = Object.entries(response[name] ?? {}).filter(([, value]) => value !== undefined);
+  if (!fields.some(([, value]) => value instanceof Written)) return [JSON.stringify({ 'subsonic-response': response })];
+  const end = '}}}';
+  const parts: Part[] = [JSON.stringify({ 'subsonic-response': { ...response, [name]: {} } }).slice(0, -end.length)];
+  for (const [field, value] of fields) {
+    parts.push(`${parts.length > 1 ? ',' : ''}"${field}":`);
+    for (const part of value instanceof Written ? value.parts : [JSON.stringify(value)]) parts.push(part);
+  }
+  parts.push(end);
+  return parts;
+}
+
+function joined(parts: readonly Part[]): string | Buffer {
+  if (parts.every((part) => typeof part === 'string')) return parts.join('');
+  return asText(Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part))));
 }

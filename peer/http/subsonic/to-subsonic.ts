@@ -37,18 +37,20 @@ interface Asker {
   readonly library: Library;
 }
 
-function starredShown({ people, profile }: Asker, id: string): string | undefined {
-  const at = people.stars.at(profile, id);
+type Person = Pick<Asker, 'people' | 'profile'>;
+
+function starredShown({ people, profile }: Person, id: string, storedIds?: readonly SongId[]): string | undefined {
+  const at = people.stars.at(profile, id, storedIds);
   return at === undefined ? undefined : toSubsonicDate(at);
 }
 
-const ratingShown = ({ people, profile }: Asker, id: string): number | undefined =>
-  people.ratings.ratingOf(profile, id);
+const ratingShown = ({ people, profile }: Person, id: string, storedIds?: readonly SongId[]): number | undefined =>
+  people.ratings.ratingOf(profile, id, storedIds);
 
-function averageRatingShown({ people, visible }: Asker, id: string): number | undefined {
+function averageRatingShown({ people, visible }: Asker, id: string, storedIds: readonly SongId[]): number | undefined {
   let [sum, count] = [0, 0];
   for (const profile of visible) {
-    const rating = people.ratings.ratingOf(profile, id);
+    const rating = people.ratings.ratingOf(profile, id, storedIds);
     if (rating === undefined) continue;
     sum += rating;
     count += 1;
@@ -60,10 +62,12 @@ const playedShown = (count: Count | undefined): string | undefined =>
   count === undefined || count.lastAt < UNDATED_BEFORE ? undefined : toSubsonicDate(count.lastAt);
 
 /** The person's own plays of an album's songs. */
-function albumCountOf({ people, profile, library }: Asker, id: string): Count | undefined {
+function albumCountOf({ people, profile, library }: Omit<Asker, 'visible'>, id: string): Count | undefined {
   let [times, lastAt] = [0, 0];
   for (const song of albumOrOthers(library, id)?.songs ?? []) {
-    const count = people.plays.countOf(profile, song.id);
+    const { id: songId } = song;
+    const storedIds = library.recordings.standsAlone(song) && !song.is('reissue') ? [songId] : undefined;
+    const count = people.plays.countOf(profile, songId, storedIds);
     if (count === undefined) continue;
     times += count.times;
     lastAt = Math.max(lastAt, count.lastAt);
@@ -76,7 +80,8 @@ function albumCountOf({ people, profile, library }: Asker, id: string): Count | 
 function songShown(asker: Asker, song: SongJson): Content {
   const { artists = [], albumArtists = [], trackLoudness, albumLoudness } = song;
   const albumId = song.albumId ?? otherSongsIdOf(artists[0]?.id);
-  const count = asker.people.plays.countOf(asker.profile, song.id as SongId);
+  const storedIds = asker.library.recordings.storedIds(song.id as SongId);
+  const count = asker.people.plays.countOf(asker.profile, song.id as SongId, storedIds);
   const shown = {
     id: toSubsonicSongId(song.id),
     parent: albumId,
@@ -105,9 +110,9 @@ function songShown(asker: Asker, song: SongJson): Content {
     type: song.genre.some(isAudiobookGenre) ? 'audiobook' : 'music',
     mediaType: 'song',
     created: toSubsonicDate(song.addedAtMs ?? 0),
-    starred: starredShown(asker, song.id),
-    userRating: ratingShown(asker, song.id),
-    averageRating: averageRatingShown(asker, song.id),
+    starred: starredShown(asker, song.id, storedIds),
+    userRating: ratingShown(asker, song.id, storedIds),
+    averageRating: averageRatingShown(asker, song.id, storedIds),
     playCount: count?.times,
     played: playedShown(count),
     bookmarkPosition: asker.people.bookmarks.positionOf(asker.profile, song.id as SongId),
@@ -127,7 +132,7 @@ function songShown(asker: Asker, song: SongJson): Content {
   return shown;
 }
 
-function albumShown(asker: Asker, album: AlbumJson): Content {
+export function albumShown(asker: Omit<Asker, 'visible'>, album: AlbumJson): Content {
   const count = albumCountOf(asker, album.id);
   return {
     id: album.id,
@@ -173,14 +178,15 @@ function rolesOf({ albums, otherSongs, songs }: ArtistJson): string[] {
   return roles;
 }
 
-function artistShown(asker: Asker, artist: ArtistJson): Content {
+/** @param asker undefined leaves out the person's like and rating */
+export function artistShown(asker: Person | undefined, artist: ArtistJson): Content {
   return {
     id: artist.id,
     name: artist.name || UNKNOWN_ARTIST,
     albumCount: artist.albums + (artist.otherSongs ? 1 : 0),
     coverArt: toSubsonicCover(artist.cover),
-    starred: starredShown(asker, artist.id),
-    userRating: ratingShown(asker, artist.id),
+    starred: asker && starredShown(asker, artist.id),
+    userRating: asker && ratingShown(asker, artist.id),
     sortName: artist.sortName,
     musicBrainzId: artist.musicBrainzId,
     roles: rolesOf(artist),
@@ -200,7 +206,7 @@ const NOT_IN_FOLDERS = new Set([
 ]);
 
 /** The album as apps get it that know folders and no albums. */
-function folderOf(album: Content): Content {
+export function folderOf(album: Content): Content {
   const folder: Record<string, unknown> = {};
   for (const field in album) if (album[field] !== undefined && !NOT_IN_FOLDERS.has(field)) folder[field] = album[field];
   const { name, artistId } = album;
@@ -208,7 +214,7 @@ function folderOf(album: Content): Content {
 }
 
 /** Things written between two turns of other requests. */
-const PER_TURN = 500;
+const PER_TURN = 200;
 
 const showing =
   <T>(show: (asker: Asker, thing: T) => Content) =>
@@ -216,18 +222,13 @@ const showing =
     if (things.length === 0) return [];
     const { peer } = call;
     const { profile } = call.who;
-    const library = await (await peer.session()).catalog.library();
+    const { catalog, people } = await peer.session();
+    const library = await catalog.library();
     const viewer = await viewerOf(call);
-    const everyone = await peer.people(({ profiles }) => profiles.all().map((person) => person.profile));
-    const visible = everyone.filter((person) => viewer.seesListeningOf(person));
+    const everyone = people.profiles.all().map((person) => person.profile);
+    const asker = { people, profile, library, visible: everyone.filter((person) => viewer.seesListeningOf(person)) };
     const shown: Content[] = [];
-    for (let i = 0; i < things.length; i += PER_TURN) {
-      if (i > 0) await setImmediate();
-      const some = things.slice(i, i + PER_TURN);
-      shown.push(
-        ...(await peer.people((people) => some.map((thing) => show({ people, profile, visible, library }, thing)))),
-      );
-    }
+    for (const thing of things) if (shown.push(show(asker, thing)) % PER_TURN === 0) await setImmediate();
     return shown;
   };
 

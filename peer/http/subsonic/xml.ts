@@ -1,5 +1,7 @@
 // The XML of an answer, made from the same object as its JSON. Single values are attributes, objects are elements, and
 // a list is one element for each entry. The field `value` is the text of its element, except in a `cueLine`.
+import { type Part, Written } from './written.ts';
+
 const NAMESPACE = 'http://subsonic.org/restapi';
 
 /** Fields that only JSON has. DSub and Amperfy read XML, and take every <artist> element for an artist of the library,
@@ -24,13 +26,19 @@ const escaped = (value: unknown): string =>
     .replace(IMPOSSIBLE, '')
     .replace(SPECIAL, (sign) => ENTITIES[sign] as string);
 
-export function xmlOf(name: string, content: Readonly<Record<string, unknown>>): string {
-  const parts = ['<?xml version="1.0" encoding="UTF-8"?>\n'];
+export function xmlOf(name: string, content: Readonly<Record<string, unknown>>): Part[] {
+  const parts: Part[] = ['<?xml version="1.0" encoding="UTF-8"?>\n'];
   addElement(parts, name, { xmlns: NAMESPACE, ...content });
+  return parts;
+}
+
+export function xmlElementOf(name: string, content: Readonly<Record<string, unknown>>): string {
+  const parts: Part[] = [];
+  addElement(parts, name, content);
   return parts.join('');
 }
 
-function addElement(parts: string[], name: string, content: unknown): void {
+function addElement(parts: Part[], name: string, content: unknown): void {
   if (typeof content !== 'object' || content === null) {
     parts.push(`<${name}>${escaped(content)}</${name}>`);
     return;
@@ -43,6 +51,7 @@ function addElement(parts: string[], name: string, content: unknown): void {
   parts.push('>');
   for (const [field, value] of fields) {
     if (field === textField) parts.push(escaped(value));
+    else if (value instanceof Written) for (const part of value.parts) parts.push(part);
     else if (Array.isArray(value)) for (const item of value) addElement(parts, field, item);
     else if (typeof value === 'object') addElement(parts, field, value);
   }

@@ -7,6 +7,7 @@ import type { Recordings } from '../../../storage/library/recordings.ts';
 export type SongRelations = Pick<
   Recordings,
   | 'version'
+  | 'linksVersion'
   | 'idOf'
   | 'storedIds'
   | 'idToStore'
@@ -21,6 +22,7 @@ export type SongRelations = Pick<
 /** For user data that is read without a catalog: every id is a recording of its own. */
 export const UNRELATED: SongRelations = {
   version: 0,
+  linksVersion: 0,
   idOf: (id) => id,
   storedIds: (id) => [id],
   idToStore: (id) => id,

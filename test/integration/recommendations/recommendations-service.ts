@@ -1,5 +1,5 @@
 // The `recommendations` service between real peers: who does the work, and what happens when its process is killed.
-import { readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import t, { type Test } from 'tap';
@@ -10,6 +10,7 @@ import { PROGRAMS } from '../../../peer/services/programs.ts';
 import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const SONGS = 24;
@@ -26,7 +27,7 @@ async function until(what: string, isTrue: () => unknown): Promise<void> {
 }
 
 /** The attic has the music and may hold the role. The kitchen has neither. */
-async function houseOf(t: Test, atticOptions: Partial<PeerOptions> = {}) {
+async function houseOf(t: Test, atticOptions: Partial<PeerOptions> = {}, kitchenOptions: Partial<PeerOptions> = {}) {
   const folders = await home(t);
   for (let i = 0; i < SONGS; i++) {
     const tags = { title: `Song ${i}`, artist: `Artist ${i % 6}`, album: `Album ${i % 6}`, genre: 'Folk' };
@@ -34,7 +35,7 @@ async function houseOf(t: Test, atticOptions: Partial<PeerOptions> = {}) {
   }
   const peers = [
     await startPeerOf(t, folders, atticOptions),
-    await startPeerOf(t, await home(t), { roles: OTHER_ROLES }),
+    await startPeerOf(t, await home(t), { roles: OTHER_ROLES, ...kitchenOptions }),
   ] as const;
   const [attic, kitchen] = [await peers[0].core.session(), await peers[1].core.session()];
   await until('the kitchen knows all songs', async () => (await songsOf(peers[1])).length === SONGS);
@@ -103,6 +104,45 @@ for (const [situation, options] of Object.entries<Partial<PeerOptions>>({
     t.equal(attic.suggestions.builder.pid, undefined);
   });
 }
+
+for (const [situation, spoil] of Object.entries<(path: string, save: () => Promise<void>) => Promise<unknown>>({
+  'has been deleted': (path, save) => save().then(() => rm(path)),
+  'is damaged': (path, save) => save().then(() => writeFile(path, 'rubbish')),
+  'cannot be written': (path) => mkdir(`${path}.draft`),
+})) {
+  t.test(`mixes are made when the snapshot ${situation}`, async (t) => {
+    const { attic, folders } = await houseOf(t);
+    await spoil(join(folders.data, 'catalog.snapshot'), () => attic.catalog.save());
+    for (const name of ['Anna', 'Ben']) t.ok((await attic.suggestions.mixes(profileNamed(name).profile)).mixes.length);
+    t.ok(attic.roles.holds(ROLE), 'this is no failure of the service');
+  });
+}
+
+t.test('mixes know about changes since the last snapshot', async (t) => {
+  const { attic, peers, songs } = await houseOf(t);
+  await attic.catalog.save();
+  const body = JSON.stringify({ profile: 'Anna', songs, genre: 'Polka' });
+  await fetch(`${peers[0].httpUrl}/api/corrections`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body,
+  });
+  const { mixes } = await attic.suggestions.mixes(ANNA.profile);
+  t.strictSame(
+    mixes.flatMap(({ kind, name }) => (kind === 'genre' ? name : [])),
+    ['Polka'],
+  );
+});
+
+t.test('no process starts while no song is online', async (t) => {
+  const background = new BackgroundControl();
+  background.hold('copies');
+  const { kitchen, peers } = await houseOf(t, { background }, { background });
+  await peers[0].stop();
+  await until('the attic is offline', () => !kitchen.members.isOnline(peers[0].core.id));
+  t.strictSame((await kitchen.suggestions.mixes(ANNA.profile)).mixes, []);
+  t.equal(kitchen.suggestions.builder.pid, undefined);
+});
 
 t.test('the holder builds the model of a long history, and never hands out a private one', async (t) => {
   const { attic, kitchen, songs } = await houseOf(t);

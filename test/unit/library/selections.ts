@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import t from 'tap';
 import { mix } from '../../../lib/mix.ts';
 import { toArtistJson } from '../../../peer/library/album-json.ts';
+import { followingByKey } from '../../../peer/library/following.ts';
 import {
   albumCountsByGenre,
   type AlbumFilter,
@@ -15,7 +16,6 @@ import type { Album, Artist } from '../../../storage/library/album-artist-genre.
 import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { artistIdOf, genreIdOf } from '../../../storage/library/names.ts';
-import { perVersionAndKey } from '../../../storage/library/per-version.ts';
 import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/library.ts';
 
 const [JAZZ, FOLK] = [genreIdOf('Jazz'), genreIdOf('Folk')];
@@ -57,7 +57,7 @@ t.test('every cached list follows added, retagged and deleted songs', async (t) 
     albums: names(selectAlbums(library, 'name', { genre: JAZZ })),
     shuffled: shuffleOf(library, { genre: JAZZ }).size,
     count: albumCountsByGenre(library).get(library.genre(JAZZ) as never),
-    songs: songsOfGenre(library, JAZZ).map(({ id }) => id),
+    songs: songsOfGenre(library, JAZZ, { offset: 0, limit: 10 }).map(({ id }) => id),
     drawn: [...drawSongs(library, { genre: JAZZ, years: {} })].sort(),
     ofArtist: toArtistJson(library.artist(artistIdOf('Ida Marsh')) as Artist, library).songs,
   });
@@ -101,10 +101,10 @@ t.test('the start of a random order of albums is the start of the fully sorted o
 });
 
 t.test('only the most recently used lists are kept', async (t) => {
-  const cached = perVersionAndKey<string>(2);
-  const library = { version: 1 };
+  const cached = followingByKey<string>(2);
+  const library = small();
   let computed = '';
-  for (const key of 'abacab') cached(library, key, () => (computed += key));
+  for (const key of 'abacab') cached(library, key, { build: () => (computed += key), update: (value) => value });
   t.equal(computed, 'abcb');
 });
 

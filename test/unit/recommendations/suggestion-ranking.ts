@@ -12,7 +12,6 @@ import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { chartsOf } from '../../../peer/recommendations/charts.ts';
 import { type Mix, mixesFor, reasonIn, tasteOf } from '../../../peer/recommendations/mixes.ts';
 import { AvailableSongsCache } from '../../../peer/recommendations/few-available.ts';
-import { LibraryCopy, partsOf } from '../../../peer/recommendations/library-copy.ts';
 import { pathBetween } from '../../../peer/recommendations/path.ts';
 import { nextOfRadio, type RadioState } from '../../../peer/recommendations/radio.ts';
 import { rank, type Sources } from '../../../peer/recommendations/ranking.ts';
@@ -262,22 +261,6 @@ t.test('mixes hold what their names say, and other songs tomorrow', async (t) =>
   const tomorrow = (await mixesOn(2)).find(({ kind }) => kind === 'new')?.songs ?? [];
   const again = tomorrow.filter((song) => songsOf('new').includes(song)).length;
   t.ok(again < 0.7 * tomorrow.length, `${again} of ${tomorrow.length} songs come again tomorrow`);
-});
-
-t.test('the copy of a library ranks songs exactly like the library', async (t) => {
-  const sources = await houseOf({
-    plays: new Map([[ANNA, playsOf([1, 50, 90], [1, 90])]]),
-    tagsOf: (i) => ({ artist: `Artist ${i % 30}`, genre: [`Genre ${i % 7}`], year: 1980 + (i % 40) }),
-    hasSound: (i) => i % 4 !== 0,
-    isHere: (i) => i % 5 !== 0,
-  });
-  const copy = new LibraryCopy();
-  for (const part of partsOf(sources)) copy.add(structuredClone(part));
-  const copied = { ...sources, library: copy, sounds: copy.sounds, isHere: copy.isHere };
-  const ranking = (seed: number, from: Sources) =>
-    rank({ like: [idOf(seed)] }, from).map(({ song, score }) => [song.id, score]);
-  for (const seed of [0, 1, 60, 119]) t.strictSame(ranking(seed, copied), ranking(seed, sources));
-  t.equal(ranking(1, copied).length, 95, 'without the seed and the unavailable songs');
 });
 
 t.test('a few available songs are searched for once, until the state changes or time passes', async (t) => {

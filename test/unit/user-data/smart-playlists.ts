@@ -15,7 +15,7 @@ import {
 } from '../../../lib/limits.ts';
 import { decodePlaylist, encodePlaylist, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Profile, profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { songsFor } from '../../../peer/user-data/playlists/smart/evaluate.ts';
+import { limitOf, type Moment, Selection } from '../../../peer/user-data/playlists/smart/evaluate.ts';
 import { type Facts, FIELD_NAMES, fieldOf } from '../../../peer/user-data/playlists/smart/fields.ts';
 import { readNsp, toNsp } from '../../../peer/user-data/playlists/smart/nsp.ts';
 import { RuleCounts } from '../../../peer/user-data/playlists/smart/rule-counts.ts';
@@ -36,6 +36,16 @@ import { describeFile } from '../../fixtures/description.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { libraryWith } from '../../fixtures/library.ts';
+
+function songsFor(rules: Rules, songs: readonly Facts[], moment: Moment): SongId[] {
+  const selection = new Selection(rules, moment);
+  const found = songs.filter((facts) => selection.fits(facts));
+  for (const facts of found) selection.add(facts);
+  const steps = selection.sorted();
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  return Array.from(step.value.subarray(0, limitOf(rules, found.length)), (i) => (found[i] as Facts).id);
+}
 
 const NOW = Date.parse('2024-06-15T20:00:00Z');
 const DAY_MS = 86_400_000;

@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Artist } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { plainName } from '../../../../storage/library/names.ts';
+import { remembering } from '../smart/remembering.ts';
 
 const BETWEEN_NAMES = /[,;/&]|[\s([](?:(?:and|with|x|\+|vs|feat|ft|featuring)\s|(?:vs|feat|ft)\.)/i;
 /** Artists indexed before the event loop gets its turn: a few milliseconds of work. */
@@ -15,24 +16,36 @@ export const namesIn = (credit: string): readonly string[] =>
 /** The whole credit and its names, since a band's own name may have a comma or a slash. */
 export const keysOf = (credit: string): ReadonlySet<string> => new Set([plainName(credit), ...namesIn(credit)]);
 
-type Index = ReadonlyMap<string, readonly Artist[]>;
+/** A renamed or deleted artist stays under their former keys, so lookups check what they find. */
+type Index = Map<string, Artist[]>;
 
 const indexes = new WeakMap<Library, { readonly version: number; readonly index: Promise<Index> }>();
 
-async function indexOf(artists: readonly Artist[]): Promise<Index> {
-  const index = new Map<string, Artist[]>();
+async function addTo(index: Index, artists: readonly Artist[]): Promise<Index> {
   for (const [i, artist] of artists.entries()) {
     if (i % ARTISTS_PER_TURN === ARTISTS_PER_TURN - 1) await setImmediate();
-    for (const key of keysOf(artist.name)) if (!index.get(key)?.push(artist)) index.set(key, [artist]);
+    for (const key of keysOf(artist.name)) {
+      const known = index.get(key);
+      if (known === undefined) index.set(key, [artist]);
+      else if (!known.includes(artist)) known.push(artist);
+    }
   }
   return index;
 }
 
-/** The library's artists under each of their keys. */
-export function artistsByName(library: Library): Promise<Index> {
+/** Finds the library's artists by one of their keys, in the order of their names. */
+export async function artistsByName(library: Library): Promise<(key: string) => readonly Artist[]> {
   const known = indexes.get(library);
-  if (known?.version === library.version) return known.index;
-  const index = indexOf([...library.artists]);
-  indexes.set(library, { version: library.version, index });
-  return index;
+  const changes = known && library.changesSince(known.version);
+  const updated =
+    known && changes
+      ? known.index.then((index) => addTo(index, [...changes.artists]))
+      : addTo(new Map(), [...library.artists]);
+  indexes.set(library, { version: library.version, index: updated });
+  const index = await updated;
+  return remembering((key) =>
+    (index.get(key) ?? [])
+      .filter((artist) => !artist.isEmpty && keysOf(artist.name).has(key))
+      .sort((a, b) => ((a.sort === b.sort ? a.id < b.id : a.sort < b.sort) ? -1 : 1)),
+  );
 }

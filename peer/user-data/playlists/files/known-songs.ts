@@ -50,7 +50,7 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
   const artistsOf = remembering((credit: string) => {
     // The id also finds an artist whose name was edited.
     const exact = library.artist(artistIdOf(credit));
-    const others = [...keysOf(credit)].flatMap((key) => byName.get(key) ?? []);
+    const others = [...keysOf(credit)].flatMap(byName);
     return { exact, artists: [...new Set(exact ? [exact, ...others] : others)] };
   });
   const titlesOf = remembering((artist: Artist) => {

@@ -1,7 +1,8 @@
 // Finds and sorts the songs of a smart playlist. Every machine gets the same list from the same facts. So days are in
 // UTC, and the machine's language does not affect the order of names. Songs that sort alike are ordered by their ids.
 // A random order depends on the playlist and the day alone.
-import { contentId, type SongId } from '../../../../lib/ids.ts';
+import { contentId } from '../../../../lib/ids.ts';
+import { sortedIndexes, type Steps } from '../../../../lib/in-turns.ts';
 import { mix } from '../../../../lib/mix.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import { sortText } from '../../../../storage/library/names.ts';
@@ -18,72 +19,49 @@ export interface Moment {
 
 type SortKey = string | number;
 
-export function songsFor(rules: Rules, songs: Iterable<Facts>, moment: Moment): SongId[] {
-  const selection = new Selection(rules, moment);
-  for (const facts of songs) selection.look(facts);
-  return selection.songs();
+/** The number of songs that a playlist may have, if its rules find this many. */
+export function limitOf({ limit }: Rules, found: number): number {
+  if (limit === null) return found;
+  return 'songs' in limit ? limit.songs : Math.max(1, Math.floor((found * limit.percent) / 100));
 }
 
-/** Checks songs one by one, so that a large library can be read in pieces. Only songs that fit stay in memory. */
+/** Tests and orders songs. It keeps only the sort keys of the songs that are added. */
 export class Selection {
-  readonly #test: Test;
+  readonly fits: Test;
   readonly #columns: readonly Column[];
-  readonly #limit: Rules['limit'];
-  readonly #found: SongId[] = [];
-  /** The recordings of found tracks that are on several albums, by index in `#found`. */
-  readonly #shared = new Map<number, SongId>();
+  readonly #tieBreakers: string[] = [];
 
   constructor(rules: Rules, moment: Moment) {
-    this.#test = testOf(rules, dayOf(moment.now));
+    this.fits = testOf(rules, dayOf(moment.now));
     const orders = [...rules.order, ...followersOf(rules.order.at(-1) as Order)];
     this.#columns = orders.map(({ by, descending }) => ({
       keyOf: by === 'random' ? chanceOf(moment) : sortKeyOf(fieldOf(by)),
       descending,
       keys: [],
     }));
-    this.#limit = rules.limit;
   }
 
-  look(facts: Facts): void {
-    if (!this.#test(facts)) return;
-    if (facts.sharedRecording) this.#shared.set(this.#found.length, facts.sharedRecording);
-    this.#found.push(facts.id);
+  /** Returns the song's number, counting from 0. */
+  add(facts: Facts): number {
     for (const { keys, keyOf } of this.#columns) keys.push(keyOf(facts));
+    // The track that stands for a recording sorts just before the recording's other tracks.
+    const { id, sharedRecording = id } = facts;
+    return this.#tieBreakers.push(sharedRecording === id ? id : sharedRecording + id) - 1;
   }
 
-  /** Songs that fit, sorted and limited. Of the tracks of one recording, the first in that order is kept. */
-  songs(): SongId[] {
-    const found = this.#found;
-    const ranks = this.#columns.map(ranksOf);
-    const order = Uint32Array.from(found.keys()).sort((a, b) => {
-      for (let i = 0; i < ranks.length; i++) {
-        const column = ranks[i] as Float64Array;
-        const difference = (column[a] as number) - (column[b] as number);
-        if (difference !== 0) return difference;
-      }
-      return this.#tieBreaker(a) < this.#tieBreaker(b) ? -1 : 1;
-    });
-    const seen = new Set<SongId>();
-    const distinct = order.filter((i) => {
-      const recording = this.#shared.get(i);
-      if (recording === undefined) return true;
-      const isFirst = !seen.has(recording);
-      seen.add(recording);
-      return isFirst;
-    });
-    return Array.from(distinct.subarray(0, this.#most(distinct.length)), (i) => found[i] as SongId);
+  /** Compares two songs by their numbers. */
+  compare(a: number, b: number): number {
+    for (const { keys, descending } of this.#columns) {
+      if (keys[a] === keys[b]) continue;
+      const isLess = (keys[a] as SortKey) < (keys[b] as SortKey);
+      return isLess === descending ? 1 : -1;
+    }
+    return (this.#tieBreakers[a] as string) < (this.#tieBreakers[b] as string) ? -1 : 1;
   }
 
-  /** Sorts the track that stands for a recording just before the recording's other tracks. */
-  #tieBreaker(index: number): string {
-    const id = this.#found[index] as SongId;
-    const recording = this.#shared.get(index) ?? id;
-    return recording === id ? id : recording + id;
-  }
-
-  #most(found: number): number {
-    if (this.#limit === null) return found;
-    return 'songs' in this.#limit ? this.#limit.songs : Math.max(1, Math.floor((found * this.#limit.percent) / 100));
+  /** The numbers of all added songs, in order. */
+  sorted(): Steps<Uint32Array> {
+    return sortedIndexes(this.#tieBreakers.length, (a, b) => this.compare(a, b));
   }
 }
 
@@ -92,14 +70,6 @@ interface Column {
   readonly keyOf: (facts: Facts) => SortKey;
   readonly descending: boolean;
   readonly keys: SortKey[];
-}
-
-/** Turns sort keys into numbers of the same order. Numbers compare faster, and each name is sorted only once. */
-function ranksOf({ keys, descending }: Column): Float64Array {
-  const sign = descending ? -1 : 1;
-  if (typeof keys[0] !== 'string') return Float64Array.from(keys as number[], (key) => sign * key);
-  const ranks = new Map([...new Set(keys)].sort().map((key, rank) => [key, rank]));
-  return Float64Array.from(keys, (key) => sign * (ranks.get(key) as number));
 }
 
 /** Fields that are added to an order: an artist's songs are sorted by album, and an album's songs by track. */

@@ -1,6 +1,6 @@
 // The personal data that a smart playlist's rules depend on. Its songs reveal that data to anyone who can open it.
 import type { FieldName } from './fields.ts';
-import { decodeRules, type Rule } from './rules.ts';
+import { decodeRules, type Rule, type Rules } from './rules.ts';
 
 const LISTENING_FIELDS: ReadonlySet<string> = new Set<FieldName>([
   ...(['plays', 'albumPlays', 'artistPlays', 'skips', 'heard', 'albumHeard', 'artistHeard'] as const),
@@ -17,13 +17,25 @@ export interface RuleSources {
 const conditionsOf = (rule: Rule): readonly Extract<Rule, { readonly field: string }>[] =>
   'field' in rule ? [rule] : ('all' in rule ? rule.all : rule.any).flatMap(conditionsOf);
 
+const fieldsOf = (rules: Rules): readonly string[] => [
+  ...conditionsOf(rules).map(({ field }) => field),
+  ...rules.order.map(({ by }) => by),
+];
+
+/** Whether the rules or the order use one of these fields. */
+export const usesAny = (rules: Rules, ...fields: readonly FieldName[]): boolean =>
+  fields.some((field) => fieldsOf(rules).includes(field));
+
+/** Whether a play of one song can affect the other songs of its album or artist. */
+export const usesTotals = (rules: Rules): boolean =>
+  usesAny(rules, 'albumPlays', 'albumHeard', 'artistPlays', 'artistHeard');
+
 export function sourcesOf(stored: unknown): RuleSources {
   try {
     const rules = decodeRules(stored);
     const conditions = conditionsOf(rules);
-    const fields = [...conditions.map(({ field }) => field), ...rules.order.map(({ by }) => by)];
     return {
-      usesListening: fields.some((field) => LISTENING_FIELDS.has(field)),
+      usesListening: fieldsOf(rules).some((field) => LISTENING_FIELDS.has(field)),
       playlists: conditions.flatMap((condition) => (condition.field === 'playlist' ? condition.value : [])),
     };
   } catch {

@@ -1,0 +1,33 @@
+// Long computations that share the event loop. They are generators, which yield wherever they can be interrupted.
+import { setImmediate } from 'node:timers/promises';
+
+export type Steps<T> = Generator<void, T>;
+
+/** Lets other work run after each step. */
+export async function inTurns<T>(steps: Steps<T>): Promise<T> {
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done) return step.value;
+    await setImmediate();
+  }
+}
+
+const COMPARISONS_PER_STEP = 16_384;
+
+/** Sorts the numbers below `count` with a stable merge sort. */
+export function* sortedIndexes(count: number, compare: (a: number, b: number) => number): Steps<Uint32Array> {
+  let [from, to] = [new Uint32Array(count).map((_, i) => i), new Uint32Array(count)];
+  let comparisons = 0;
+  for (let width = 1; width < count; width *= 2) {
+    for (let start = 0; start < count; start += 2 * width) {
+      const middle = Math.min(start + width, count);
+      const end = Math.min(middle + width, count);
+      for (let at = start, left = start, right = middle; at < end; at++) {
+        const isLeft = right === end || (left < middle && compare(from[left] as number, from[right] as number) <= 0);
+        to[at] = from[isLeft ? left++ : right++] as number;
+        if (++comparisons % COMPARISONS_PER_STEP === 0) yield;
+      }
+    }
+    [from, to] = [to, from];
+  }
+  return from;
+}

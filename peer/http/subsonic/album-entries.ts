@@ -1,0 +1,68 @@
+// Lists of albums. An entry adds up all songs of its album, and apps load the same few lists again and again, so recent
+// entries are kept as text. They include the person's own likes and plays, and no change leaves any of them in use.
+import { LRUCache } from 'lru-cache';
+import { inTurns, type Steps } from '../../../lib/in-turns.ts';
+import type { Album } from '../../../storage/library/album-artist-genre.ts';
+import { toAlbumJson } from '../../library/album-json.ts';
+import type { People } from '../../user-data/user-data.ts';
+import type { Call } from './endpoint.ts';
+import { albumShown, folderOf } from './to-subsonic.ts';
+import { Written } from './written.ts';
+import { xmlElementOf } from './xml.ts';
+
+/** Some 3,000 entries. */
+const KEPT_CHARACTERS_MAX = 1_500_000;
+/** A few milliseconds of work. */
+const ALBUMS_PER_STEP = 100;
+
+/** Older calls list albums as folders. */
+export type AlbumForm = 'album' | 'folder';
+
+const caches = new WeakMap<People, { readonly state: string; readonly entries: LRUCache<string, string> }>();
+
+function entriesOf(people: People, libraryVersion: number): LRUCache<string, string> {
+  const state = `${libraryVersion} ${people.version}`;
+  const known = caches.get(people);
+  if (known?.state === state) return known.entries;
+  const entries = new LRUCache<string, string>({
+    maxSize: KEPT_CHARACTERS_MAX,
+    sizeCalculation: ({ length }) => length,
+  });
+  caches.set(people, { state, entries });
+  return entries;
+}
+
+/** The value of the field `album`. */
+export async function albumEntries(
+  { peer, who: { profile }, format }: Call,
+  albums: readonly Album[],
+  form: AlbumForm,
+): Promise<Written> {
+  const { catalog, people } = await peer.session();
+  await people.settled();
+  const library = await catalog.library();
+  const isXml = format.kind === 'xml';
+  const kind = ` ${form} ${format.kind} ${profile}`;
+
+  function* write(): Steps<string[]> {
+    const texts: string[] = [];
+    let entries = entriesOf(people, library.version);
+    for (const album of albums) {
+      if (album.isEmpty) continue;
+      const key = album.id + kind;
+      let text = entries.get(key);
+      if (text === undefined) {
+        const shown = albumShown({ people, profile, library }, toAlbumJson(album));
+        const entry = form === 'folder' ? folderOf(shown) : shown;
+        entries.set(key, (text = isXml ? xmlElementOf('album', entry) : JSON.stringify(entry)));
+      }
+      if (texts.push(text) % ALBUMS_PER_STEP !== 0) continue;
+      yield;
+      entries = entriesOf(people, library.version);
+    }
+    return texts;
+  }
+
+  const texts = await inTurns(write());
+  return new Written(isXml ? texts : ['[', texts.join(), ']']);
+}

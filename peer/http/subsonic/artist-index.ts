@@ -1,0 +1,174 @@
+// The index of all artists, which apps load whenever they open. A large library's takes a second to write, so each
+// artist's entry is kept as bytes until that artist changes. Kept entries are the same for everyone: those of artists
+// that the person has liked or rated are written anew for each request.
+import { inTurns, type Steps } from '../../../lib/in-turns.ts';
+import type { ArtistJson } from '../../../lib/api/library.ts';
+import type { Artist } from '../../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
+import { grown } from '../../../storage/library/search/arena.ts';
+import { toArtistJson } from '../../library/album-json.ts';
+import { changedArtists, following } from '../../library/following.ts';
+import { selectAlbums } from '../../library/selections.ts';
+import type { Call } from './endpoint.ts';
+import { artistShown } from './to-subsonic.ts';
+import type { Content } from './response.ts';
+import { xmlElementOf } from './xml.ts';
+
+/** A few milliseconds of work. */
+const WRITTEN_PER_STEP = 256;
+const PAGE_BYTES = 64 * 1024;
+
+/** Guests of single songs are not in the index. They are found by searching. */
+export const hasAlbums = ({ albums, otherSongs }: ArtistJson): boolean => albums > 0 || Boolean(otherSongs);
+
+/** Stands for the albums and songs that name no artist. */
+export function unknownArtistIn(library: Library): ArtistJson {
+  const albums = selectAlbums(library, 'name', { otherSongs: true, artist: NO_ARTIST }).length;
+  return { id: NO_ARTIST, name: '', albums, songs: 0, cover: null };
+}
+
+function letterOf({ sort = '' }: ArtistJson): string {
+  const [first = ''] = sort;
+  return /\p{L}/u.test(first) ? first.toUpperCase() : '#';
+}
+
+/** The cells of an entry. Pages count from 1, so that 0 means "not written". */
+const CELL = { page: 0, start: 1, end: 2, letter: 3 } as const;
+const CELLS = 4;
+
+/** Adjacent entries, which are copied together. */
+interface Run {
+  readonly page: Buffer;
+  readonly start: number;
+  end: number;
+}
+
+const runOf = (text: string): Run => {
+  const page = Buffer.from(text);
+  return { page, start: 0, end: page.length };
+};
+
+/** Written entries, by the rows of their artists. Bytes are only appended, so a run stays valid. */
+class Entries {
+  readonly #pages: Buffer[] = [Buffer.alloc(0), Buffer.alloc(0)];
+  readonly #letters: string[] = [];
+  #cells: Uint32Array = new Uint32Array(CELLS);
+  #end = 0;
+  #outdatedBytes = 0;
+
+  get isWasteful(): boolean {
+    return 2 * this.#outdatedBytes > this.#pages.length * PAGE_BYTES;
+  }
+
+  has(row: number): boolean {
+    return this.#cell(row, CELL.page) !== 0;
+  }
+
+  set(row: number, letter: string, text: string): void {
+    const bytes = Buffer.byteLength(text);
+    if (this.#end + bytes > (this.#pages.at(-1) as Buffer).length) {
+      this.#pages.push(Buffer.alloc(Math.max(bytes, PAGE_BYTES)));
+      this.#end = 0;
+    }
+    const start = this.#end;
+    this.#end += (this.#pages.at(-1) as Buffer).write(text, start);
+    if (this.#letters.lastIndexOf(letter) < 0) this.#letters.push(letter);
+    this.#cells = grown(this.#cells, (row + 1) * CELLS);
+    this.#cells.set([this.#pages.length - 1, start, this.#end, this.#letters.lastIndexOf(letter)], row * CELLS);
+  }
+
+  delete(row: number): void {
+    this.#outdatedBytes += this.#cell(row, CELL.end) - this.#cell(row, CELL.start);
+    this.#cells.fill(0, row * CELLS, (row + 1) * CELLS);
+  }
+
+  /** Appends an entry to the runs of its letter, unless it is empty. */
+  appendTo(runsOf: (letter: string) => Run[], row: number): void {
+    const start = this.#cell(row, CELL.start);
+    const end = this.#cell(row, CELL.end);
+    if (start === end) return;
+    const page = this.#pages[this.#cell(row, CELL.page)] as Buffer;
+    const runs = runsOf(this.#letters[this.#cell(row, CELL.letter)] as string);
+    const last = runs[runs.length - 1];
+    if (last?.page === page && last.end === start) last.end = end;
+    else runs.push({ page, start, end });
+  }
+
+  #cell(row: number, cell: number): number {
+    return this.#cells[row * CELLS + cell] ?? 0;
+  }
+}
+
+const keptEntries = (): ((library: Library) => Entries) =>
+  following({
+    build: () => new Entries(),
+    update: (entries, changes) => {
+      for (const { row } of changedArtists(changes)) entries.delete(row);
+      return entries.isWasteful ? new Entries() : entries;
+    },
+  });
+
+/** Letters need no escaping. Every entry starts with the separator, which the first of a letter loses. */
+const SYNTAXES = {
+  json: {
+    entriesOf: keptEntries(),
+    entry: (artist: Content) => `,${JSON.stringify(artist)}`,
+    separator: ',',
+    aroundLetter: (letter: string) => [`{"name":"${letter}","artist":[`, ']}'] as const,
+    aroundAll: ['[', ']'],
+  },
+  xml: {
+    entriesOf: keptEntries(),
+    entry: (artist: Content) => xmlElementOf('artist', artist),
+    separator: '',
+    aroundLetter: (letter: string) => [`<index name="${letter}">`, '</index>'] as const,
+    aroundAll: ['', ''],
+  },
+} as const;
+
+/** The bytes of the field `index`: artists under their first letters. */
+export async function artistIndex({ peer, who }: Call, kind: keyof typeof SYNTAXES): Promise<Buffer[]> {
+  const { entriesOf, entry, separator, aroundLetter, aroundAll } = SYNTAXES[kind];
+  const { catalog, people } = await peer.session();
+  await people.settled();
+  const library = await catalog.library();
+  const { profile } = who;
+  const letters = new Map<string, Run[]>();
+  const runsOf = (letter: string): Run[] => letters.get(letter) ?? (letters.set(letter, []).get(letter) as Run[]);
+  const addPersonal = (artist: ArtistJson): void => {
+    if (hasAlbums(artist)) runsOf(letterOf(artist)).push(runOf(entry(artistShown({ people, profile }, artist))));
+  };
+
+  function* addAll(artists: readonly Artist[]): Steps<void> {
+    const marks = [...people.stars.artistsOf(profile), ...people.ratings.artistsOf(profile)];
+    const marked = new Set(marks.map(({ id }) => library.artist(id)?.row));
+    let entries = entriesOf(library);
+    let written = 0;
+    for (const artist of artists) {
+      const { row } = artist;
+      if (entries.has(row) && !marked.has(row)) {
+        entries.appendTo(runsOf, row);
+        continue;
+      }
+      const json = toArtistJson(artist, library);
+      if (marked.has(row)) addPersonal(json);
+      else {
+        entries.set(row, letterOf(json), hasAlbums(json) ? entry(artistShown(undefined, json)) : '');
+        entries.appendTo(runsOf, row);
+      }
+      if (++written % WRITTEN_PER_STEP !== 0) continue;
+      yield;
+      entries = entriesOf(library);
+    }
+  }
+
+  await inTurns(addAll(library.artists.slice()));
+  addPersonal(unknownArtistIn(library));
+  const parts = [...letters].flatMap(([letter, runs], i) => {
+    const [open, close] = aroundLetter(letter);
+    const entries = runs.map(({ page, start, end }, k) => page.subarray(start + (k === 0 ? separator.length : 0), end));
+    return [Buffer.from(i === 0 ? open : separator + open), ...entries, Buffer.from(close)];
+  });
+  return [Buffer.from(aroundAll[0]), ...parts, Buffer.from(aroundAll[1])];
+}

@@ -1,0 +1,97 @@
+// One person's plays, likes, ratings and playlists at one moment, as the rules of smart playlists see them.
+import { isDeepStrictEqual } from 'node:util';
+import type { SongId } from '../../../../lib/ids.ts';
+import type { Album, Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../../../storage/library/library.ts';
+import type { Profile } from '../../base/profile.ts';
+import type { People } from '../../user-data.ts';
+import type { Facts, Heard } from './fields.ts';
+import { remembering } from './remembering.ts';
+import type { Rules } from './rules.ts';
+import { usesAny, usesTotals } from './sources.ts';
+
+const NEVER: Heard = { plays: 0, heardAt: 0 };
+
+/** Each map is keyed by recording. Data that the rules don't use is left out, so that changes to it cost nothing. */
+export function listeningOf(people: People, profile: Profile, rules: Rules) {
+  const { plays, stars, ratings } = people;
+  const read = <T>(isUsed: boolean, map: () => ReadonlyMap<SongId, T>) => (isUsed ? map() : new Map<SongId, T>());
+  return {
+    plays: read(usesAny(rules, 'plays', 'heard') || usesTotals(rules), () => plays.timesByRecording(profile)),
+    skips: read(usesAny(rules, 'skips'), () => plays.skipsOf(profile)),
+    stars: read(
+      usesAny(rules, 'starred', 'starredAt'),
+      () => new Map(stars.of(profile).map(({ song, at }) => [song, at])),
+    ),
+    ratings: read(
+      usesAny(rules, 'rating'),
+      () => new Map(ratings.of(profile).map(({ song, rating }) => [song, rating])),
+    ),
+    playlists: read(usesAny(rules, 'playlist'), () => namesOfLists(people, profile)),
+  };
+}
+
+export type Listening = Readonly<ReturnType<typeof listeningOf>>;
+
+/** The recordings whose data differs between two moments. */
+export function differences(earlier: Listening, later: Listening): SongId[] {
+  const songs: SongId[] = [];
+  for (const kind of Object.keys(later) as (keyof Listening)[]) {
+    const [before, after] = [earlier[kind], later[kind]];
+    if (before === after) continue;
+    for (const song of before.keys()) if (!after.has(song)) songs.push(song);
+    for (const [song, value] of after) if (!isDeepStrictEqual(before.get(song), value)) songs.push(song);
+  }
+  return songs;
+}
+
+export function factsFor(library: Library, listening: Listening, rules: Rules): (song: LibrarySong) => Facts {
+  const { plays, skips, stars, ratings, playlists } = listening;
+  const { recordings } = library;
+  const withTotals = usesTotals(rules);
+  const totalOf = remembering(({ songs }: Album | Artist): Heard => {
+    const total = { ...NEVER };
+    for (const recording of new Set(Array.from(songs, ({ id }) => recordings.idOf(id)))) {
+      const times = plays.get(recording) ?? [];
+      total.plays += times.length;
+      total.heardAt = Math.max(total.heardAt, times.at(-1) ?? 0);
+    }
+    return total;
+  });
+  return (song) => {
+    const { id } = song;
+    const isAlone = recordings.standsAlone(song);
+    const recording = isAlone ? id : recordings.idOf(id);
+    const times = plays.get(recording);
+    const [album, artist] = withTotals ? [song.album, song.artists[0]] : [];
+    return {
+      id,
+      sharedRecording: !isAlone && recordings.tracksOf(id).length > 1 ? recording : undefined,
+      file: song,
+      addedAt: 1_000 * song.firstAddedSeconds,
+      plays: times?.length ?? 0,
+      heardAt: times?.at(-1) ?? 0,
+      skips: skips.get(recording)?.times ?? 0,
+      starredAt: stars.get(recording) ?? 0,
+      rating: ratings.get(recording) ?? 0,
+      playlists: playlists.get(recording) ?? [],
+      album: album ? totalOf(album.of) : NEVER,
+      artist: artist ? totalOf(artist.of) : NEVER,
+    };
+  };
+}
+
+/** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
+ *  since two might refer to each other. */
+function namesOfLists(people: People, owner: Profile): ReadonlyMap<SongId, string[]> {
+  const { playlists } = people;
+  const names = new Map<SongId, string[]>();
+  for (const { id, shownName, rules, profile, visibility } of playlists.all()) {
+    if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
+    for (const { song } of playlists.items(id)) {
+      const recording = people.recordings().idOf(song);
+      names.set(recording, [...(names.get(recording) ?? []), shownName]);
+    }
+  }
+  return names;
+}

@@ -1,0 +1,120 @@
+// Finds the songs of one smart playlist. After a change, only the songs that it concerns are tested again.
+import type { SongId } from '../../../../lib/ids.ts';
+import type { Steps } from '../../../../lib/in-turns.ts';
+import { updateSorted } from '../../../../lib/sorted-update.ts';
+import type { LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../../../storage/library/library.ts';
+import { limitOf, type Moment, Selection } from './evaluate.ts';
+import type { Facts } from './fields.ts';
+import { differences, factsFor, type Listening } from './listening.ts';
+import { remembering } from './remembering.ts';
+import type { Rules } from './rules.ts';
+import { usesTotals } from './sources.ts';
+
+const SONGS_PER_STEP = 1_024;
+/** An update cannot be interrupted, so a larger change gets a new pass over the library instead. */
+const UPDATED_MAX = 256;
+
+export interface Search extends Moment {
+  readonly library: Library;
+  readonly listening: Listening;
+  readonly rules: Rules;
+}
+
+export interface Matches {
+  readonly listening: Listening;
+  /** The state of the library when the search began. */
+  readonly version: number;
+  readonly linksVersion: number;
+  /** The rows of all tracks that fit, in order, including those beyond the limit. */
+  readonly rows: readonly number[];
+  /** The recordings of the rows that are on several albums. */
+  readonly shared: ReadonlyMap<number, SongId>;
+  readonly songs: readonly SongId[];
+}
+
+type Tracks = Pick<Matches, 'rows' | 'shared'>;
+
+/** @param options.before the result for the same library, rules and day
+ *  @param options.onSong sees every song of a pass over the library */
+export function* findMatches(
+  search: Search,
+  { before, onSong }: { readonly before?: Matches | undefined; readonly onSong?: (facts: Facts) => void },
+): Steps<Matches> {
+  const { library, listening } = search;
+  const state = { listening, version: library.version, linksVersion: library.recordings.linksVersion };
+  const changed = before && changedRows(search, before);
+  const tracks = before && changed ? updated(search, before, changed) : yield* testAll(search, onSong);
+  const songs = before && tracks.rows === before.rows ? before.songs : yield* songsOf(search, tracks);
+  return { ...state, ...tracks, songs };
+}
+
+/** The rows whose facts may have changed; undefined if there are too many, or they are not known. */
+function changedRows({ library, listening, rules }: Search, before: Matches): ReadonlySet<number> | undefined {
+  const changes = library.changesSince(before.version);
+  if (changes === undefined || library.recordings.linksVersion !== before.linksVersion) return undefined;
+  const recordings = differences(before.listening, listening);
+  if (changes.songs.size + recordings.length > UPDATED_MAX) return undefined;
+  const tracks = recordings.flatMap((id) => library.recordings.tracksOf(id)).flatMap((id) => library.song(id) ?? []);
+  const rows = new Set([...changes.songs, ...tracks.map(({ row }) => row)]);
+  if (usesTotals(rules)) {
+    const played = tracks.flatMap(({ album, artists }) => [album?.of, ...artists.map(({ of }) => of)]);
+    for (const group of new Set([...changes.albums, ...changes.artists, ...played]))
+      for (const { row } of group?.songs ?? []) rows.add(row);
+  }
+  return rows.size > UPDATED_MAX ? undefined : rows;
+}
+
+function updated(search: Search, before: Tracks, changed: ReadonlySet<number>): Tracks {
+  const { library, listening, rules } = search;
+  const selection = new Selection(rules, search);
+  const factsOf = factsFor(library, listening, rules);
+  const factsAt = remembering((row: number) => factsOf(library.trackAt(row) as LibrarySong));
+  const numberAt = remembering((row: number) => selection.add(factsAt(row)));
+  const includes = (row: number): boolean => library.trackAt(row) !== undefined && selection.fits(factsAt(row));
+  const compare = (a: number, b: number): number => selection.compare(numberAt(a), numberAt(b));
+  const rows = updateSorted(before.rows, changed, { includes, compare });
+  if (rows === before.rows) return { rows, shared: before.shared };
+  const shared = new Map(before.shared);
+  for (const row of changed) {
+    const recording = includes(row) && factsAt(row).sharedRecording;
+    if (recording) shared.set(row, recording);
+    else shared.delete(row);
+  }
+  return { rows, shared };
+}
+
+/** Songs that change between two steps are put right by the next update. */
+function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks> {
+  const { library, listening, rules } = search;
+  const selection = new Selection(rules, search);
+  const factsOf = factsFor(library, listening, rules);
+  const found: number[] = [];
+  const shared = new Map<number, SongId>();
+  let tested = 0;
+  for (const song of library.songs) {
+    const facts = factsOf(song);
+    onSong?.(facts);
+    if (selection.fits(facts)) {
+      found[selection.add(facts)] = song.row;
+      if (facts.sharedRecording) shared.set(song.row, facts.sharedRecording);
+    }
+    if (++tested % SONGS_PER_STEP === 0) yield;
+  }
+  const order = yield* selection.sorted();
+  return { rows: found.map((_, i) => found[order[i] as number] as number), shared };
+}
+
+/** Applies the limit. Of the tracks of one recording, the first is kept. */
+function* songsOf({ library, rules }: Search, { rows, shared }: Tracks): Steps<SongId[]> {
+  const unseen = new Set(shared.values());
+  const limit = limitOf(rules, rows.length - shared.size + unseen.size);
+  const songs: SongId[] = [];
+  for (const row of rows) {
+    if (songs.length >= limit) break;
+    const [song, recording] = [library.trackAt(row), shared.get(row)];
+    if (song === undefined || (recording !== undefined && !unseen.delete(recording))) continue;
+    if (songs.push(song.id) % SONGS_PER_STEP === 0) yield;
+  }
+  return songs;
+}

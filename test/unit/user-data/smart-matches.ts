@@ -1,0 +1,57 @@
+// Smart playlists follow changes without another pass over the library.
+import t from 'tap';
+import type { SongId } from '../../../lib/ids.ts';
+import { inTurns } from '../../../lib/in-turns.ts';
+import type { Listening } from '../../../peer/user-data/playlists/smart/listening.ts';
+import { findMatches, type Matches } from '../../../peer/user-data/playlists/smart/matches.ts';
+import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
+import { effort, seeded } from '../../fixtures/effort.ts';
+import { audioNamed, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/library.ts';
+
+const RULES = [
+  { all: [{ field: 'plays', op: 'is', value: 0 }], order: [{ by: 'random' }], limit: { percent: 50 } },
+  { all: [{ field: 'starred', op: 'is', value: true }], order: [{ by: 'plays', descending: true }] },
+  { all: [{ field: 'albumPlays', op: 'atLeast', value: 2 }], order: [{ by: 'artistPlays' }], limit: { songs: 9 } },
+  { all: [{ field: 'year', op: 'is', value: 2001 }] },
+];
+
+for (const stored of RULES) {
+  t.test(`an updated playlist equals a new one: ${JSON.stringify(stored)}`, async (t) => {
+    const random = seeded(t);
+    const below = (count: number): number => Math.floor(random() * count);
+    const [library, rules] = [emptyLibrary(), decodeRules(stored)];
+    const none = new Map<SongId, never>();
+    let listening: Listening = { plays: none, stars: none, skips: none, ratings: none, playlists: none };
+    let added = 0;
+    const put = (number: number, title: string): void => {
+      const tags = { title, artist: `Artist ${below(3)}`, album: `Album ${below(3)}`, year: 2000 + below(2) };
+      putFiles(library, audioNamed(`${number}`), [file(`${number}`, { ...tags, albumArtist: tags.artist })]);
+    };
+    const some = (): SongId => library.recordings.idOf(audioNamed(`${below(added)}`));
+    const cheap = [
+      () => put(added, `Song ${added++}`),
+      () => (listening = { ...listening, plays: new Map(listening.plays).set(some(), [1, 2].slice(below(2))) }),
+      () => (listening = { ...listening, stars: new Map([...listening.stars].slice(-8)).set(some(), 1) }),
+    ];
+    const changes = [
+      ...cheap,
+      ...cheap,
+      () => put(added++, 'Twice'),
+      () => put(below(added), 'Retagged'),
+      () => deleteSong(library, some()),
+    ];
+    let before: Matches | undefined;
+    const wrong: string[] = [];
+    for (let step = 0; step < effort({ short: 200, long: 500 }); step++) {
+      const change = changes[below(changes.length)] as (typeof cheap)[number];
+      change();
+      const search = { library, listening, rules, now: 1e12, seed: 'list' };
+      let passed = 0;
+      before = await inTurns(findMatches(search, { before, onSong: () => passed++ }));
+      if (before.songs.join() !== (await inTurns(findMatches(search, {}))).songs.join()) wrong.push(`songs at ${step}`);
+      if (step > 0 && cheap.includes(change) && passed > 0) wrong.push(`a whole pass at ${step}`);
+    }
+    t.strictSame(wrong, []);
+    t.ok(before?.songs.length);
+  });
+}

@@ -1,6 +1,7 @@
 // Lists of all songs, in every order that the web app offers. A list is built on demand, as an array of 4 bytes per
 // song. Pages are served from that array until something that it depends on changes. Lists expire after a few minutes
 // without a request.
+import { setImmediate } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
 import type { SongLettersJson, SongListJson } from '../../lib/api/song-list.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -177,10 +178,11 @@ export class SongList {
     const { moment } = orders;
     const selection = await this.#select(query, sources);
     const all = await this.#ordered(query, orders);
+    await setImmediate();
     const selected = selection?.of(all) ?? all;
     const list = query.descending && isByText(query.order) ? reversed(selected) : selected;
     let durationMs = 0;
-    for (const song of list.songs) durationMs += orders.durationOf(song);
+    for (let i = 0; i < list.songs.length; i++) durationMs += orders.durationOf(list.songs[i] as number);
     return { ...list, durationMs, moment };
   }
 

@@ -14,6 +14,8 @@ export class Regrouping {
   /** Digest of the ids that pages were last told about; undefined if likes or hidden songs have changed since. */
   #told: string | undefined;
   #seen: { readonly recordings: SongRelations; readonly version: number } | undefined;
+  /** The digest of the songs alone, which most new songs leave as it is. */
+  #songs: { readonly recordings: SongRelations; readonly linksVersion: number; readonly digest: string } | undefined;
   #isCheckDue = false;
 
   constructor(people: People, onChange: () => void) {
@@ -22,7 +24,7 @@ export class Regrouping {
   }
 
   userDataChanged(): void {
-    this.#told = undefined;
+    this.#told = this.#songs = undefined;
   }
 
   catalogChanged(): void {
@@ -36,20 +38,30 @@ export class Regrouping {
 
   #check(): void {
     this.#isCheckDue = false;
-    const ids = shownIds(this.#people);
-    const digest = createHash('sha256').update(ids.join()).digest('hex');
-    const hasChanged = ids.length > 0 && digest !== this.#told;
+    const recordings = this.#people.recordings();
+    const { linksVersion } = recordings;
+    if (this.#songs?.recordings !== recordings || this.#songs.linksVersion !== linksVersion)
+      this.#songs = { recordings, linksVersion, digest: digestOf(songIds(this.#people)) };
+    const digest = this.#songs.digest + digestOf(albumAndArtistIds(this.#people));
+    const hasChanged = digest !== '' && digest !== this.#told;
     this.#told = digest;
     if (hasChanged) this.#onChange();
   }
 }
 
+const digestOf = (ids: readonly string[]): string =>
+  ids.length === 0 ? '' : createHash('sha256').update(ids.join()).digest('hex');
+
 /** Pages that show playlists or plays already reload them after every change of the catalog. */
-function shownIds(people: People): readonly string[] {
+function songIds(people: People): readonly string[] {
   const { profiles, stars, hidden } = people;
   const marked = profiles
     .all()
     .flatMap(({ profile }) => [...stars.of(profile).map(({ song }) => song), ...hidden.songsOf(profile)]);
+  return marked.flatMap((song) => [song, ...people.recordings().tracksOf(song)]);
+}
+
+function albumAndArtistIds({ profiles, stars, hidden }: People): readonly string[] {
   const albumsAndArtists = profiles
     .all()
     .flatMap(({ profile }) => [
@@ -57,8 +69,5 @@ function shownIds(people: People): readonly string[] {
       ...stars.artistsOf(profile),
       ...hidden.of(profile).filter(({ what }) => what === 'artist'),
     ]);
-  return [
-    ...marked.flatMap((song) => [song, ...people.recordings().tracksOf(song)]),
-    ...albumsAndArtists.map(({ id }) => id),
-  ];
+  return albumsAndArtists.map(({ id }) => id);
 }

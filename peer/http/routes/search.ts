@@ -1,4 +1,5 @@
 // Routes for search across songs, albums, artists, genres and playlists.
+import { setImmediate } from 'node:timers/promises';
 import type { Output } from '../../../lib/api/request.ts';
 import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
 import type { Core } from '../../core/core.ts';
@@ -17,6 +18,8 @@ async function groupsOf(
   viewer: Viewer,
   words: string,
 ): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
+  // The search for songs has just had its turn, which is a long one for a single letter.
+  await setImmediate();
   const { library } = await core.session();
   const years = /^[12]\d{3}$/.test(words) ? { from: Number(words), to: Number(words) } : undefined;
   const [named, ofYear, { artists }, { genres }, playlists] = await Promise.all([

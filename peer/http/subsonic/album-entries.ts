@@ -1,5 +1,5 @@
 // Lists of albums. An entry adds up all songs of its album, and apps load the same few lists again and again, so recent
-// entries are kept as text. They include the person's own likes and plays, and no change leaves any of them in use.
+// entries are kept as text. They include the person's own likes and plays, so they last only until the next change.
 import { LRUCache } from 'lru-cache';
 import { inTurns, type Steps } from '../../../lib/in-turns.ts';
 import type { Album } from '../../../storage/library/album-artist-genre.ts';
@@ -13,7 +13,7 @@ import { xmlElementOf } from './xml.ts';
 /** Some 3,000 entries. */
 const KEPT_CHARACTERS_MAX = 1_500_000;
 /** A few milliseconds of work. */
-const ALBUMS_PER_STEP = 100;
+const SONGS_PER_STEP = 500;
 
 /** Older calls list albums as folders. */
 export type AlbumForm = 'album' | 'folder';
@@ -46,17 +46,21 @@ export async function albumEntries(
 
   function* write(): Steps<string[]> {
     const texts: string[] = [];
+    let songs = 0;
     let entries = entriesOf(people, library.version);
     for (const album of albums) {
       if (album.isEmpty) continue;
       const key = album.id + kind;
       let text = entries.get(key);
       if (text === undefined) {
+        songs += album.songs.size;
         const shown = albumShown({ people, profile, library }, toAlbumJson(album));
         const entry = form === 'folder' ? folderOf(shown) : shown;
         entries.set(key, (text = isXml ? xmlElementOf('album', entry) : JSON.stringify(entry)));
       }
-      if (texts.push(text) % ALBUMS_PER_STEP !== 0) continue;
+      texts.push(text);
+      if (songs < SONGS_PER_STEP) continue;
+      songs = 0;
       yield;
       entries = entriesOf(people, library.version);
     }

@@ -17,6 +17,7 @@ import { xmlElementOf } from './xml.ts';
 
 /** A few milliseconds of work. */
 const WRITTEN_PER_STEP = 256;
+const COPIED_PER_STEP = 16_384;
 const PAGE_BYTES = 64 * 1024;
 
 /** Guests of single songs are not in the index. They are found by searching. */
@@ -143,27 +144,31 @@ export async function artistIndex({ peer, who }: Call, kind: keyof typeof SYNTAX
   function* addAll(artists: readonly Artist[]): Steps<void> {
     const marks = [...people.stars.artistsOf(profile), ...people.ratings.artistsOf(profile)];
     const marked = new Set(marks.map(({ id }) => library.artist(id)?.row));
-    let entries = entriesOf(library);
-    let written = 0;
-    for (const artist of artists) {
-      const { row } = artist;
-      if (entries.has(row) && !marked.has(row)) {
-        entries.appendTo(runsOf, row);
-        continue;
+    /** Returns the position at which to continue. */
+    const addSome = (start: number): number => {
+      const entries = entriesOf(library);
+      const end = Math.min(artists.length, start + COPIED_PER_STEP);
+      let at = start;
+      for (let written = 0; at < end && written < WRITTEN_PER_STEP; at++) {
+        const artist = artists[at] as Artist;
+        if (marked.has(artist.row)) {
+          addPersonal(toArtistJson(artist, library));
+          written += 1;
+          continue;
+        }
+        if (!entries.has(artist.row)) {
+          const json = toArtistJson(artist, library);
+          entries.set(artist.row, letterOf(json), hasAlbums(json) ? entry(artistShown(undefined, json)) : '');
+          written += 1;
+        }
+        entries.appendTo(runsOf, artist.row);
       }
-      const json = toArtistJson(artist, library);
-      if (marked.has(row)) addPersonal(json);
-      else {
-        entries.set(row, letterOf(json), hasAlbums(json) ? entry(artistShown(undefined, json)) : '');
-        entries.appendTo(runsOf, row);
-      }
-      if (++written % WRITTEN_PER_STEP !== 0) continue;
-      yield;
-      entries = entriesOf(library);
-    }
+      return at;
+    };
+    for (let at = addSome(0); at < artists.length; at = addSome(at)) yield;
   }
 
-  await inTurns(addAll(library.artists.slice()));
+  await inTurns(addAll(library.artists));
   addPersonal(unknownArtistIn(library));
   const parts = [...letters].flatMap(([letter, runs], i) => {
     const [open, close] = aroundLetter(letter);

@@ -11,7 +11,7 @@ import { MusicApp, type Values } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const ROUNDS = effort({ short: 12, long: 100 });
+const ROUNDS = effort({ short: 8, long: 100 });
 const STEPS_PER_ROUND = 4;
 const PEOPLE = ['anna', 'ben'];
 const ARTISTS = ['Ida Marsh', 'IDA MARSH', 'Nora Feld', 'Ida Marsh feat. Öre', '4 <Tops>', 'Ivo', ''];

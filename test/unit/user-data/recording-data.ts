@@ -30,6 +30,7 @@ const song = (id: SongId) => ({ what: 'song', id }) as const;
 const GROUPED: SongRelations = {
   ...UNRELATED,
   version: 1,
+  linksVersion: 1,
   idOf: (id) => (id === CONCERT ? id : FLAC),
   storedIds: (id) => (id === CONCERT ? [id] : [FLAC, MP3]),
   idToStore: (id) => (id === DELUXE ? FLAC : id),

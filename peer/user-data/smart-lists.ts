@@ -3,7 +3,7 @@
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
-import { inTurns } from '../../lib/in-turns.ts';
+import { inTurns } from '../../lib/lists/in-turns.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -11,10 +11,11 @@ import type { People } from './user-data.ts';
 import type { Profile } from './base/profile.ts';
 import type { Facts } from './playlists/smart/fields.ts';
 import { dayOf } from './playlists/smart/fits.ts';
-import { listeningOf } from './playlists/smart/listening.ts';
+import type { Listening } from './playlists/smart/listening.ts';
 import { findMatches, type Matches } from './playlists/smart/matches.ts';
 import { RuleCounts } from './playlists/smart/rule-counts.ts';
 import { decodeRules, type Rules } from './playlists/smart/rules.ts';
+import { usesAny, usesTotals } from './playlists/smart/sources.ts';
 
 export interface SmartListsOptions {
   readonly people: People;
@@ -122,4 +123,38 @@ export class SmartLists {
     this.#songs = songs;
     this.#matches = kept;
   }
+}
+
+/** Data that the rules don't use is left out, so that changes to it cost nothing. */
+function listeningOf(people: People, profile: Profile, rules: Rules): Listening {
+  const { plays, stars, ratings } = people;
+  const read = <T>(isUsed: boolean, map: () => ReadonlyMap<SongId, T>) => (isUsed ? map() : new Map<SongId, T>());
+  return {
+    plays: read(usesAny(rules, 'plays', 'heard') || usesTotals(rules), () => plays.timesByRecording(profile)),
+    skips: read(usesAny(rules, 'skips'), () => plays.skipsOf(profile)),
+    stars: read(
+      usesAny(rules, 'starred', 'starredAt'),
+      () => new Map(stars.of(profile).map(({ song, at }) => [song, at])),
+    ),
+    ratings: read(
+      usesAny(rules, 'rating'),
+      () => new Map(ratings.of(profile).map(({ song, rating }) => [song, rating])),
+    ),
+    playlists: read(usesAny(rules, 'playlist'), () => namesOfLists(people, profile)),
+  };
+}
+
+/** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
+ *  since two might refer to each other. */
+function namesOfLists(people: People, owner: Profile): ReadonlyMap<SongId, string[]> {
+  const { playlists } = people;
+  const names = new Map<SongId, string[]>();
+  for (const { id, shownName, rules, profile, visibility } of playlists.all()) {
+    if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
+    for (const { song } of playlists.items(id)) {
+      const recording = people.recordings().idOf(song);
+      names.set(recording, [...(names.get(recording) ?? []), shownName]);
+    }
+  }
+  return names;
 }

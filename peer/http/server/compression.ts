@@ -30,16 +30,10 @@ export function acceptsGzip(header = ''): boolean {
   return coding !== undefined && !/;q=0(\.0*)?$/.test(coding);
 }
 
-const texts = new WeakSet<object>();
+const TEXT_TYPE = /^(application\/json|text\/(xml|javascript))/;
 
-/** Marks bytes as a text, so that they are compressed like one. */
-export function asText(bytes: Buffer): Buffer {
-  texts.add(bytes);
-  return bytes;
-}
-
-const isText = (payload: unknown): payload is string | Buffer =>
-  typeof payload === 'string' || texts.has(payload as object);
+const isText = (payload: unknown, reply: FastifyReply): payload is string | Buffer =>
+  typeof payload === 'string' || (Buffer.isBuffer(payload) && TEXT_TYPE.test(String(reply.getHeader('content-type'))));
 
 /** Fastify's `onSend` hook. zlib works in the thread pool, so other requests go on meanwhile. */
 export function compressResponse(
@@ -48,7 +42,7 @@ export function compressResponse(
   payload: unknown,
   done: (error: null, payload: unknown) => void,
 ): void {
-  const isLarge = isText(payload) && payload.length >= CHARACTERS_MIN;
+  const isLarge = isText(payload, reply) && payload.length >= CHARACTERS_MIN;
   if (!isLarge || !isCompressible(request.routeOptions.url)) return done(null, payload);
   reply.header('vary', [reply.getHeader('vary') ?? [], 'Accept-Encoding'].flat().join(', '));
   if (request.method === 'HEAD' || !acceptsGzip(request.headers['accept-encoding'])) return done(null, payload);

@@ -1,14 +1,14 @@
 // Lists of albums. An entry adds up all songs of its album, and apps load the same few lists again and again, so recent
 // entries are kept as text. They include the person's own likes and plays, so they last only until the next change.
 import { LRUCache } from 'lru-cache';
-import { inTurns, type Steps } from '../../../lib/in-turns.ts';
+import { inTurns, type Steps } from '../../../lib/lists/in-turns.ts';
 import type { Album } from '../../../storage/library/album-artist-genre.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Call } from './endpoint.ts';
 import { albumShown, folderOf } from './to-subsonic.ts';
-import { Written } from './written.ts';
-import { xmlElementOf } from './xml.ts';
+import { Written } from './format/written.ts';
+import { xmlElementOf } from './format/xml.ts';
 
 /** Some 3,000 entries. */
 const KEPT_CHARACTERS_MAX = 1_500_000;

@@ -1,7 +1,7 @@
 // Calls by which apps save and read a person's position in a recording.
 import { songData } from '../shared.ts';
 import type { Content } from './response.ts';
-import { toSubsonicDate } from './date.ts';
+import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { songsOf } from './lists.ts';

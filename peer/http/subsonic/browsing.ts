@@ -12,7 +12,7 @@ import type { Call, Endpoints } from './endpoint.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
 import { FOLDER } from './system.ts';
-import { Written } from './written.ts';
+import { Written } from './format/written.ts';
 
 /** Articles that the order of names leaves out. */
 const IGNORED_ARTICLES = 'The El La Los Las Le Les';

@@ -7,7 +7,7 @@ import type { PlayerState } from '../../playback/players.ts';
 import { isLocalRequest } from '../auth/origins.ts';
 import { songData } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';
-import { toSubsonicDate } from './date.ts';
+import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, toSubsonicSongId } from './ids.ts';
 import { songsOf } from './lists.ts';

@@ -1,8 +1,7 @@
 // Subsonic responses: the envelope around every result and error, in XML or JSON.
 import { httpErrorOf } from '../errors.ts';
-import { asText } from '../server/compression.ts';
-import { type Part, Written } from './written.ts';
-import { xmlOf } from './xml.ts';
+import { type Part, Written } from './format/written.ts';
+import { xmlOf } from './format/xml.ts';
 
 /** The content of a response, without the envelope. Undefined fields are omitted. */
 export type Content = Readonly<Record<string, unknown>>;
@@ -101,5 +100,5 @@ function jsonOf(response: Content): Part[] {
 
 function joined(parts: readonly Part[]): string | Buffer {
   if (parts.every((part) => typeof part === 'string')) return parts.join('');
-  return asText(Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part))));
+  return Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part)));
 }

@@ -12,7 +12,7 @@ import { type Count, UNDATED_BEFORE } from '../../user-data/play.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Content } from './response.ts';
-import { toSubsonicDate } from './date.ts';
+import { toSubsonicDate } from './format/date.ts';
 import type { Call } from './endpoint.ts';
 import { toSubsonicCoverId, toSubsonicSongId } from './ids.ts';
 import { NO_COVER } from './placeholder.ts';

@@ -1,7 +1,7 @@
 // Dates as music apps get them.
 import fc from 'fast-check';
 import t from 'tap';
-import { toSubsonicDate } from '../../../peer/http/subsonic/date.ts';
+import { toSubsonicDate } from '../../../peer/http/subsonic/format/date.ts';
 
 const YEAR_10000 = Date.UTC(10_000, 0);
 

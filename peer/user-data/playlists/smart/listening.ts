@@ -1,37 +1,24 @@
 // One person's plays, likes, ratings and playlists at one moment, as the rules of smart playlists see them.
 import { isDeepStrictEqual } from 'node:util';
 import type { SongId } from '../../../../lib/ids.ts';
+import type { WallClock } from '../../../../lib/time.ts';
 import type { Album, Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
-import type { Profile } from '../../base/profile.ts';
-import type { People } from '../../user-data.ts';
 import type { Facts, Heard } from './fields.ts';
 import { remembering } from './remembering.ts';
 import type { Rules } from './rules.ts';
-import { usesAny, usesTotals } from './sources.ts';
+import { usesTotals } from './sources.ts';
 
 const NEVER: Heard = { plays: 0, heardAt: 0 };
 
-/** Each map is keyed by recording. Data that the rules don't use is left out, so that changes to it cost nothing. */
-export function listeningOf(people: People, profile: Profile, rules: Rules) {
-  const { plays, stars, ratings } = people;
-  const read = <T>(isUsed: boolean, map: () => ReadonlyMap<SongId, T>) => (isUsed ? map() : new Map<SongId, T>());
-  return {
-    plays: read(usesAny(rules, 'plays', 'heard') || usesTotals(rules), () => plays.timesByRecording(profile)),
-    skips: read(usesAny(rules, 'skips'), () => plays.skipsOf(profile)),
-    stars: read(
-      usesAny(rules, 'starred', 'starredAt'),
-      () => new Map(stars.of(profile).map(({ song, at }) => [song, at])),
-    ),
-    ratings: read(
-      usesAny(rules, 'rating'),
-      () => new Map(ratings.of(profile).map(({ song, rating }) => [song, rating])),
-    ),
-    playlists: read(usesAny(rules, 'playlist'), () => namesOfLists(people, profile)),
-  };
+/** Each map is keyed by recording. */
+export interface Listening {
+  readonly plays: ReadonlyMap<SongId, readonly WallClock[]>;
+  readonly skips: ReadonlyMap<SongId, { readonly times: number }>;
+  readonly stars: ReadonlyMap<SongId, WallClock>;
+  readonly ratings: ReadonlyMap<SongId, number>;
+  readonly playlists: ReadonlyMap<SongId, readonly string[]>;
 }
-
-export type Listening = Readonly<ReturnType<typeof listeningOf>>;
 
 /** The recordings whose data differs between two moments. */
 export function differences(earlier: Listening, later: Listening): SongId[] {
@@ -79,19 +66,4 @@ export function factsFor(library: Library, listening: Listening, rules: Rules): 
       artist: artist ? totalOf(artist.of) : NEVER,
     };
   };
-}
-
-/** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
- *  since two might refer to each other. */
-function namesOfLists(people: People, owner: Profile): ReadonlyMap<SongId, string[]> {
-  const { playlists } = people;
-  const names = new Map<SongId, string[]>();
-  for (const { id, shownName, rules, profile, visibility } of playlists.all()) {
-    if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
-    for (const { song } of playlists.items(id)) {
-      const recording = people.recordings().idOf(song);
-      names.set(recording, [...(names.get(recording) ?? []), shownName]);
-    }
-  }
-  return names;
 }

@@ -177,6 +177,8 @@ export class SongFetch {
   release(index: number): void {
     const wanted = this.#wanted.get(index);
     if (wanted === undefined || --wanted.readers > 0) return;
+    // Until a chunk is on the disk, a reader that seeks back finds it here.
+    if (wanted.bytes !== undefined && this.#writing.has(index)) return;
     // The cache still needs a chunk that is in flight, or that is waiting for the cache to make room.
     const waits =
       wanted.bytes === undefined

@@ -1,0 +1,24 @@
+// The weights that decide which songs are copied first.
+import t from 'tap';
+import { Favourites } from '../../../peer/copies/favourites.ts';
+
+t.test('a like updates the weights without reading the history again', async (t) => {
+  let [liked, historyReads] = [['played', 'dropped', 'kept'], 0];
+  const favourites = new Favourites({
+    clock: { now: () => 0 },
+    catalog: { current: { song: () => undefined, recordings: { idOf: (id: string) => id } } } as never,
+    people: {
+      plays: { ofAll: () => (historyReads++, new Map([['played', 3]])) },
+      profiles: { all: () => [{ profile: 'ann' }] },
+      stars: { of: () => liked.map((song) => ({ song })), albumsOf: () => [] },
+      playlists: { all: () => [] },
+    } as never,
+  });
+  t.equal(favourites.weights.size, 3);
+  liked = ['kept', 'new'];
+  favourites.choicesChanged();
+  const updated = Object.fromEntries(favourites.weights);
+  t.equal(historyReads, 1);
+  favourites.invalidate();
+  t.strictSame(updated, Object.fromEntries(favourites.weights));
+});

@@ -9,6 +9,9 @@ import { damageBehind, DatabaseDamage, reportIfDamage } from './database-damage.
 
 export type Database = Level<string, Uint8Array>;
 
+/** The library is in memory and the system caches the tables, so LevelDB's default of 8 MiB would save little time. */
+const BLOCK_CACHE_BYTES = 2 ** 20;
+
 const newSection = (database: Database, name: string) =>
   database.sublevel<string, Uint8Array>(name, { keyEncoding: 'utf8', valueEncoding: 'view' });
 
@@ -36,7 +39,7 @@ export async function openDatabase(dataFolder: string): Promise<Database> {
     await makeFolder(dataFolder);
     const folder = join(dataFolder, 'db');
     if (await lostCurrent(folder)) throw damaged(folder, 'CURRENT is missing');
-    const database: Database = new LevelDatabase(folder, { keyEncoding: 'utf8', valueEncoding: 'view' });
+    const database: Database = new LevelDatabase(folder, { keyEncoding: 'utf8', valueEncoding: 'view', cacheSize: BLOCK_CACHE_BYTES });
     await database.open();
     return database;
   } catch (error) {

@@ -6,7 +6,6 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { StatusJson } from '../lib/api/status.ts';
 import { COMMITS, releasedProgram, SECOND, type Started, startProgram } from '../test/fixtures/released.ts';
 import { quantile } from './figures.ts';
 import { writeSongs } from './songs.ts';
@@ -31,8 +30,8 @@ function bundledRelease(): string {
 
 async function hasAllSongs({ http }: Started): Promise<void> {
   for (const deadline = performance.now() + GIVE_UP_MS; performance.now() < deadline; await pause(LOOK_EVERY_MS)) {
-    const { catalog } = (await (await fetch(`${http}/api/status`)).json()) as StatusJson;
-    if (catalog.songs === 2 * SONGS) return;
+    const { total } = (await (await fetch(`${http}/api/search?limit=1`)).json()) as { readonly total: number };
+    if (total === 2 * SONGS) return;
   }
   throw new Error("a computer didn't receive the other's songs in time");
 }

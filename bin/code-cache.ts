@@ -38,7 +38,6 @@ export class CodeCache {
   readonly #saved: Map<string, Uint8Array>;
   readonly #scripts = new Map<string, Script>();
   readonly #modules = new Map<string, { exports: unknown }>();
-  #isOutdated = false;
 
   constructor(path: string) {
     this.#path = path;
@@ -70,15 +69,15 @@ export class CodeCache {
     const key = `${filename} ${crc32(source)}`;
     const text = source.toString(isAscii(source) ? 'latin1' : 'utf8');
     const script = new Script(text, { filename, cachedData: this.#saved.get(key) });
-    this.#isOutdated ||= script.cachedDataRejected !== false;
     this.#scripts.set(key, script);
     return script;
   }
 
-  /** Saves everything that has been compiled so far, unless it all came from the cache. Call it once. */
+  /** Saves everything that has been compiled so far, unless the first file came from the cache. Call it once. */
   save(): void {
     this.#saved.clear();
-    if (!this.#isOutdated) return;
+    const [main] = this.#scripts.values();
+    if (main?.cachedDataRejected === false) return;
     const body = serialize(new Map([...this.#scripts].map(([key, script]) => [key, script.createCachedData()])));
     const bytes = Buffer.concat([Buffer.alloc(CHECKSUM_BYTES), body]);
     bytes.writeUInt32BE(checksumOf(body));

@@ -2,3 +2,4 @@
 export function notices(): import('rolldown').Plugin;
 export function licenceText(folder: string, manifest: { license: string; author?: string | { name: string } }): string;
 export const SEPARATOR: string;
+export function packageFolder(moduleId: string): string | undefined;

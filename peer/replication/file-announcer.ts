@@ -4,8 +4,9 @@ import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { mostComplete, hasTitleTag } from '../../storage/library/completeness.ts';
 import type { KnownFile } from '../../storage/scanner/known-files.ts';
-import { fullerTracks, type OwnRegisters } from './own-registers.ts';
+import type { OwnRegisters } from './own-registers.ts';
 import { RecentLosses } from './recent-losses.ts';
+import { fullerTracks } from './stored-descriptions.ts';
 
 /** What a path held before and after a change. The file store already reflects it. */
 export interface ScanChange {

@@ -32,14 +32,21 @@ export const replaceStart = (source: ByteSource, bytes: Buffer, from: number): B
   },
 });
 
+let readingMs = 0;
+
+/** The time that this thread has spent in `readFully`. */
+export const totalReadingMs = (): number => readingMs;
+
 /** Reads `length` bytes or up to the end of the file into `into`. @returns bytes read */
 export function readFully(descriptor: number, into: Buffer, { offset, length }: { readonly offset: number; readonly length: number }): number {
+  const begun = performance.now();
   let done = 0;
   while (done < length) {
     const bytes = readSync(descriptor, into, done, length - done, offset + done);
     if (bytes === 0) break;
     done += bytes;
   }
+  readingMs += performance.now() - begun;
   return done;
 }
 

@@ -24,12 +24,20 @@ export interface KnownFile {
   readonly isDamaged?: boolean;
 }
 
+export interface FileWrite {
+  readonly path: string;
+  /** Missing to delete the record. */
+  readonly file?: KnownFile;
+  /** Not needed if the payload's manifest is stored already, as after a rename. */
+  readonly manifest?: Uint8Array | null;
+}
+
 /** Keeps known files across restarts. */
 export interface FileStore {
   all(): AsyncIterable<KnownFile>;
   get(path: string): Promise<KnownFile | undefined>;
-  /** @param manifest null: the payload's manifest is known already (the file was renamed), or there is none */
-  put(file: KnownFile, manifest: Uint8Array | null): Promise<void>;
-  delete(path: string): Promise<void>;
+  getMany(paths: readonly string[]): Promise<(KnownFile | undefined)[]>;
+  /** Stores all of the writes or none. Each is for a different path. */
+  write(writes: readonly FileWrite[]): Promise<void>;
   manifestOf(payload: PayloadId): Promise<Uint8Array | null>;
 }

@@ -5,8 +5,8 @@ import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
 import { isOriginal } from '../verify-original.ts';
+import { ChangeBatches, type Plan } from './change-batches.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
 import { recordToKeep } from './damage.ts';
@@ -70,6 +70,8 @@ function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
   return these.length === those.length && these.every((one, i) => isSameDescription(one, those[i] as FileDescription));
 }
 
+const NO_CHANGE: Plan = { writes: [] };
+
 export class KnownFiles {
   readonly index = new FileIndex();
   /** The reasons why files aren't songs, both from the store and from this run. */
@@ -79,15 +81,17 @@ export class KnownFiles {
   readonly #options: KnownFilesOptions;
   /** Recently deleted songs. Some taggers rename a file by rewriting it, and its history must carry over. */
   readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
-  readonly #queue = new SerialQueue();
+  readonly #changes: ChangeBatches;
 
   constructor(options: KnownFilesOptions) {
     this.#options = options;
+    const { store, onKept } = options;
+    this.#changes = new ChangeBatches({ store, onKept, onFailed: (paths, error) => this.#rollBack(paths, error) });
   }
 
   /** Resolves when all changes so far have been stored and announced. */
   get settled(): Promise<void> {
-    return this.#queue.settled();
+    return this.#changes.settled();
   }
 
   /** One problem for each cue sheet that cannot be used in full. */
@@ -107,8 +111,8 @@ export class KnownFiles {
     }
   }
 
-  get(path: string): Promise<KnownFile | undefined> {
-    return this.#options.store.get(path);
+  getMany(paths: readonly string[]): Promise<(KnownFile | undefined)[]> {
+    return this.#options.store.getMany(paths);
   }
 
   /** Records a file that was scanned as a song. */
@@ -132,11 +136,11 @@ export class KnownFiles {
 
   /** Records the result of verifying a file, unless it has been scanned again meanwhile. */
   setDamaged(file: KnownFile, isDamaged: boolean): void {
-    this.#enqueue([file.path], async () => {
-      const now = await this.get(file.path);
-      if (now && now.description?.file === file.description?.file && isAlike(now, file))
-        await this.#options.store.put({ ...now, isDamaged }, null);
-    });
+    const plan = (now: KnownFile | undefined): Plan =>
+      now && now.description?.file === file.description?.file && isAlike(now, file)
+        ? { writes: [{ path: file.path, file: { ...now, isDamaged } }] }
+        : NO_CHANGE;
+    this.#changes.add({ paths: [file.path], plan });
   }
 
   /** Removes a file that was deleted or is unreadable. @param problem why it couldn't be read */
@@ -145,13 +149,14 @@ export class KnownFiles {
     this.#cueProblems.delete(path);
     if (problem === undefined) this.problems.delete(path);
     else this.problems.set(path, problem);
-    this.#enqueue([path], async () => {
-      const before = await this.get(path);
-      if (before === undefined) return;
-      await this.#options.store.delete(path);
+    const announce = async (before: KnownFile): Promise<void> => {
       if (!before.description) return;
       this.#lost.set(before.description.song, before.description);
       await this.#options.listener.onLost(before);
+    };
+    this.#changes.add({
+      paths: [path],
+      plan: (before) => (before ? { writes: [{ path }], announce: () => announce(before) } : NO_CHANGE),
     });
   }
 
@@ -163,33 +168,37 @@ export class KnownFiles {
     this.#cueProblems.delete(from);
     if (problem !== undefined) this.problems.set(path, problem);
     if (stamp !== undefined) this.index.set(path, { ...stamp, disk });
-    this.#enqueue([from, path], async () => {
-      const before = await this.get(from);
-      if (before === undefined) return;
+    const plan = (before: KnownFile | undefined): Plan => {
+      if (before === undefined) return NO_CHANGE;
       const after = { ...before, path, disk };
-      await this.#options.store.put(after, null);
-      await this.#options.store.delete(from);
-      if (before.description) await this.#options.listener.onChanged(before, after, null);
-    });
+      return {
+        writes: [{ path, file: after }, { path: from }],
+        announce: () => (before.description ? this.#options.listener.onChanged(before, after, null) : undefined),
+      };
+    };
+    this.#changes.add({ paths: [from, path], plan });
   }
 
   #keep(file: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
     this.#remember(file);
-    this.#enqueue([file.path], async () => {
-      const before = await this.get(file.path);
+    const plan = async (before: KnownFile | undefined): Promise<Plan> => {
       const { store } = this.#options;
       const kept = !isAccepted && isOriginal(before) && (await recordToKeep({ before, after: file, manifest, store }));
       if (!kept) return this.#record(before, file, manifest);
       if (this.index.get(file.path)) this.#remember(kept);
-      await store.put(kept, null);
-    });
+      return { writes: [{ path: file.path, file: kept }] };
+    };
+    this.#changes.add({ paths: [file.path], song: file.description?.song, plan });
   }
 
-  async #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null): Promise<void> {
-    const { store, listener } = this.#options;
+  #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null): Plan {
     const description = before ? before.description : file.description && this.#lost.get(file.description.song);
     const after = withHistory(file, description, before?.cue);
-    await store.put(after, manifest);
+    return { writes: [{ path: file.path, file: after, manifest }], announce: () => this.#announce(before, after, manifest) };
+  }
+
+  async #announce(before: KnownFile | undefined, after: KnownFile, manifest: Uint8Array | null): Promise<void> {
+    const { listener } = this.#options;
     if (before?.description) {
       if (!after.description) await listener.onLost(before);
       else if (!isDescribedAlike(before, after)) await listener.onChanged(before, after, manifest);
@@ -199,28 +208,16 @@ export class KnownFiles {
   #remember(file: KnownFile): void {
     const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
     const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
-    const stamp = { sizeBytes, mtimeMs, ctimeMs, inode, disk, song: description !== null };
-    this.index.set(path, sheetStamp === undefined ? stamp : { ...stamp, sheetStamp });
+    this.index.set(path, { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, song: description !== null });
     if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);
     else this.#cueProblems.delete(path);
     if (problem === null) this.problems.delete(path);
     else this.problems.set(path, problem);
   }
 
-  #enqueue(paths: readonly string[], change: () => Promise<void>): void {
-    void this.#queue.run(async () => {
-      try {
-        await change();
-        this.#options.onKept(paths);
-      } catch (error) {
-        await this.#rollBack(paths, error);
-      }
-    });
-  }
-
   async #rollBack(paths: readonly string[], error: unknown): Promise<void> {
     for (const path of paths) {
-      const known = await this.get(path).catch(() => undefined);
+      const known = await this.#options.store.get(path).catch(() => undefined);
       this.index.delete(path);
       if (known !== undefined) this.#remember(known);
     }

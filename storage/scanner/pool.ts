@@ -1,10 +1,11 @@
 // The scan workers: started when there is work, ended soon after, because an idle thread costs 10 MB. A worker that crashes or
-// hangs is replaced, and the file it was at is refused rather than tried again and again.
+// hangs is replaced, and the file it was at is refused rather than tried again and again. The rest of its batch
+// is read by the next worker.
 import { Worker } from 'node:worker_threads';
 import { type ErrorCode, PeerError } from '../../lib/errors.ts';
 import { SCAN_STALL_MS } from '../../lib/limits.ts';
 import type { ScannedFile } from './scan-file.ts';
-import { READS, type ScanReply, type ScanRequest, SIGNALS, YIELDING } from './worker-messages.ts';
+import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, SIGNALS, YIELDING } from './worker-messages.ts';
 
 const IDLE_MS = 2_000;
 /** A parser that runs away ends its thread at this heap, not the peer. */
@@ -12,11 +13,28 @@ const HEAP_MIB_MAX = 192;
 /** Tags die young and small; Node's default of 16 MiB would fill up before anything is collected, and costs 11 MiB of RSS. */
 const YOUNG_HEAP_MIB = 2;
 
-interface Job {
-  readonly request: ScanRequest;
-  readonly resolve: (file: ScannedFile) => void;
-  readonly reject: (error: PeerError) => void;
+export type ScanResult = ScannedFile | { readonly error: PeerError };
+
+export interface BatchResult extends Pick<BatchReply, 'isDiskBound'> {
+  /** In the order of the requests. */
+  readonly results: readonly ScanResult[];
 }
+
+/** The end of a worker, and the position of the file that it was reading. */
+interface Failure {
+  readonly error: PeerError;
+  readonly at: number;
+}
+
+interface Job {
+  readonly requests: readonly ScanRequest[];
+  readonly resolve: (outcome: BatchReply | Failure) => void;
+}
+
+const cancelled = (): PeerError => new PeerError('CANCELLED', 'the scanner is closed');
+
+const resultOf = (reply: ScanReply): ScanResult =>
+  reply.kind === 'scanned' ? reply.file : { error: new PeerError(reply.code as ErrorCode, reply.reason) };
 
 interface Thread {
   readonly worker: Worker;
@@ -49,13 +67,23 @@ export class ScanPool {
     return this.#threads.size;
   }
 
-  /** @throws PeerError what scanFile throws, and BAD_FILE when the file crashed its reader, TIMED_OUT when it hung, CANCELLED on close */
-  run(request: ScanRequest): Promise<ScannedFile> {
-    return new Promise((resolve, reject) => {
-      if (this.#closed) return reject(new PeerError('CANCELLED', 'the scanner is closed'));
-      this.#waiting.push({ request, resolve, reject });
+  /** Reads a batch in one worker. A file's error is one that scanFile throws, BAD_FILE if it crashed the worker,
+   *  TIMED_OUT if it hung, or CANCELLED on close. */
+  async run(requests: readonly ScanRequest[]): Promise<BatchResult> {
+    if (this.#closed || requests.length === 0)
+      return { results: requests.map(() => ({ error: cancelled() })), isDiskBound: true };
+    const outcome = await new Promise<BatchReply | Failure>((resolve) => {
+      this.#waiting.push({ requests, resolve });
       this.#assign();
     });
+    if ('replies' in outcome) return { results: outcome.replies.map(resultOf), isDiskBound: outcome.isDiskBound };
+    const { error, at } = outcome;
+    // The results so far went with the worker. They may also be what filled its heap, so a file is only refused for
+    // good if it crashes a worker as the first of a batch.
+    const isProven = at === 0 || error.code === 'TIMED_OUT';
+    const before = await this.run(requests.slice(0, at));
+    const after = await this.run(requests.slice(isProven ? at + 1 : at));
+    return { results: [...before.results, ...(isProven ? [{ error }] : []), ...after.results], isDiskBound: true };
   }
 
   /** While `yielding`, workers use a quarter of their time. */
@@ -68,10 +96,9 @@ export class ScanPool {
     this.#closed = true;
     clearTimeout(this.#idleTimer);
     clearInterval(this.#watchdog);
-    const cancelled = new PeerError('CANCELLED', 'the scanner is closed');
-    for (const job of this.#waiting.splice(0)) job.reject(cancelled);
+    for (const job of this.#waiting.splice(0)) job.resolve({ error: cancelled(), at: 0 });
     const threads = [...this.#threads];
-    for (const thread of threads) this.#drop(thread, cancelled);
+    for (const thread of threads) this.#drop(thread, cancelled());
     await Promise.all(threads.map(({ worker }) => worker.terminate()));
   }
 
@@ -89,7 +116,8 @@ export class ScanPool {
       thread.job = job;
       // A thread with work keeps the process alive, an idle one does not.
       thread.worker.ref();
-      thread.worker.postMessage(job.request);
+      Atomics.store(thread.signals, CURRENT, 0);
+      thread.worker.postMessage(job.requests);
     }
   }
 
@@ -98,7 +126,7 @@ export class ScanPool {
     const worker = new Worker(this.#script, { workerData: signals, resourceLimits: { maxOldGenerationSizeMb: HEAP_MIB_MAX, maxYoungGenerationSizeMb: YOUNG_HEAP_MIB } });
     const thread: Thread = { worker, signals, job: undefined, reads: -1 };
     this.#tell(signals);
-    worker.on('message', (reply: ScanReply) => this.#finish(thread, reply));
+    worker.on('message', (reply: BatchReply) => this.#finish(thread, reply));
     const crashed = (cause?: unknown): void => this.#drop(thread, new PeerError('BAD_FILE', 'crashed the scanner', { cause }));
     worker.on('error', crashed);
     worker.on('exit', () => crashed());
@@ -107,22 +135,21 @@ export class ScanPool {
     return thread;
   }
 
-  #finish(thread: Thread, reply: ScanReply): void {
+  #finish(thread: Thread, reply: BatchReply): void {
     // The last words of a thread that was ended.
     if (!this.#threads.has(thread)) return;
     const job = thread.job;
     thread.job = undefined;
     thread.reads = -1;
     thread.worker.unref();
-    if (reply.kind === 'scanned') job?.resolve(reply.file);
-    else job?.reject(new PeerError(reply.code as ErrorCode, reply.reason));
+    job?.resolve(reply);
     this.#assign();
     if (![...this.#threads].some((each) => each.job !== undefined)) this.#idleTimer = setTimeout(() => this.#endThreads(), IDLE_MS).unref();
   }
 
   #drop(thread: Thread, error: PeerError): void {
     if (!this.#threads.delete(thread)) return;
-    thread.job?.reject(error);
+    thread.job?.resolve({ error, at: Atomics.load(thread.signals, CURRENT) });
     thread.job = undefined;
     if (!this.#closed) this.#assign();
   }

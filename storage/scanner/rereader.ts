@@ -1,18 +1,18 @@
 // Reads the tags of known files again: after an update that reads more of them, and where only the status of a file has changed. The
 // sound is known and is not read, so a whole disk takes minutes. Songs stay as they are until their new tags are there.
 import type { SeenFile } from './folders/folder.ts';
+import { ScanQueue } from './scan-queue.ts';
 
 export interface RereaderOptions {
   /** Resolves when no new file waits: what nobody can hear yet goes first. */
   readonly whenIdle: () => Promise<unknown>;
   /** Never rejects. */
-  readonly read: (file: SeenFile) => Promise<void>;
+  readonly read: (files: readonly SeenFile[]) => Promise<void>;
 }
 
 export class Rereader {
   readonly #options: RereaderOptions;
-  /** By path: a file that changes twice is read once. */
-  readonly #waiting = new Map<string, SeenFile>();
+  readonly #waiting = new ScanQueue();
   #running: Promise<void> | undefined;
   #reading = 0;
 
@@ -20,18 +20,18 @@ export class Rereader {
     this.#options = options;
   }
 
-  /** Files that wait, and the one that is read. */
+  /** Files that wait, and those being read. */
   get left(): number {
     return this.#waiting.size + this.#reading;
   }
 
   add(files: readonly SeenFile[]): void {
-    for (const file of files) this.#waiting.set(file.path, file);
+    this.#waiting.add(files);
     this.#start();
   }
 
   delete(path: string): void {
-    this.#waiting.delete(path);
+    this.#waiting.remove(path);
   }
 
   /** @returns when nothing is read any more */
@@ -52,11 +52,11 @@ export class Rereader {
   async #run(): Promise<void> {
     for (;;) {
       await this.#options.whenIdle();
-      const [next] = this.#waiting.values();
-      if (next === undefined) return;
-      this.#waiting.delete(next.path);
-      this.#reading = 1;
-      await this.#options.read(next);
+      const [device] = this.#waiting.devices();
+      if (device === undefined) return;
+      const files = this.#waiting.take(device);
+      this.#reading = files.length;
+      await this.#options.read(files);
       this.#reading = 0;
     }
   }

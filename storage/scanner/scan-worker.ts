@@ -1,11 +1,12 @@
-// The thread that reads files: scanning burns CPU and blocks on disks, and nothing may delay a beat. It does one file at a time,
+// The thread that reads files: scanning burns CPU and blocks on disks, and nothing may delay a beat. It does one batch at a time,
 // reports each read in shared memory, so that its pool can tell slow from stuck, and steps back while music plays.
 import { parentPort, workerData } from 'node:worker_threads';
 import { codeOf, messageOf } from '../../lib/errors.ts';
+import { totalReadingMs } from './byte-source.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
 import { FolderFactsCache } from './tags/folder-facts.ts';
 import { scanFile } from './scan-file.ts';
-import { READS, type ScanReply, type ScanRequest, YIELDING } from './worker-messages.ts';
+import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, YIELDING } from './worker-messages.ts';
 
 /** While music plays a worker rests three times as long as its read took: a quarter of the disk, and still an end in sight. */
 const REST_FACTOR = 3;
@@ -25,11 +26,21 @@ if (parentPort !== null) {
   };
   const surroundings = new FolderFactsCache();
   const sheets = new SheetReader();
-  port.on('message', ({ path, ...options }: ScanRequest) => {
-    readSince = performance.now();
-    scanFile(path, { ...options, surroundings, sheets, between }).then(
-      (file) => port.postMessage({ kind: 'scanned', file } satisfies ScanReply),
-      (error) => port.postMessage({ kind: 'failed', code: codeOf(error) ?? 'BAD_FILE', reason: messageOf(error) } satisfies ScanReply),
-    );
-  });
+  const scanBatch = async (requests: readonly ScanRequest[]): Promise<BatchReply> => {
+    const [begun, readingMs] = [performance.now(), totalReadingMs()];
+    const replies: ScanReply[] = [];
+    for (const { path, ...options } of requests) {
+      Atomics.store(signals, CURRENT, replies.length);
+      // Some files are finished without a call of `between`, and a long run of them is not a hang.
+      Atomics.add(signals, READS, 1);
+      readSince = performance.now();
+      try {
+        replies.push({ kind: 'scanned', file: await scanFile(path, { surroundings, sheets, between, ...options }) });
+      } catch (error) {
+        replies.push({ kind: 'failed', code: codeOf(error) ?? 'BAD_FILE', reason: messageOf(error) });
+      }
+    }
+    return { replies, isDiskBound: totalReadingMs() - readingMs > (performance.now() - begun) / 2 };
+  };
+  port.on('message', (requests: ScanRequest[]) => void scanBatch(requests).then((reply) => port.postMessage(reply)));
 }

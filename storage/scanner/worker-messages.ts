@@ -8,7 +8,16 @@ export interface ScanRequest
 
 export type ScanReply = { readonly kind: 'scanned'; readonly file: ScannedFile } | { readonly kind: 'failed'; readonly code: string; readonly reason: string };
 
+/** The answer to a list of requests. */
+export interface BatchReply {
+  readonly replies: readonly ScanReply[];
+  /** Whether most of the time went into waiting for the disk. */
+  readonly isDiskBound: boolean;
+}
+
 /** Places in the shared Int32Array of a worker and its pool. */
 export const YIELDING = 0;
 export const READS = 1;
-export const SIGNALS = 2;
+/** The position in its batch of the file that is being read. */
+export const CURRENT = 2;
+export const SIGNALS = 3;

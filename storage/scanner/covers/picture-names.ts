@@ -9,7 +9,7 @@ export const ARTWORK_FOLDER = /^(scans?|art|(album|cover)[ _-]?art|art[ _-]?work
 export const STANDARD_NAMES = ['cover', 'folder', 'front', 'album', 'albumart'];
 
 const SIZE = String.raw`(?:\d+(?:x\d+|px)?|large|big|small|hq|hi ?res|scan|art)`;
-const COVER = String.raw`(?:cover(?:art)?|folder|album ?art|artwork|portada|capa|copertina|pochette|обложка)`;
+const COVER = '(?:cover(?:art)?|folder|album ?art|artwork|portada|capa|copertina|pochette|обложка)';
 const FRONT = String.raw`(?:front(?:al|cover)?|vorne|recto)`;
 const OTHER_PART =
   '(?:back(?:cover)?|rear|hinten|verso|trasera|cd|dis[ck]|dvd|vinyl|label|matrix|media|inlay|inside|inner|insert|' +

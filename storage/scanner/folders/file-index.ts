@@ -1,7 +1,8 @@
 // The files that are known, by folder. The index holds enough to see what changed without asking the store, and nothing more,
 // because a library of a million files is held in memory here.
-import { dirname } from 'node:path';
+import { basename, dirname, sep } from 'node:path';
 import type { SeenFile } from './folder.ts';
+import { FolderMap } from './folder-map.ts';
 
 export interface Stamp {
   readonly sizeBytes: number;
@@ -45,10 +46,20 @@ export interface Renamed {
   readonly file: SeenFile;
 }
 
+/** A stamp is stored as this many numbers, which take a third of the memory of an object. */
+const STAMP_NUMBERS = 6;
+
+/** V8 keeps the whole of a string alive for as long as a slice of it is. */
+const detached = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
+
 export class FileIndex {
-  readonly #folders = new Map<string, Map<string, Stamp>>();
-  /** By disk: the string that the stamps of its files share, and their number. */
-  readonly #disks = new Map<string, { readonly disk: string; files: number }>();
+  /** For each folder, the offsets in `#stamps` by file name. */
+  readonly #folders = new FolderMap<Map<string, number>>();
+  readonly #stamps: number[] = [];
+  readonly #freeOffsets: number[] = [];
+  /** Stamps refer to a disk by its position here. */
+  readonly #disks: { readonly disk: string; files: number }[] = [];
+  readonly #diskNumbers = new Map<string, number>();
   #songs = 0;
 
   get songs(): number {
@@ -56,52 +67,78 @@ export class FileIndex {
   }
 
   get(path: string): Stamp | undefined {
-    return this.#folders.get(dirname(path))?.get(path);
+    const at = this.#folders.get(dirname(path))?.get(basename(path));
+    if (at === undefined) return undefined;
+    const stamps = this.#stamps;
+    const diskAndSong = stamps[at + 5]!;
+    return {
+      sizeBytes: stamps[at]!,
+      mtimeMs: stamps[at + 1]!,
+      ctimeMs: stamps[at + 2]!,
+      inode: stamps[at + 3]!,
+      sheetStamp: Number.isNaN(stamps[at + 4]) ? undefined : stamps[at + 4],
+      disk: this.#disks[diskAndSong >> 1]!.disk,
+      song: (diskAndSong & 1) === 1,
+    };
   }
 
-  set(path: string, stamp: Stamp): void {
-    this.delete(path);
-    const folder = dirname(path);
+  set(path: string, { sizeBytes, mtimeMs, ctimeMs, inode, sheetStamp = Number.NaN, disk, song }: Stamp): void {
+    const [folder, name] = [dirname(path), basename(path)];
     let files = this.#folders.get(folder);
-    if (files === undefined) this.#folders.set(folder, (files = new Map()));
-    const shared = this.#disks.get(stamp.disk) ?? { disk: stamp.disk, files: 0 };
-    this.#disks.set(shared.disk, shared);
-    shared.files += 1;
-    files.set(path, { ...stamp, disk: shared.disk });
-    if (stamp.song) this.#songs += 1;
+    if (files === undefined) this.#folders.set(detached(folder), (files = new Map()));
+    this.#release(files.get(name));
+    const diskNumber = this.#diskNumbers.get(disk) ?? this.#disks.push({ disk, files: 0 }) - 1;
+    this.#diskNumbers.set(disk, diskNumber);
+    const at = this.#freeOffsets.pop() ?? this.#stamps.length;
+    const numbers = [sizeBytes, mtimeMs, ctimeMs, inode, sheetStamp, 2 * diskNumber + Number(song)];
+    for (let i = 0; i < STAMP_NUMBERS; i++) this.#stamps[at + i] = numbers[i]!;
+    files.set(detached(name), at);
+    this.#count(at, 1);
   }
 
   delete(path: string): void {
-    const folder = dirname(path);
+    const [folder, name] = [dirname(path), basename(path)];
     const files = this.#folders.get(folder);
-    const stamp = files?.get(path);
-    if (files === undefined || stamp === undefined) return;
-    files.delete(path);
-    if (files.size === 0) this.#folders.delete(folder);
-    const shared = this.#disks.get(stamp.disk);
-    if (shared !== undefined && --shared.files === 0) this.#disks.delete(stamp.disk);
-    if (stamp.song) this.#songs -= 1;
+    this.#release(files?.get(name));
+    files?.delete(name);
+    if (files?.size === 0) this.#folders.delete(folder);
   }
 
-  /** Folders in which files are known. */
-  folders(): string[] {
-    return [...this.#folders.keys()];
+  #release(at: number | undefined): void {
+    if (at === undefined) return;
+    this.#count(at, -1);
+    this.#freeOffsets.push(at);
   }
 
-  /** Folders in which files are known, and all folders above them. */
-  populated(): Set<string> {
-    const populated = new Set<string>();
-    for (let folder of this.#folders.keys()) for (; !populated.has(folder); folder = dirname(folder)) populated.add(folder);
-    return populated;
+  #count(at: number, step: 1 | -1): void {
+    const diskAndSong = this.#stamps[at + 5]!;
+    this.#disks[diskAndSong >> 1]!.files += step;
+    this.#songs += step * (diskAndSong & 1);
+  }
+
+  /** Folders in which files are known: those in these trees, or all of them. */
+  folders(trees?: readonly string[]): string[] {
+    return trees?.flatMap((tree) => this.#folders.within(tree)) ?? this.#folders.keys();
+  }
+
+  /** Folders with known files directly below this one. */
+  subfoldersOf(folder: string): string[] {
+    return this.#folders.childrenOf(folder);
+  }
+
+  /** Whether files are known in this folder or below it. */
+  isPopulated(folder: string): boolean {
+    return this.#folders.covers(folder);
   }
 
   /** Disks below the music folders that hold known files, as `KnownFile.disk` names them. */
   disks(): string[] {
-    return [...this.#disks.keys()].filter((disk) => disk !== '');
+    return this.#disks.filter(({ disk, files }) => disk !== '' && files > 0).map(({ disk }) => disk);
   }
 
   filesIn(folder: string): string[] {
-    return [...(this.#folders.get(folder)?.keys() ?? [])];
+    const prefix = folder.endsWith(sep) ? folder : folder + sep;
+    return Array.from(this.#folders.get(folder)?.keys() ?? [], (name) => prefix + name);
   }
 
   /**

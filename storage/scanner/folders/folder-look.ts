@@ -4,9 +4,10 @@ import { dirname, join, relative, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
 import { type FileIndex, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
-import { deviceOf, identityOf, listFolder, reasonOf } from './folder.ts';
+import { deviceOf, identityOf, reasonOf } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
+import { FolderLister } from './folder-lister.ts';
 
 export type { Problem } from './folder.ts';
 
@@ -74,10 +75,7 @@ interface Visit {
 export class FolderLook {
   readonly #options: FolderLookOptions;
   readonly #folders: KnownFolders;
-  /** Folders with known files, and all above them. */
-  readonly #populated: ReadonlySet<string>;
-  /** Known folders by the one around them, as they were before this look. */
-  readonly #children: ReadonlyMap<string, readonly string[]>;
+  readonly #lister: FolderLister;
   readonly #isFull: boolean;
 
   readonly #files = new Map<string, SeenFile>();
@@ -93,19 +91,23 @@ export class FolderLook {
   constructor(options: FolderLookOptions) {
     this.#options = options;
     this.#folders = options.folders;
-    this.#populated = options.index.populated();
-    this.#children = options.folders.byParent();
+    this.#lister = new FolderLister(options.stat);
     this.#isFull = options.asked === undefined;
   }
 
   async run(): Promise<Look> {
     const { roots, asked = [] } = this.#options;
-    for (const root of roots) await this.#visitRoot(root, this.#isFull);
-    for (const folder of asked) await this.#visitAsked(folder);
+    const wasMissing = [...this.#folders.missing.keys()];
+    try {
+      for (const root of roots) await this.#visitRoot(root, this.#isFull);
+      for (const folder of asked) await this.#visitAsked(folder);
+    } finally {
+      await this.#lister.close();
+    }
     await this.#findMissingDisks();
     this.#keepMissing();
     const files = this.#compareFiles();
-    const foldersGone = this.#forgetFolders();
+    const foldersGone = this.#forgetFolders(wasMissing);
     return { ...files, foldersGone, rootProblems: [...this.#missing].map(([path, reason]) => ({ path, reason })), problems: this.#problems };
   }
 
@@ -158,9 +160,9 @@ export class FolderLook {
     const { path } = place;
     const isRoot = this.#options.roots.includes(path);
     try {
-      const listing = await listFolder(place, this.#options.stat);
+      const listing = await this.#lister.list(place);
       const isEmpty = listing.files.length + listing.folders.length + listing.deadLinks.length + listing.unreadable.length === 0;
-      if (!isEmpty || !this.#populated.has(path)) return listing;
+      if (!isEmpty || !this.#options.index.isPopulated(path)) return listing;
       if (!(isRoot ? this.#isRootAway(place) : await this.#isUnmounted(place))) return listing;
       this.#fail({ path, reason: isRoot ? ROOT_AWAY : DISK_AWAY });
     } catch (error) {
@@ -197,9 +199,9 @@ export class FolderLook {
     }
     for (const problem of unreadable) this.#fail(problem);
     // A link to a folder may lead to a disk that is away, and keeps its songs. A link to one song is one song less.
-    for (const problem of deadLinks) if (this.#populated.has(problem.path)) this.#fail(problem); else this.#problems.push(problem);
+    for (const problem of deadLinks) if (this.#options.index.isPopulated(problem.path)) this.#fail(problem); else this.#problems.push(problem);
     const there = new Set(folders.map((folder) => folder.path));
-    for (const known of this.#children.get(path) ?? []) if (!there.has(known)) this.#lost.add(known);
+    for (const known of this.#folders.childrenOf(path)) if (!there.has(known)) this.#lost.add(known);
   }
 
   /** Opening a placeholder would download it. A song that was shared before stays in the library without being read again. */
@@ -216,7 +218,7 @@ export class FolderLook {
 
   #fail({ path, reason }: Problem): void {
     this.#unreadable.add(path);
-    if (this.#populated.has(path) || this.#options.roots.includes(path)) this.#missing.set(path, reason);
+    if (this.#options.index.isPopulated(path) || this.#options.roots.includes(path)) this.#missing.set(path, reason);
     else this.#problems.push({ path, reason });
   }
 
@@ -243,8 +245,7 @@ export class FolderLook {
 
   #compareFiles(): Pick<Look, 'changed' | 'renamed' | 'gone'> {
     const { index } = this.#options;
-    const gone = index
-      .folders()
+    const gone = (this.#isFull ? index.folders() : [...new Set([...this.#listed, ...index.folders([...this.#lost])])])
       .filter((folder) => this.#isGone(folder) || (this.#listed.has(folder) && !isWithin(folder, this.#unreadable)))
       .flatMap((folder) => index.filesIn(folder))
       .filter((path) => !this.#files.has(path) && !this.#unreadable.has(path));
@@ -271,8 +272,9 @@ export class FolderLook {
     return missingDisks.map((disk) => join(disk, relative(file.disk, file.path))).find((path) => isAlike(this.#options.index.get(path), file));
   }
 
-  #forgetFolders(): string[] {
-    const gone = [...this.#children.values()].flat().filter((folder) => this.#isGone(folder));
+  #forgetFolders(wasMissing: readonly string[]): string[] {
+    const known = this.#folders.paths(this.#isFull ? undefined : [...this.#lost]);
+    const gone = [...new Set([...known, ...wasMissing])].filter((folder) => this.#isGone(folder));
     for (const folder of gone) this.#folders.delete(folder);
     return gone;
   }

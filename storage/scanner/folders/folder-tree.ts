@@ -35,9 +35,7 @@ export class FolderTree {
    */
   withCoverUsers(folders: ReadonlySet<string>): Set<string> {
     const albums = new Set([...folders].map((path) => (ARTWORK_FOLDER.test(basename(path)) ? dirname(path) : path)));
-    const discs = this.#options.index
-      .folders()
-      .filter((path) => albums.has(dirname(path)) && DISC.test(basename(path)));
+    const discs = [...albums].flatMap((album) => this.#options.index.subfoldersOf(album)).filter((path) => DISC.test(basename(path)));
     return new Set([...folders, ...albums, ...discs]);
   }
 
@@ -64,14 +62,13 @@ export class FolderTree {
       .disks()
       .map((disk) => resolve(disk))
       .filter((disk) => roots.some((root) => isBelow(disk, root)));
-    const populated = index.populated();
     let same = true;
     // Checked in sequence, so that hanging mounts block only one thread.
     for (const folder of new Set([...roots, ...disks])) {
       try {
         const identity = identityOf(await this.#stat(folder));
         const known = this.#folders.get(folder)?.identity;
-        const emptied = (await isEmptyOfMusic(folder)) && populated.has(folder);
+        const emptied = (await isEmptyOfMusic(folder)) && index.isPopulated(folder);
         if (emptied && (known === undefined || deviceOf(known) !== deviceOf(identity))) return true;
         if (emptied || known !== identity) same = false;
       } catch {

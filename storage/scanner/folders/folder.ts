@@ -93,10 +93,13 @@ export interface DiskStats extends Stats {
 /** Tests give files and folders other numbers than their disk does. */
 export type StatOf = (path: string) => Promise<DiskStats>;
 
-export const statOf: StatOf = async (path) => {
+export const statOf: StatOf = async (path) => withFolderId(path, await stat(pathOnDisk(path)));
+
+export const withFolderId = (path: string, stats: Stats): DiskStats | Promise<DiskStats> =>
+  !stats.isDirectory() || (stats.ino > 0 && Number.isSafeInteger(stats.ino)) ? stats : withExactId(path, stats);
+
+const withExactId = async (path: string, stats: Stats): Promise<DiskStats> => {
   const onDisk = pathOnDisk(path);
-  const stats = await stat(onDisk);
-  if (!stats.isDirectory() || (stats.ino > 0 && Number.isSafeInteger(stats.ino))) return stats;
   // NTFS ids have 64 bits, so neighbouring folders can round to the same double. Some network drives report no ids at all.
   const { ino } = await stat(onDisk, { bigint: true });
   return Object.assign(stats, { folderId: ino === 0n ? await realpath(onDisk).catch(() => path) : String(ino) });
@@ -174,8 +177,7 @@ export async function isEmptyOfMusic(folder: string): Promise<boolean> {
   return !(await entriesOf(folder)).some(isMusic);
 }
 
-/** @throws the operating system's error when the folder cannot be listed */
-export async function listFolder({ path: folder, disk }: Place, statOf: StatOf): Promise<Listing> {
+export async function listFolder({ path: folder, disk }: Place, entries: readonly Entry[], statOf: StatOf): Promise<Listing> {
   const files: SeenFile[] = [];
   const folders: SeenFolder[] = [];
   const deadLinks: Problem[] = [];
@@ -198,7 +200,6 @@ export async function listFolder({ path: folder, disk }: Place, statOf: StatOf):
       else if (link) deadLinks.push({ path, reason: deadLink });
     }
   };
-  const entries = await entriesOf(folder);
   const music = entries.filter(isMusic);
   for (let i = 0; i < music.length; i += STATS_AT_ONCE) await Promise.all(music.slice(i, i + STATS_AT_ONCE).map(look));
   if (files.length > 0) {

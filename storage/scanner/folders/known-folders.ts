@@ -1,9 +1,10 @@
 // The folders found by previous scans. A folder that is reachable by several paths belongs to the first of them.
 import { dirname } from 'node:path';
 import { identityOf, type Place, type StatOf } from './folder.ts';
+import { FolderMap } from './folder-map.ts';
 
 export class KnownFolders {
-  readonly #places = new Map<string, Place>();
+  readonly #places = new FolderMap<Place>();
   /** Maps a folder's identity to its path. */
   readonly #owners = new Map<string, string>();
   /** Folders that the last scan couldn't read, with the reason. Their previous state is kept. */
@@ -19,14 +20,18 @@ export class KnownFolders {
   }
 
   add(place: Place): void {
-    this.delete(place.path);
+    this.#disown(place.path);
     this.#places.set(place.path, place);
     this.#owners.set(place.identity, place.path);
   }
 
   delete(path: string): void {
-    const identity = this.#places.get(path)?.identity;
+    this.#disown(path);
     this.#places.delete(path);
+  }
+
+  #disown(path: string): void {
+    const identity = this.#places.get(path)?.identity;
     if (identity !== undefined && this.#owners.get(identity) === path) this.#owners.delete(identity);
   }
 
@@ -46,14 +51,13 @@ export class KnownFolders {
     );
   }
 
-  /** All folders, grouped by parent. */
-  byParent(): Map<string, string[]> {
-    const children = new Map<string, string[]>();
-    for (const path of new Set([...this.#places.keys(), ...this.missing.keys()])) {
-      const siblings = children.get(dirname(path));
-      if (siblings === undefined) children.set(dirname(path), [path]);
-      else siblings.push(path);
-    }
-    return children;
+  /** The folders directly below one, including missing ones. */
+  childrenOf(folder: string): string[] {
+    return [...this.#places.childrenOf(folder), ...[...this.missing.keys()].filter((path) => dirname(path) === folder)];
+  }
+
+  /** The known folders in these trees, or all of them. */
+  paths(trees?: readonly string[]): string[] {
+    return trees?.flatMap((tree) => this.#places.within(tree)) ?? this.#places.keys();
   }
 }

@@ -12,6 +12,7 @@ import { FileStore } from '../../../storage/file-store.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { openReplica, type OpenReplica } from '../../fixtures/replica.ts';
+import { putFile } from '../../fixtures/file-store.ts';
 
 interface Machine extends OpenReplica<OperationStore> {
   readonly files: InterruptedFiles;
@@ -32,8 +33,8 @@ interface Machine extends OpenReplica<OperationStore> {
 class InterruptedFiles extends FileStore {
   meanwhile: () => Promise<void> = async () => undefined;
 
-  override async *all(): ReturnType<FileStore['all']> {
-    yield* super.all();
+  override async *holdings(): ReturnType<FileStore['holdings']> {
+    yield* super.holdings();
     await this.meanwhile();
   }
 }
@@ -58,7 +59,7 @@ async function machine(t: Test): Promise<Machine> {
     start,
     cache,
     writes: () => replica.head?.seq ?? 0,
-    put: (path, description, tracks) => files.put({ path, sizeBytes: 100, mtimeMs: 1, ctimeMs: 1, readAs: '', disk: '', inode: 1, problem: null, description, ...(tracks && { cue: { tracks, problems: [] } }) }, Buffer.alloc(32)),
+    put: (path, description, tracks) => putFile(files, { path, sizeBytes: 100, mtimeMs: 1, ctimeMs: 1, readAs: '', disk: '', inode: 1, problem: null, description, ...(tracks && { cue: { tracks, problems: [] } }) }, Buffer.alloc(32)),
     async says() {
       const said: Record<string, string> = {};
       for (const prefix of ['holding/', 'copy/']) {
@@ -161,7 +162,7 @@ t.test('what is found or lost while a reconciliation reads is not undone by it',
   files.meanwhile = async () => {
     await put('/music/found', found);
     ownRegisters.found(found);
-    await files.delete('/music/lost');
+    await files.write([{ path: '/music/lost' }]);
     await ownRegisters.lost(lost);
     await ownRegisters.settled();
   };
@@ -176,7 +177,7 @@ t.test("what other machines hold is theirs to say, and a file that is no song is
   const epoch = randomEpochId();
   const operations = [theirs, shared].map((file, i): Operation => ({ origin, epoch, seq: i + 1, lamport: i + 1, key: keyOf(file), value: encodeHolding(file) }));
   await replica.append(operations);
-  await files.put({ path: '/music/cover.jpg', sizeBytes: 1, mtimeMs: 1, ctimeMs: 1, readAs: '', disk: '', inode: 1, problem: 'is no music', description: null }, null);
+  await putFile(files, { path: '/music/cover.jpg', sizeBytes: 1, mtimeMs: 1, ctimeMs: 1, readAs: '', disk: '', inode: 1, problem: 'is no music', description: null }, null);
   await ownRegisters.reconcile();
   t.equal(writes(), 0);
   const held = await store.held(operations);
@@ -189,11 +190,11 @@ t.test('a file that is lost at one path is shared while another path has it, and
   await put('/music/a', file);
   await put('/music/b', file);
   ownRegisters.found(file);
-  await files.delete('/music/a');
+  await files.write([{ path: '/music/a' }]);
   await ownRegisters.lost(file);
   await ownRegisters.settled();
   t.same(await says(), { [keyOf(file)]: 'twice' });
-  await files.delete('/music/b');
+  await files.write([{ path: '/music/b' }]);
   await ownRegisters.lost(file);
   await ownRegisters.settled();
   t.same(await says(), { [keyOf(file)]: 'deleted', [goneKeyOf(file)]: 'twice' });
@@ -206,7 +207,7 @@ t.test('another file of the same song is no reason to share one that is lost', a
   await put('/music/one', one);
   await put('/music/other', other);
   for (const found of [one, other]) ownRegisters.found(found);
-  await files.delete('/music/one');
+  await files.write([{ path: '/music/one' }]);
   await ownRegisters.lost(one);
   await ownRegisters.settled();
   t.same(await says(), { [keyOf(one)]: 'deleted', [goneKeyOf(one)]: 'one', [keyOf(other)]: 'other' });
@@ -233,7 +234,7 @@ t.test('reconciling covers cue tracks, and tells a retagged file from a deleted 
     [`${keyOf(image)}/2/gone`]: 'track 2',
   };
   t.same(await live(), { ...remaining, [keyOf(other)]: 'other album' });
-  await files.delete('/music/other');
+  await files.write([{ path: '/music/other' }]);
   await ownRegisters.reconcile();
   t.same(await live(), { ...remaining, [goneKeyOf(other)]: 'other album' });
 });

@@ -13,6 +13,7 @@ import { Catalog } from '../../../storage/library/catalog.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { openReplica } from '../../fixtures/replica.ts';
+import { putFile } from '../../fixtures/file-store.ts';
 
 /** A song by the path of its file here, or by any other name where another machine has it. */
 type Songs = Readonly<Record<string, Partial<FileDescription['tags']> & { readonly seconds?: number }>>;
@@ -43,7 +44,7 @@ async function house(t: Test, songs: Songs): Promise<House> {
       value: encodeHolding(description),
     });
     const stamp = { sizeBytes: 1, mtimeMs: 1, ctimeMs: 1, inode: seq, readAs: '', disk: '', problem: null };
-    if (name.startsWith('/')) await files.put({ path: name, ...stamp, description }, null);
+    if (name.startsWith('/')) await putFile(files, { path: name, ...stamp, description }, null);
   }
   await replica.append(operations);
   catalog.load();

@@ -1,0 +1,131 @@
+// Has the workers read batches of files, and records what each result means for the known files.
+import { stat } from 'node:fs/promises';
+import { dirname, relative } from 'node:path';
+import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
+import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
+import { NO_SHEETS } from './cue/sheet-stamp.ts';
+import { isUnchanged } from './folders/file-index.ts';
+import { isBelow } from './folders/folder-look.ts';
+import type { SeenFile } from './folders/folder.ts';
+import type { Acceptance, KnownFile, KnownFiles } from './known-files.ts';
+import type { ScanPool, ScanResult } from './pool.ts';
+import type { CodePage } from './tags/code-page.ts';
+import type { ScanRequest } from './worker-messages.ts';
+
+export interface BatchReaderOptions {
+  readonly pool: Pick<ScanPool, 'run' | 'close'>;
+  readonly known: KnownFiles;
+  readonly roots: () => readonly string[];
+  readonly tagEncoding: CodePage | undefined;
+  /** Called with the folder of a file that is still being written. */
+  readonly onUnsettled: (folder: string) => void;
+}
+
+/** Other errors may come from a passing fault of the disk, so their files are tried again at the next full look. */
+const isLasting = (error: unknown): boolean => ['NOT_AUDIO', 'BAD_FILE'].includes(codeOf(error) ?? '');
+
+export class BatchReader {
+  readonly #options: BatchReaderOptions;
+  readonly #known: KnownFiles;
+  /** A result only counts if its file is still in here when the batch returns. */
+  readonly #reading = new Map<string, SeenFile>();
+  #closed = false;
+
+  constructor(options: BatchReaderOptions) {
+    this.#options = options;
+    this.#known = options.known;
+  }
+
+  get reading(): ReadonlyMap<string, SeenFile> {
+    return this.#reading;
+  }
+
+  /** Discards the coming result for a file, which may have been read long before the end of its batch. */
+  cancel(path: string): void {
+    this.#reading.delete(path);
+  }
+
+  /** Reads new and changed files. Resolves once the previous batch is stored, so that reading overlaps with storing. */
+  async read(files: readonly SeenFile[]): Promise<{ readonly isDiskBound: boolean }> {
+    for (const file of files) this.#reading.set(file.path, file);
+    const { results, isDiskBound } = await this.#options.pool.run(files.map((file) => this.#requestFor(file)));
+    const previous = this.#known.settled;
+    for (const [i, file] of files.entries()) if (this.#finish(file)) this.#takeResult(file, results[i] as ScanResult);
+    await previous;
+    return { isDiskBound };
+  }
+
+  /** Reads the tags of known songs again. They stay songs whatever the result, because a disk may fail for a moment. */
+  async reread(files: readonly SeenFile[]): Promise<void> {
+    for (const file of files) this.#reading.set(file.path, file);
+    const records = await this.#known.getMany(files.map(({ path }) => path)).catch(() => []);
+    const songs = files.flatMap((file, i) => {
+      const before = records[i];
+      if (!before?.description) return [];
+      // The audio of a damaged file is read too, because it may have been replaced from a backup with the same time.
+      return { file, before, request: this.#requestFor(file, before.isDamaged ? undefined : before.description) };
+    });
+    const { results } = await this.#options.pool.run(songs.map(({ request }) => request));
+    const wanted = new Set(files.filter((file) => this.#finish(file)));
+    for (const [i, { file, before }] of songs.entries()) {
+      const result = results[i] as ScanResult;
+      if (!wanted.has(file) || this.#known.index.get(file.path) === undefined) continue;
+      if (!('error' in result)) this.#known.learn(file, result);
+      else if (isLasting(result.error)) this.#known.leave(before, file);
+      else if (result.error.code === 'FILE_CHANGED') this.#options.onUnsettled(dirname(file.path));
+    }
+    await this.#known.settled;
+  }
+
+  /** Reads a known file in full. @throws if it can't be read */
+  async readOne({ path, disk, sheetStamp }: KnownFile, how?: Acceptance): Promise<void> {
+    const { size: sizeBytes, mtimeMs, ctimeMs, ino: inode, dev: device } = await stat(pathOnDisk(path));
+    const stamp = { path, sizeBytes, mtimeMs, ctimeMs, inode, device, disk, isPlaceholder: false };
+    const file = sheetStamp === undefined ? stamp : { ...stamp, sheetStamp };
+    const result = (await this.#options.pool.run([this.#requestFor(file)])).results[0] as ScanResult;
+    if (this.#closed) throw new PeerError('CLOSED', 'spotify-peer is stopping');
+    if (!('error' in result)) this.#known.learn(file, result, how);
+    else if (isLasting(result.error)) this.#known.refuse(file, messageOf(result.error), how);
+    else throw result.error;
+    // A batch on another worker may have read the file earlier or later, so a new look has to decide.
+    if (this.#reading.delete(path)) this.#options.onUnsettled(dirname(path));
+    await this.#known.settled;
+  }
+
+  close(): Promise<void> {
+    this.#closed = true;
+    return this.#options.pool.close();
+  }
+
+  #rootOf(path: string): string | undefined {
+    return this.#options.roots().find((root) => isBelow(path, root));
+  }
+
+  #requestFor(file: SeenFile, known?: FileDescription): ScanRequest {
+    const { path, sheetStamp = NO_SHEETS } = file;
+    const isUntouched = isUnchanged(this.#known.index.get(path), file);
+    const name = displayPath(relative(this.#rootOf(path) ?? dirname(path), path));
+    return { path, name, tagEncoding: this.#options.tagEncoding, known, isUntouched, sheetStamp };
+  }
+
+  /** @returns whether the file's result still counts */
+  #finish(file: SeenFile): boolean {
+    return this.#reading.get(file.path) === file && this.#reading.delete(file.path) && !this.#closed;
+  }
+
+  #takeResult(file: SeenFile, result: ScanResult): void {
+    const { path } = file;
+    // Its music folder may have been removed while the file was being read.
+    if (this.#rootOf(path) === undefined) return;
+    if (!('error' in result)) return this.#known.learn(file, result);
+    const { error } = result;
+    if (isLasting(error)) return this.#known.refuse(file, messageOf(error));
+    if (error.code === 'FILE_CHANGED') {
+      this.#options.onUnsettled(dirname(path));
+      // A known song stays, so that the next scan can tell an edit from damage.
+      if (this.#known.index.get(path)?.song) return;
+    }
+    this.#known.forget(path, error.code === 'NOT_FOUND' ? undefined : messageOf(error));
+  }
+}

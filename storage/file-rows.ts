@@ -49,8 +49,10 @@ interface FileRow {
 }
 
 export function decodeFile(path: string, row: Uint8Array): FileRow {
-  const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = '', ...later] =
-    check.list(decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }), 5);
+  const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = '', ...later] = check.list(
+    decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }),
+    5,
+  );
   const [sheetStamp, hasCue, isDamaged] = later;
   const description = described === null ? null : decodeDescription(described);
   const file = {
@@ -77,7 +79,11 @@ export interface EncodedDescription {
 
 function splitDescription(described: unknown): EncodedDescription {
   const [song, file, value] = check.list(described, 3);
-  return { song: check.id<SongId>(song), file: check.id<FileId>(file), value: check.bytes(value, { atMost: VALUE_BYTES_MAX }) };
+  return {
+    song: check.id<SongId>(song),
+    file: check.id<FileId>(file),
+    value: check.bytes(value, { atMost: VALUE_BYTES_MAX }),
+  };
 }
 
 function decodeDescription(described: unknown): FileDescription {
@@ -100,4 +106,3 @@ export function ifReadable<T>(read: () => T): T | undefined {
     throw error;
   }
 }
-

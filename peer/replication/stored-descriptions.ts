@@ -1,6 +1,13 @@
 // Works out which `holding` registers the file store calls for. Nearly all of them are announced already, so a
 // description is only decoded if it differs from its register, or if its file has several paths.
-import { decodeHolding, descriptionKey, encodeHolding, type FileDescription, holdingKey, parseHoldingKey } from '../../lib/music/song.ts';
+import {
+  decodeHolding,
+  descriptionKey,
+  encodeHolding,
+  type FileDescription,
+  holdingKey,
+  parseHoldingKey,
+} from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import { ifReadable } from '../../storage/file-rows.ts';
 import type { FileStore, StoredHolding } from '../../storage/file-store.ts';

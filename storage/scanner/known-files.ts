@@ -194,7 +194,10 @@ export class KnownFiles {
   #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null): Plan {
     const description = before ? before.description : file.description && this.#lost.get(file.description.song);
     const after = withHistory(file, description, before?.cue);
-    return { writes: [{ path: file.path, file: after, manifest }], announce: () => this.#announce(before, after, manifest) };
+    return {
+      writes: [{ path: file.path, file: after, manifest }],
+      announce: () => this.#announce(before, after, manifest),
+    };
   }
 
   async #announce(before: KnownFile | undefined, after: KnownFile, manifest: Uint8Array | null): Promise<void> {

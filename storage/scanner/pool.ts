@@ -10,8 +10,8 @@ import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, SIGN
 const IDLE_MS = 2_000;
 /** A parser that runs away ends its thread at this heap, not the peer. */
 const HEAP_MIB_MAX = 192;
-/** Tags die young and small; Node's default of 16 MiB would fill up before anything is collected, and costs 11 MiB of RSS. */
-const YOUNG_HEAP_MIB = 2;
+/** With less, a batch's garbage is promoted and needs full collections. The memory is freed when the worker ends. */
+const YOUNG_HEAP_MIB = 24;
 
 export type ScanResult = ScannedFile | { readonly error: PeerError };
 

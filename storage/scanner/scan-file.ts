@@ -106,7 +106,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   if (isFilm(parsed)) throw video();
 
   const unchanged = known && (options.isUntouched ? known : knownHashes(file, known, between));
-  const hashes: Hashes = unchanged ?? hashFile(descriptor, { ...file, between });
+  const hashes: Hashes = unchanged ?? hashFile(descriptor, { between, ...file });
   const after = fstatSync(descriptor);
   if (after.size !== before.size || after.mtimeMs !== before.mtimeMs) throw new PeerError('FILE_CHANGED', 'changed while being read');
 
@@ -137,8 +137,8 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
       prefixHash,
       suffixHash,
       details: {
-        ...detailsOf(parsed, { texts, silence: silenceOf(file, parsed), shown: tags, beside, hasLyrics: lyricsInTags(parsed, id3v2) !== undefined }),
         guessed,
+        ...detailsOf(parsed, { texts, silence: silenceOf(file, parsed), shown: tags, beside, hasLyrics: lyricsInTags(parsed, id3v2) !== undefined }),
         addedMs: cameMs(before),
         folder: albumFolderId(path),
         formerAlbums: [],

@@ -35,7 +35,9 @@ export class FolderTree {
    */
   withCoverUsers(folders: ReadonlySet<string>): Set<string> {
     const albums = new Set([...folders].map((path) => (ARTWORK_FOLDER.test(basename(path)) ? dirname(path) : path)));
-    const discs = [...albums].flatMap((album) => this.#options.index.subfoldersOf(album)).filter((path) => DISC.test(basename(path)));
+    const discs = [...albums]
+      .flatMap((album) => this.#options.index.subfoldersOf(album))
+      .filter((path) => DISC.test(basename(path)));
     return new Set([...folders, ...albums, ...discs]);
   }
 

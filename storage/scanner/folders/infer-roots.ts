@@ -5,7 +5,7 @@
 import { homedir } from 'node:os';
 import { dirname } from 'node:path';
 import { isBelow } from './folder-look.ts';
-import { deviceOf, identityOf, listFolder, type Listing, statOf } from './folder.ts';
+import { deviceOf, entriesOf, identityOf, listFolder, type Listing, statOf } from './folder.ts';
 
 /** A folder with more subfolders than this is assumed to hold music, rather than searched to the end. */
 const SEARCHED_FOLDERS_MAX = 200;
@@ -63,7 +63,9 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
 }
 
 const list = (path: string): Promise<Listing | undefined> =>
-  listFolder({ path, identity: '', disk: '' }, statOf).catch(() => undefined);
+  entriesOf(path)
+    .then((entries) => listFolder({ path, identity: '', disk: '' }, entries, statOf))
+    .catch(() => undefined);
 
 async function mayHoldMusic(folders: readonly string[]): Promise<boolean> {
   const queue = [...folders];

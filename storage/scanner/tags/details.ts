@@ -109,9 +109,10 @@ export function detailsOf(
   const side = sideOf(native);
   const sortName = (field: keyof typeof SORT_NAMES): string => texts.first(field) || native.first(SORT_NAMES[field]);
   return {
+    compilation: common.compilation === true,
+    // V8 is many times slower at adding fields to a literal that begins with a spread.
     ...extended,
     discTitle: extended.discTitle || (side && `Side ${side}`),
-    compilation: common.compilation === true,
     tracks: cleanNumber(common.track?.of, 9_999),
     discs: cleanNumber(common.disk?.of, 999),
     samplesPerSecond: cleanNumber(format.sampleRate, 100_000_000),

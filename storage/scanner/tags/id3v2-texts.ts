@@ -16,6 +16,8 @@ const PEOPLE = /^(?:TIPL|TMCL|IPLS?)$/;
 const LANGUAGE_BYTES = 3;
 /** Far more than is kept of any frame. */
 const FRAME_BYTES_MAX = 16 * 1024;
+const UTF_16BE = new TextDecoder('utf-16be');
+const UTF_16LE = new TextDecoder('utf-16le');
 
 function valuesOf(bytes: Buffer, encoding: number | undefined, decode: (bytes: Uint8Array) => string): string[] {
   if (encoding === 3) return bytes.toString().split('\0');
@@ -23,7 +25,7 @@ function valuesOf(bytes: Buffer, encoding: number | undefined, decode: (bytes: U
     const isBigEndian =
       encoding === 2 || (bytes.includes('\xfe\xff', 0, 'latin1') && !bytes.includes('\xff\xfe', 0, 'latin1'));
     // Each value may have its own byte order mark.
-    return new TextDecoder(isBigEndian ? 'utf-16be' : 'utf-16le').decode(bytes).replaceAll('\ufeff', '').split('\0');
+    return (isBigEndian ? UTF_16BE : UTF_16LE).decode(bytes).replaceAll('\ufeff', '').split('\0');
   }
   const values = bytes.toString('latin1').split('\0');
   return values.map((value) => (/[\x80-\xff]/.test(value) ? decode(Buffer.from(value, 'latin1')) : value));

@@ -119,5 +119,5 @@ export async function parseTags(
   if (container !== 'mp3' && container !== 'aac' && container !== 'flac') return parse(source, { container, start });
   if (id3v2 === undefined) return parse(source, { container, start: 0 });
   const parsed = await parse(replaceStart(source, id3v2.plain(decode), id3v2.bytes), { container, start: 0 });
-  return { ...parsed, id3v2: id3v2.written(decode) };
+  return { id3v2: id3v2.written(decode), ...parsed };
 }

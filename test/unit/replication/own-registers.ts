@@ -304,13 +304,13 @@ t.test('who cannot write that it leaves does not leave, nor stay who cannot take
 t.test('what is said of leaving is not undone by a comparison: not by what it read before, nor by what it has still to write', async (t) => {
   const { ownRegisters, replica, store, self, cache } = await machine(t);
   const said = async (): Promise<boolean> => (await store.held([{ origin: self, key: LEAVING_KEY }]))[0]?.value != null;
-  const registers = store.registers.bind(store);
+  const registers = store.registersOf.bind(store);
   for (const leaving of [true, false]) {
     let first = true;
-    store.registers = async function* (prefix) {
+    store.registersOf = async function* (origin, prefixes) {
       if (first) await ownRegisters.setLeaving(leaving);
       first = false;
-      yield* registers(prefix);
+      yield* registers(origin, prefixes);
     };
     await ownRegisters.reconcile();
     t.equal(await said(), leaving);
@@ -321,9 +321,9 @@ t.test('what is said of leaving is not undone by a comparison: not by what it re
   let [goOn, haveRead] = [(): void => undefined, (): void => undefined];
   const written = new Promise<void>((resolve) => (goOn = resolve));
   const read = new Promise<void>((resolve) => (haveRead = resolve));
-  store.registers = async function* (prefix) {
-    yield* registers(prefix);
-    if (prefix.startsWith(LEAVING_KEY)) haveRead();
+  store.registersOf = async function* (origin, prefixes) {
+    yield* registers(origin, prefixes);
+    haveRead();
   };
   replica.write = async (changes) => (await written, write(changes));
   const payload = randomId<PayloadId>();

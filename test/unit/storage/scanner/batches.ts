@@ -1,0 +1,92 @@
+// Files are listed, read and stored in bulk, with the same outcome as one by one.
+import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { systemClock } from '../../../../lib/time.ts';
+import { openDatabase } from '../../../../storage/database.ts';
+import { FileStore } from '../../../../storage/file-store.ts';
+import { ENTRIES_WITHOUT_WORKER, FolderLister } from '../../../../storage/scanner/folders/folder-lister.ts';
+import { entriesOf, listFolder, type SeenFile, statOf } from '../../../../storage/scanner/folders/folder.ts';
+import type { KnownFile } from '../../../../storage/scanner/known-file.ts';
+import { ScanLanes } from '../../../../storage/scanner/scan-lanes.ts';
+import { Scanner } from '../../../../storage/scanner/scanner.ts';
+import { flac } from '../../../fixtures/audio.ts';
+import { MemoryFileStore } from '../../../fixtures/file-store.ts';
+
+async function lanesFor(count: number, { sizeBytes = 1, isDiskBound = true }) {
+  const batches: number[] = [];
+  let [running, widest] = [0, 0];
+  const read = async (files: readonly SeenFile[]) => {
+    batches.push(files.length);
+    widest = Math.max(widest, ++running);
+    await new Promise(setImmediate);
+    running -= 1;
+    return { isDiskBound };
+  };
+  const lanes = new ScanLanes({ clock: systemClock, lanesMax: () => 3, read, onChange() {} });
+  const stamp = { sizeBytes, mtimeMs: 1, ctimeMs: 1, inode: 1, device: 1, disk: '', isPlaceholder: false };
+  lanes.add(Array.from({ length: count }, (_, i) => ({ path: `/flat/${i}.mp3`, ...stamp })));
+  await lanes.idle();
+  return { batches, widest, done: lanes.progress.filesDone };
+}
+
+t.test('batches are bounded by files and bytes, and only a fast disk gets several readers', async (t) => {
+  t.strictSame(await lanesFor(800, {}), { batches: [8, 16, 32, 64, 128, 256, 256, 40], widest: 1, done: 800 });
+  t.strictSame((await lanesFor(3, { sizeBytes: 1e9 })).batches, [1, 1, 1]);
+  t.has(await lanesFor(800, { isDiskBound: false }), { widest: 3, done: 800 });
+});
+
+t.test('an album is stored in one write', async (t) => {
+  const folder = t.testdir();
+  for (let i = 0; i < 6; i++) writeFileSync(join(folder, `${i}.flac`), flac({ seconds: 0.02, frequency: 200 + i }));
+  const files = new MemoryFileStore();
+  const scanner = new Scanner({
+    folders: [folder],
+    files,
+    clock: systemClock,
+    onFound() {},
+    onChanged() {},
+    onLost() {},
+  });
+  await scanner.start();
+  await scanner.close();
+  t.strictSame(files.batches, [6]);
+});
+
+t.test('each copy of a file is announced before the next one is stored or removed', async (t) => {
+  const top = t.testdir({ music: { 'other.mp3': 'no song' } });
+  const database = await openDatabase(join(top, 'data'));
+  const scan = async (): Promise<number[]> => {
+    const files = new FileStore(database);
+    const copies: number[] = [];
+    const count = async ({ description }: KnownFile) =>
+      void copies.push((await files.copiesOf(description!.file)).length);
+    const listener = { onFound: count, onChanged() {}, onLost: count };
+    const scanner = new Scanner({ folders: [join(top, 'music')], files, clock: systemClock, ...listener });
+    await scanner.start();
+    await scanner.close();
+    return copies;
+  };
+  const pathOf = (name: string): string => join(top, 'music', `${name}.flac`);
+  for (const name of 'ab') writeFileSync(pathOf(name), flac({ seconds: 0.02 }));
+  t.strictSame(await scan(), [1, 2]);
+  writeFileSync(pathOf('c'), flac({ seconds: 0.02 }));
+  t.strictSame(await scan(), [3], 'after a restart');
+  for (const name of 'abc') rmSync(pathOf(name));
+  t.strictSame(await scan(), [2, 1, 0]);
+  await database.close();
+});
+
+t.test('a large folder is listed by the worker, with the same result and the same errors', async (t) => {
+  const path = t.testdir({ 'cover.jpg': 'x', 'all.cue': 'x', '\uef80.mp3': 'x', below: {} });
+  for (let i = 0; i < ENTRIES_WITHOUT_WORKER; i++) writeFileSync(join(path, `${i}.mp3`), '');
+  symlinkSync('nowhere', join(path, 'dead.mp3'));
+  const place = { path, identity: '', disk: '' };
+  const lister = new FolderLister(() => Promise.reject(new Error('not in the worker')));
+  t.teardown(() => lister.close());
+  const [found, wanted] = [await lister.list(place), await listFolder(place, await entriesOf(path), statOf)].map(
+    ({ files, ...rest }) => ({ files: files.map((file) => JSON.stringify(file)).sort(), ...rest }),
+  );
+  t.strictSame(found, wanted);
+  await t.rejects(lister.list({ ...place, path: join(path, 'gone') }), { code: 'ENOENT' });
+});

@@ -35,7 +35,7 @@ import { CopyAnnouncer } from './copy-announcer.ts';
 import { Copying } from './copying.ts';
 import { type DepartureOptions, type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
-import { changesFavourites, type Favourites } from './favourites.ts';
+import { changesFavourites, type Favourites } from './planning/favourites.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './lans.ts';
 import { Machines } from './machines.ts';

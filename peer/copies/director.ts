@@ -18,7 +18,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import { Driver } from '../../lib/driver.ts';
-import { LackingSongs } from './lacking-songs.ts';
+import { LackingSongs } from './planning/lacking-songs.ts';
 import { isOurs, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 import { COPY_METHOD, copyParams, type CopyRequest, decodeRefused, decodeRoom, encodeRoom, type Refused, type Room, ROOM_METHOD } from './messages.ts';

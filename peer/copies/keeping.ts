@@ -14,7 +14,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Holders, Song } from '../../storage/library/song-view.ts';
 import { type Worth, worthOf } from './judge.ts';
-import { holdersKey } from './lacking-songs.ts';
+import { holdersKey } from './planning/lacking-songs.ts';
 import type { Machines } from './machines.ts';
 import { readEncodings } from './read-encodings.ts';
 

@@ -6,7 +6,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { isCopiedHere, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 import type { Room } from './messages.ts';
-import { type LackingGroup, shortfallOf } from './shortfall.ts';
+import { type LackingGroup, shortfallOf } from './planning/shortfall.ts';
 
 /** Open pages ask for the status after every copy, so answers are reused for a moment. */
 const ROOMS_KEPT_MS: Millis = 1_000;

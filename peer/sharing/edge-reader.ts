@@ -20,6 +20,9 @@ import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
 import { EDGE_METHOD, edgeParams, type Providers } from './requests.ts';
 
+/** A small edge keeps the whole network buffer that it came in alive, so their number is limited too. */
+const EDGES_KEPT = 256;
+
 export interface EdgeReaderOptions {
   readonly local: LocalFiles;
   readonly cache: Pick<ChunkCache, 'readEdge' | 'filesOf'>;
@@ -45,6 +48,7 @@ export class EdgeReader {
   constructor(options: EdgeReaderOptions) {
     this.#options = options;
     this.#kept = new LRUCache({
+      max: EDGES_KEPT,
       maxSize: options.keptBytes ?? EDGES_CACHED_BYTES,
       sizeCalculation: (edge) => edge.byteLength,
     });

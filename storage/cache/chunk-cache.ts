@@ -49,6 +49,8 @@ export interface CacheEvents {
 
 /** The bitmap is written after so many chunks: a kill costs no more of a song. */
 const CHUNKS_PER_HEADER = 16;
+/** A small manifest keeps the whole network buffer that it came in alive, so their number is limited too. */
+const MANIFESTS_KEPT = 256;
 
 export class ChunkCache {
   readonly #clock: Clock;
@@ -57,7 +59,7 @@ export class ChunkCache {
   readonly #songs: CachedSongs;
   readonly #listeners = new Set<Partial<CacheEvents>>();
   readonly #songsOfFiles = new Map<FileId, CacheEntry>();
-  readonly #manifests = new LRUCache<CacheEntry, Uint8Array>({ maxSize: MANIFESTS_CACHED_BYTES, sizeCalculation: (manifest) => manifest.byteLength });
+  readonly #manifests = new LRUCache<CacheEntry, Uint8Array>({ max: MANIFESTS_KEPT, maxSize: MANIFESTS_CACHED_BYTES, sizeCalculation: (manifest) => manifest.byteLength });
   /** Files on their way out. */
   readonly #removals = new Set<Promise<void>>();
   /** Chunks on their way to the disk. */

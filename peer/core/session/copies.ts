@@ -3,7 +3,7 @@ import { contentsOf } from '../../copies/collections.ts';
 import { CopiesApi } from '../../copies/copies-api.ts';
 import { Copies } from '../../copies/copies.ts';
 import { CopyWarnings } from '../../copies/copy-warnings.ts';
-import { Favourites } from '../../copies/favourites.ts';
+import { Favourites } from '../../copies/planning/favourites.ts';
 import { OutdatedCopies } from '../../copies/outdated-copies.ts';
 import { Trash } from '../../copies/trash.ts';
 import { UnreadableFiles } from '../../copies/unreadable-files.ts';

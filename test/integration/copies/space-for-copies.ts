@@ -3,7 +3,7 @@ import { readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
-import { shortfallOf } from '../../../peer/copies/shortfall.ts';
+import { shortfallOf } from '../../../peer/copies/planning/shortfall.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';

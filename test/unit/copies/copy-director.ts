@@ -6,7 +6,7 @@ import { type FileId, idToBytes, type PayloadId, type PeerId, randomId, type Son
 import type { FencingToken } from '../../../lib/protocol/roles.ts';
 import { type FileDescription, holdingKey } from '../../../lib/music/song.ts';
 import { Director } from '../../../peer/copies/director.ts';
-import { holdersKey } from '../../../peer/copies/lacking-songs.ts';
+import { holdersKey } from '../../../peer/copies/planning/lacking-songs.ts';
 import { COPIES_QUEUED_MAX, PLACED_SONGS_MAX } from '../../../lib/limits.ts';
 import { COPY_METHOD, type CopyRequest, decodeRoom, encodeRefused, encodeRoom, parseCopyParams, type Refused, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
 import { LATE_MS, REST_MS_MIN, SOON_MS as ROUND_MS } from '../../../peer/copies/rounds.ts';

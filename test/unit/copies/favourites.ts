@@ -1,6 +1,6 @@
 // The weights that decide which songs are copied first.
 import t from 'tap';
-import { Favourites } from '../../../peer/copies/favourites.ts';
+import { Favourites } from '../../../peer/copies/planning/favourites.ts';
 
 t.test('a like updates the weights without reading the history again', async (t) => {
   let [liked, historyReads] = [['played', 'dropped', 'kept'], 0];

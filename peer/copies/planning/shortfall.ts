@@ -1,5 +1,5 @@
 // Estimates how much space is missing for every song to get its copies, and which computers could provide it.
-import type { PeerId } from '../../lib/ids.ts';
+import type { PeerId } from '../../../lib/ids.ts';
 
 /** Songs that the same computers hold, and that have too few copies. */
 export interface LackingGroup {

@@ -2,14 +2,14 @@
 // combination of holders, and a round only reads as many songs as it can hand out. A cursor that reaches the end starts
 // again, which finds new songs and failed copies. Losing a cursor, as when the role moves, only costs time.
 import { setImmediate } from 'node:timers/promises';
-import type { SongId } from '../../lib/ids.ts';
-import { parseCopyKey, parseDescriptionKey, sizeOf } from '../../lib/music/song.ts';
-import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
-import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Library } from '../../storage/library/library.ts';
-import type { Holders, Song } from '../../storage/library/song-view.ts';
-import type { HeldFile } from '../../storage/library/table/holder-table.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { parseCopyKey, parseDescriptionKey, sizeOf } from '../../../lib/music/song.ts';
+import { forgottenPeer, HERE_KEY } from '../../../lib/protocol/forget.ts';
+import { UNREADABLE_PREFIX } from '../../../lib/protocol/unreadable.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { Holders, Song } from '../../../storage/library/song-view.ts';
+import type { HeldFile } from '../../../storage/library/table/holder-table.ts';
 
 /** Songs that are read before the event loop gets its turn: some 5 ms. */
 const SONGS_PER_TURN = 512;

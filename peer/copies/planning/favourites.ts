@@ -1,13 +1,13 @@
 // The songs that get spare copies first when there isn't room for all: those that anyone has liked, put in a playlist
 // or played.
-import type { SongId } from '../../lib/ids.ts';
-import { kindOf } from '../../lib/protocol/kinds.ts';
-import type { Operation } from '../../lib/protocol/operation.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Library } from '../../storage/library/library.ts';
-import { albumIdOf, splitDisc } from '../../storage/library/names.ts';
-import type { People } from '../user-data/user-data.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { kindOf } from '../../../lib/protocol/kinds.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { Clock, Millis } from '../../../lib/time.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { albumIdOf, splitDisc } from '../../../storage/library/names.ts';
+import type { People } from '../../user-data/user-data.ts';
 
 /** Plays and new files are frequent, and a pass over a long history is slow, so its result is reused for a while. */
 const AGE_MS_MIN: Millis = 1_000;

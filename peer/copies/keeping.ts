@@ -216,8 +216,10 @@ export class Keeping {
       if (this.#beingRead.add(payload).size === READ_AT_ONCE) break;
     }
     const payloads = [...this.#beingRead];
-    const audios = payloads.flatMap((payload) => (cache.has(payload) ? (catalog.audiosOf(payload)[0] ?? this.songOf(payload)) : []));
     try {
+      // Some of these became stale after this task began to wait, so the catalog may not have their changes yet.
+      await catalog.complete();
+      const audios = payloads.flatMap((payload) => (cache.has(payload) ? (catalog.audiosOf(payload)[0] ?? this.songOf(payload)) : []));
       const songs = await readEncodings(catalog, audios);
       for (const payload of payloads) this.#drop(payload);
       for (const song of songs) if (song) this.#take(song);

@@ -1,0 +1,49 @@
+// The worth of a cached song follows the catalog, which applies changes some time after they arrive.
+import { setImmediate } from 'node:timers/promises';
+import t from 'tap';
+import { contentId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
+import { Keeping } from '../../../peer/copies/keeping.ts';
+
+t.test('a copy becomes the last one even if the catalog is busy when its original fails', async (t) => {
+  const [self, owner] = [contentId<PeerId>('self'), contentId<PeerId>('owner')];
+  const [healthy, failing] = [contentId<PayloadId>('healthy'), contentId<PayloadId>('failing')];
+  const unreadable = new Set<string>();
+  const songOf = (id: string) => ({
+    id,
+    files: [{ description: { song: id, payload: id } }],
+    copiers: [self],
+    ...(unreadable.has(id) ? { owners: [], unreadable: [owner] } : { owners: [owner] }),
+  });
+  let catalogWork = Promise.resolve();
+  const keeping = new Keeping({
+    self,
+    cache: { complete: () => true, has: () => true, filesOf: () => [], payloads: () => [healthy, failing], songs: 2 },
+    catalog: {
+      complete: () => catalogWork,
+      songs: async (ids) => ids.map(songOf) as never,
+      audiosOf: (payload) => [payload] as never,
+    },
+    machines: { isDistant: () => false, stays: () => true },
+    keepsLastCopies: () => true,
+    wanted: () => 1,
+    clock: systemClock,
+    deletedWorth: () => undefined,
+    onFound() {},
+    onRead() {},
+    trouble: (error) => t.error(error),
+  });
+  keeping.load();
+  await keeping.settled();
+
+  let finishWork = () => {};
+  catalogWork = new Promise((resolve) => (finishWork = resolve));
+  keeping.cacheChanged(healthy);
+  await setImmediate();
+  catalogWork = catalogWork.then(() => setImmediate()).then(() => void unreadable.add(failing));
+  keeping.cacheChanged(failing);
+  finishWork();
+  await keeping.settled();
+  t.equal(keeping.judge(failing), 'last');
+  t.not(keeping.judge(healthy), 'last');
+});

@@ -5,7 +5,7 @@ import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
 import { NO_SHEETS } from './cue/sheet-stamp.ts';
-import { isUnchanged } from './folders/file-index.ts';
+import { isAlike, isUnchanged } from './folders/file-index.ts';
 import { isBelow } from './folders/folder-look.ts';
 import type { SeenFile } from './folders/folder.ts';
 import type { Acceptance, KnownFile, KnownFiles } from './known-files.ts';
@@ -71,8 +71,11 @@ export class BatchReader {
     for (const [i, { file, before }] of songs.entries()) {
       const result = results[i] as ScanResult;
       if (!wanted.has(file) || this.#known.index.get(file.path) === undefined) continue;
-      if (!('error' in result)) this.#known.learn(file, result);
-      else if (isLasting(result.error)) this.#known.leave(before, file);
+      if (!('error' in result)) {
+        // The worker trusted the known hashes, which are wrong for a file that was edited while it waited.
+        if (isAlike(file, result)) this.#known.learn(file, result);
+        else this.#options.onUnsettled(dirname(file.path));
+      } else if (isLasting(result.error)) this.#known.leave(before, file);
       else if (result.error.code === 'FILE_CHANGED') this.#options.onUnsettled(dirname(file.path));
     }
     await this.#known.settled;

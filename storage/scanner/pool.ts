@@ -2,7 +2,7 @@
 // hangs is replaced, and the file it was at is refused rather than tried again and again. The rest of its batch
 // is read by the next worker.
 import { Worker } from 'node:worker_threads';
-import { type ErrorCode, PeerError } from '../../lib/errors.ts';
+import { type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { SCAN_STALL_MS } from '../../lib/limits.ts';
 import type { ScannedFile } from './scan-file.ts';
 import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, SIGNALS, YIELDING } from './worker-messages.ts';
@@ -110,7 +110,7 @@ export class ScanPool {
   #assign(): void {
     clearTimeout(this.#idleTimer);
     while (this.#waiting.length > 0) {
-      const thread = [...this.#threads].find(({ job }) => job === undefined) ?? (this.#threads.size < this.#workersMax ? this.#startThread() : undefined);
+      const thread = [...this.#threads].find(({ job }) => job === undefined) ?? this.#addThread();
       if (thread === undefined) return;
       const job = this.#waiting.shift() as Job;
       thread.job = job;
@@ -118,6 +118,19 @@ export class ScanPool {
       thread.worker.ref();
       Atomics.store(thread.signals, CURRENT, 0);
       thread.worker.postMessage(job.requests);
+    }
+  }
+
+  /** The system may limit threads. Jobs then wait for a running worker, and fail only if there is none. */
+  #addThread(): Thread | undefined {
+    try {
+      return this.#threads.size < this.#workersMax ? this.#startThread() : undefined;
+    } catch (error) {
+      if (this.#threads.size > 0) return undefined;
+      const reply = { kind: 'failed', code: 'UNREADABLE', reason: `cannot be scanned (${messageOf(error)})` } as const;
+      for (const { requests, resolve } of this.#waiting.splice(0))
+        resolve({ replies: requests.map(() => reply), isDiskBound: true });
+      return undefined;
     }
   }
 

@@ -21,7 +21,7 @@ export class FolderLister {
   async list(place: Place): Promise<Listing> {
     const entries = this.#entries > ENTRIES_WITHOUT_WORKER ? undefined : await entriesOf(place.path);
     this.#entries += entries?.length ?? 0;
-    const listing = this.#entries > ENTRIES_WITHOUT_WORKER ? await this.#ask(place) : undefined;
+    const listing = this.#entries > ENTRIES_WITHOUT_WORKER ? await this.#ask(place).catch(() => undefined) : undefined;
     // Any failure in the worker is repeated here, so that a broken worker never looks like a missing folder.
     return listing ?? listFolder(place, entries ?? (await entriesOf(place.path)), this.#stat);
   }

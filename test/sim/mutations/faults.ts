@@ -42,6 +42,36 @@ const RECOVERY: readonly Mutation[] = [
     trace: { file: 'storage/cache/network-cache', claim: 'a cache that was left keeps its last copies' },
   },
   {
+    name: 'copy-not-flushed',
+    why: 'A copy counts as protection while its audio is only in memory.',
+    patches: [{ file: 'storage/cache/files.js', find: 'await this.flush(song);', replace: '' }],
+    trace: { file: 'storage/cache/chunk-cache', claim: 'a copy only counts once its audio and its edges are flushed' },
+  },
+  {
+    name: 'new-copy-not-held',
+    why: 'A new copy can be evicted while it waits to be announced.',
+    patches: [{ file: 'peer/copies/copy-announcer.js', find: 'cache.hold(payload)', replace: '() => {}' }],
+    trace: { file: 'copies/copy-announcer', claim: 'new copies are announced together and held until then' },
+  },
+  {
+    name: 'last-copy-judged-early',
+    why: 'A copy is judged before the catalog knows that its original is unreadable.',
+    patches: [{ file: 'peer/copies/keeping.js', find: 'await catalog.complete();', replace: '' }],
+    trace: { file: 'copies/keeping', claim: 'a copy becomes the last one even if the catalog is busy' },
+  },
+  {
+    name: 'edited-file-keeps-hashes',
+    why: 'A file that is edited during its batch is announced with its old hashes.',
+    patches: [{ file: 'storage/scanner/batch-reader.js', find: 'isAlike(file, result)', replace: 'true' }],
+    trace: { file: 'storage/scanner/during-a-batch', claim: 'a renamed file that is edited before it is read again' },
+  },
+  {
+    name: 'unlisted-folder-drops-songs',
+    why: 'A passing listing error discards songs that were just read.',
+    patches: [{ file: 'storage/scanner/scanner.js', find: 'isBelow(path, problem.path)', replace: 'false' }],
+    trace: { file: 'storage/scanner/during-a-batch', claim: 'songs that were read stay if their folder' },
+  },
+  {
     name: 'part-replaces-whole-copy',
     why: 'Moving the storage replaces a complete copy with a newer part of it.',
     patches: [{ file: 'storage/cache/move-caches.js', find: 'surplus !== 0', replace: 'false' }],

@@ -28,7 +28,12 @@ export async function start(folders: readonly string[], options: StartOptions, s
   // An explicit --speaker without mpv fails before anything is started or remembered.
   if (options.speaker) await findMpv();
   const console: Console = options.json ? jsonConsole() : await peopleConsole();
-  const log: Log = (event, facts) => console.log(event, facts);
+  let onScanned = (): void => undefined;
+  const scanned = new Promise<void>((resolve) => (onScanned = resolve));
+  const log: Log = (event, facts) => {
+    if (event === 'scanned') onScanned();
+    console.log(event, facts);
+  };
   const missing = missingInterfaces(options.interface ?? []);
   if (missing) log('trouble', { what: missing });
   let onStopRequest = (): void => undefined;
@@ -48,7 +53,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
   onExposure(peer.core, (exposure) => console.exposure(exposure));
   void Promise.race([pause(WARM_UP_MS), stopRequested])
     .then(saveCode)
-    .then(async () => (await peer.core.session()).catalog.loaded)
+    .then(() => scanned)
     .then(preferSize, preferSize);
 
   await stopRequested;

@@ -5,7 +5,7 @@ import { skip } from '../test/lab/world.ts'; // first: it runs this file again i
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Lab } from '../test/lab/lab.ts';
-import { type Peer, search, startPeer } from '../test/lab/peers.ts';
+import { NO_COPIES, type Peer, search, startPeer } from '../test/lab/peers.ts';
 import { until } from '../test/lab/until.ts';
 import { summary } from './figures.ts';
 import { writeSongs } from './songs.ts';
@@ -21,8 +21,8 @@ try {
   const folder = join(server.directory, 'songs');
   mkdirSync(folder, { recursive: true });
   writeSongs(folder, SONGS, (index) => ({ soundBytes: 600_000, cover: index % COVER_EVERY === 0 }));
-  const own = await startPeer(server, { folders: [folder] });
-  const other = await startPeer(listener, { folders: [] });
+  const own = await startPeer(server, { folders: [folder], args: NO_COPIES });
+  const other = await startPeer(listener, { folders: [], args: NO_COPIES });
   const { value: songs } = await until('the listener knows all songs', 60_000, () => search(other), (found) => found.length === SONGS);
   await lab.rate(listener, '20mbit');
   await lab.delay(listener, 10);

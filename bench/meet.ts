@@ -14,8 +14,7 @@ const ROUNDS = Number(process.argv[2] ?? 5);
 const SONGS = 100;
 const LOOK_EVERY_MS = 25;
 const GIVE_UP_MS = 30_000;
-/** Node reads extra certificates before it runs anything, which would add the same time to both builds. */
-const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined, SPOTIFY_PEER_NO_ROUTER_PROBES: '1' };
+const ENV = { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1' };
 
 /** Bundles the release with its own script. Its unbundled modules start much more slowly than what users ran. */
 function bundledRelease(): string {

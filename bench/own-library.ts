@@ -12,6 +12,7 @@ import type { StatusJson } from '../lib/api/status.ts';
 import { Lab } from '../test/lab/lab.ts';
 import { apiOf, type Peer, startPeer, status } from '../test/lab/peers.ts';
 import { wireRate } from './exchange/exchange-wire.ts';
+import { analysisSchedulingMs } from './scale/analysis.ts';
 import { longestBlockMs, withBlockProbe } from './scale/blocks.ts';
 import { costOfOne, medianOf, REST_MS, untilQuiet } from './scale/cost.ts';
 import { measureMpdScan, mpdVersion } from './scale/mpd.ts';
@@ -60,8 +61,10 @@ async function untilStatus(peer: Peer, holds: (status: StatusJson) => boolean): 
 const search = async (peer: Peer): Promise<unknown> => (await apiOf(peer)).get('/api/search?q=love&limit=20');
 
 async function untilScanned(peer: Peer, files: number): Promise<void> {
-  const { songs } = await peer.process.event('scanned', PATIENCE_MS);
-  if (songs !== files) throw new Error(`the scan found ${String(songs)} of ${files} songs`);
+  const { songs, problems } = await peer.process.event('scanned', PATIENCE_MS);
+  // About one row in a thousand is listed twice, and its two files become one song.
+  if (problems !== 0 || Number(songs) < 0.998 * files)
+    throw new Error(`the scan found ${String(songs)} songs in ${files} files`);
   await search(peer);
   await untilQuiet(peer.process);
 }
@@ -155,6 +158,7 @@ try {
     rmSync(folder, { recursive: true });
     writeMusic(music, { count: files, soundBytes: SMALL_BYTES });
     await measureScan(files, emptyMs);
+    table.addGrowth('scheduling audio analysis', await analysisSchedulingMs(join(folder, 'owner'), files));
     const owner = await start('owner');
     await untilScanned(owner, files);
     await measureCopying(owner);

@@ -10,8 +10,6 @@ const PROGRAM = new URL('../program/spotify-peer.js', import.meta.url).pathname;
 export interface Started {
   readonly child: ChildProcess;
   readonly http: string;
-  /** From the spawn of the process to the line that says it serves. */
-  readonly readyMs: number;
   /** Resolves with the event of that name. */
   event(name: string): Promise<Record<string, unknown>>;
   stop(): Promise<void>;
@@ -19,7 +17,6 @@ export interface Started {
 
 /** Starts a peer that speaks on the loopback interface alone: a bench disturbs no network. */
 export async function startProgram(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Started> {
-  const startedAt = performance.now();
   const child = spawn(process.execPath, [PROGRAM, 'start', ...args, '--interface', 'lo', '--port', '0', '--http', '127.0.0.1:0', '--json'], { env: { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1', ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
   const seen = new Map<string, Record<string, unknown>>();
   const waiting = new Map<string, (event: Record<string, unknown>) => void>();
@@ -36,7 +33,6 @@ export async function startProgram(args: readonly string[], env: NodeJS.ProcessE
   return {
     child,
     http: ready.http as string,
-    readyMs: performance.now() - startedAt,
     event,
     stop: async () => {
       child.kill('SIGTERM');

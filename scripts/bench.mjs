@@ -1,5 +1,5 @@
 // `npm run bench`: every measurement behind bench/RESULTS.md, one after the other, on an otherwise quiet machine.
-//   npm run bench -- start meet     only these
+//   npm run bench -- scale meet     only these
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
 import { basename } from 'node:path';
@@ -36,6 +36,8 @@ const words = process.argv.slice(2);
 console.log(
   `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores (${cpus()[0]?.model}), load ${loadavg()[0].toFixed(1)}`,
 );
+// Node reads extra certificates before it runs anything, which would count as part of every start.
+delete process.env['NODE_EXTRA_CA_CERTS'];
 let failed = false;
 for (const path of all.filter((path) => words.length === 0 || words.includes(basename(path)))) {
   console.log(`\n## ${basename(path)}`);

@@ -14,6 +14,7 @@ import { stateOf } from '../../storage/network-states.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
 import { SoundStore } from '../../storage/sound-store.ts';
 import { replicaOptions } from '../../test/fixtures/replica.ts';
+import { NETWORK } from './songs.ts';
 
 async function ownerOfFiles(store: OperationStore): Promise<PeerId> {
   for await (const operations of store.registers('holding/'))
@@ -26,9 +27,9 @@ async function ownerOfFiles(store: OperationStore): Promise<PeerId> {
  * @param data the data folder of a stopped peer that owns all songs of its open network
  * @returns the CPU time
  */
-export async function analysisSchedulingMs(data: string, network: string): Promise<number> {
+export async function analysisSchedulingMs(data: string, files: number): Promise<number> {
   const database = await openDatabase(data);
-  const store = new OperationStore(database, await stateOf(database, hex(networkHash(openNetwork(network)))));
+  const store = new OperationStore(database, await stateOf(database, hex(networkHash(openNetwork(NETWORK)))));
   const self = await ownerOfFiles(store);
   const replica = await Replica.open(replicaOptions(self, store));
   const catalog = new Catalog({ store, self, onError: console.error });
@@ -60,7 +61,7 @@ export async function analysisSchedulingMs(data: string, network: string): Promi
       analysis.look();
     });
     const { user, system } = process.cpuUsage(before);
-    if (sounds.size < catalog.counts.ownSongs) throw new Error(`only ${sounds.size} songs were analysed`);
+    if (sounds.size !== files) throw new Error(`only ${sounds.size} songs were analysed`);
     return (user + system) / 1_000;
   } finally {
     clearInterval(keepAlive);

@@ -145,10 +145,19 @@ export const DEPARTURE_ACTIONS = {
         .filter((each) => each.computer === computer && each.isIntact && model.isReachable(each, computer))
         .flatMap(({ song }) => (isOrphan(song) && !from.deletedSongs.has(song) ? song : []));
       const network = model.computer(computer).network + 1;
-      await house.client(computer).api('POST /api/network/join', { body: { code: house.joinCode(network), bring } });
       model.move(computer, network);
+      const mayHaveNamesake = model.onlineOthersOf(computer).length > 0;
+      const body = { code: house.joinCode(network), bring: bring && !mayHaveNamesake };
+      await house.client(computer).api('POST /api/network/join', { body });
       await met(world, { isRealTime: true });
       if (!bring) return;
+      if (mayHaveNamesake) {
+        // These stories have one person, who confirms that the namesake in the other network is her.
+        const client = house.client(computer);
+        const { namesakes } = await client.api('GET /api/network/preview', { query: { action: 'bring' } });
+        await client.api('POST /api/network/join', { body: { bring, same: namesakes.map(({ name }) => ({ name })) } });
+        await met(world, { isRealTime: true });
+      }
       const to = model.networkOf(computer);
       for (const song of from.likes) if (!to.unliked.has(song)) to.likes.add(song);
       for (const song of from.unliked) to.likes.delete(song);

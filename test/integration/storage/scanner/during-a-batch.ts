@@ -60,12 +60,14 @@ t.test("songs that were read stay if their folder can't be listed for a moment",
 
 t.test('a renamed file that is edited before it is read again gets new hashes', async (t) => {
   const { music, files, scanner } = setUp(t);
+  mkdirSync(join(music, 'album'));
+  renameSync(join(music, '200.flac'), join(music, 'album/song.flac'));
   await scanner.start();
-  const path = join(music, 'renamed.flac');
+  const path = join(music, 'renamed/song.flac');
   const edited = new Promise<void>((resolve) =>
     aroundNextBatch({ before: () => resolve(writeFileSync(path, flac({ seconds: 0.1, frequency: 400 }))) }),
   );
-  renameSync(join(music, '200.flac'), path);
+  renameSync(join(music, 'album'), join(music, 'renamed'));
   await Promise.all([scanner.rescan(), edited]);
   const { description, sizeBytes } = await scanFile(path);
   const stored = () => files.get(path);

@@ -111,6 +111,7 @@ t.test('a song whose file is away for a while comes back to its playlist, though
   const shown = async (): Promise<string> => titles((await app.ask('getPlaylist', { id })).playlist.entry);
   await rename(join(music, 'b.mp3'), join(data, 'b.mp3'));
   await until('the song is gone', SOON_MS, shown, (songs) => songs === 'acd');
+  t.match((await app.ask('getPlaylists')).playlists.playlist, [{ songCount: 3 }]);
   const old = { playlistId: id, songId: ids('dabc') };
   t.match((await app.ask('createPlaylist', old)).playlist, { songCount: 3 }, 'the app did not know yet');
   await rename(join(data, 'b.mp3'), join(music, 'b.mp3'));

@@ -124,9 +124,9 @@ export class BatchReader {
     if (!('error' in result)) return this.#known.learn(file, result);
     const { error } = result;
     if (isLasting(error)) return this.#known.refuse(file, messageOf(error));
-    if (error.code === 'FILE_CHANGED') {
+    if (error.code === 'FILE_CHANGED' || error.code === 'NOT_FOUND') {
       this.#options.onUnsettled(dirname(path));
-      // A known song stays, so that the next scan can tell an edit from damage.
+      // A known song stays, so that the next scan can tell an edit from damage, and a deletion from an unplugged disk.
       if (this.#known.index.get(path)?.song) return;
     }
     this.#known.forget(path, error.code === 'NOT_FOUND' ? undefined : messageOf(error));

@@ -1,6 +1,6 @@
 // One look at the music folders: what is there now against what is known. It decides nothing by events, so a look is right
 // whatever was missed before it. Songs on a disk that is away, and in folders that cannot be read, are kept.
-import { dirname, join, relative, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
 import { type FileIndex, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
@@ -104,6 +104,7 @@ export class FolderLook {
     } finally {
       await this.#lister.close();
     }
+    await this.#findUnpluggedMeanwhile();
     await this.#findMissingDisks();
     this.#keepMissing();
     const files = this.#compareFiles();
@@ -223,6 +224,21 @@ export class FolderLook {
   }
 
   // --- what it means
+
+  /** If a disk is unplugged during a look, everything that is listed afterwards seems to have been deleted. */
+  async #findUnpluggedMeanwhile(): Promise<void> {
+    const { index, roots, stat } = this.#options;
+    const listed = [...this.#listed];
+    for (const path of new Set([...roots, ...index.disks().map((disk) => resolve(disk))])) {
+      const known = this.#folders.get(path);
+      if (!known || this.#unreadable.has(path) || !listed.some((each) => each === path || isBelow(each, path))) continue;
+      const reason = await stat(path).then(
+        (stats) => (deviceOf(identityOf(stats)) === deviceOf(known.identity) ? undefined : DISK_AWAY),
+        reasonOf,
+      );
+      if (reason !== undefined) this.#fail({ path, reason });
+    }
+  }
 
   /** Finds disks whose folders went with them: desktops remove the folder of a stick that is taken out. */
   async #findMissingDisks(): Promise<void> {

@@ -72,6 +72,14 @@ const RECOVERY: readonly Mutation[] = [
     trace: { file: 'storage/scanner/during-a-batch', claim: 'songs that were read stay if their folder' },
   },
   {
+    name: 'unplugged-disk-deletes-songs',
+    why: 'Songs count as deleted if their disk is unplugged during a scan.',
+    patches: [
+      { file: 'storage/scanner/folders/folder-look.js', find: 'await this.#findUnpluggedMeanwhile();', replace: '' },
+    ],
+    trace: { file: 'storage/scanner/during-a-batch', claim: 'no song is gone if the disk is unplugged' },
+  },
+  {
     name: 'part-replaces-whole-copy',
     why: 'Moving the storage replaces a complete copy with a newer part of it.',
     patches: [{ file: 'storage/cache/move-caches.js', find: 'surplus !== 0', replace: 'false' }],

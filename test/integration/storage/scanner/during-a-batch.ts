@@ -1,8 +1,11 @@
-// Files and folders can change while their batch waits for a worker, or before its results are back.
+// Files and folders can change while they are listed, while their batch waits, or before its results are back.
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { systemClock } from '../../../../lib/time.ts';
+import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
+import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
+import { statOf } from '../../../../storage/scanner/folders/folder.ts';
 import { ScanPool } from '../../../../storage/scanner/pool.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
@@ -73,4 +76,41 @@ t.test('a renamed file that is edited before it is read again gets new hashes', 
   const stored = () => files.get(path);
   const { value } = await until('the edit is stored', SOON_MS, stored, (file) => file?.sizeBytes === sizeBytes);
   t.equal(value?.description?.file, description.file);
+});
+
+t.test('a song stays if its disk is unplugged just before its changed file is read', async (t) => {
+  const { music, scanner, look } = setUp(t);
+  await scanner.start();
+  aroundNextBatch({ before: () => renameSync(music, `${music}-away`) });
+  writeFileSync(join(music, '200.flac'), flac({ seconds: 0.1 }));
+  await scanner.rescan();
+  t.equal(scanner.progress.songs, 2);
+  rmSync(join(`${music}-away`, '200.flac'));
+  renameSync(`${music}-away`, music);
+  await look();
+  t.equal(scanner.progress.songs, 1, 'a deletion is still noticed');
+});
+
+t.test('no song is gone if the disk is unplugged at any step of listing its folders', async (t) => {
+  const music = join(t.testdir({ music: { a: { '1.mp3': '', '2.mp3': '' }, b: { '3.mp3': '' } } }), 'music');
+  const index = new FileIndex();
+  let statsLeft = -1;
+  const stat = (path: string) => {
+    if (statsLeft-- === 0) renameSync(music, `${music}-away`);
+    return statOf(path);
+  };
+  const tree = new FolderTree({ roots: [music], index, stat, onFolder() {} });
+  for (const file of (await tree.look()).changed) index.set(file.path, { ...file, song: true });
+  for (const [asked, steps] of [
+    [undefined, 6],
+    [new Set([join(music, 'a')]), 3],
+  ] as const) {
+    for (let step = 0; step < steps; step++) {
+      statsLeft = step;
+      const { gone, rootProblems } = await tree.look(asked);
+      t.strictSame([gone, rootProblems.map(({ path }) => path)], [[], [music]], `step ${step}`);
+      renameSync(`${music}-away`, music);
+      t.strictSame((await tree.look()).rootProblems, []);
+    }
+  }
 });

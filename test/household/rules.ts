@@ -84,7 +84,12 @@ export function lostBytes(model: Model, now: readonly Holding[]): Breach[] {
   return [...model.songs.keys()].flatMap((song) => {
     if (now.some((holding) => holding.song === song && holding.isIntact)) return [];
     const before = model.holdings.filter((holding) => holding.song === song);
-    const last = before.find((holding) => holding.isIntact && mustKeep(model, holding));
+    // A copy that was brought to the current network replaces the one that stayed behind, and follows its deletions.
+    const isCurrent = ({ computer, network }: Holding): boolean => model.computer(computer).network === network;
+    const isReplaced = (holding: Holding): boolean =>
+      !isCurrent(holding) &&
+      before.some((other) => other.computer === holding.computer && other.isIntact && isCurrent(other));
+    const last = before.find((holding) => holding.isIntact && !isReplaced(holding) && mustKeep(model, holding));
     if (!last || before.some((holding) => model.isDamageUnnoticed(holding))) return [];
     return { rule: 'loss', text: `The last ${last.kind} of "${song}" is gone from ${last.computer}.` };
   });

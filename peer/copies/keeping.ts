@@ -203,6 +203,8 @@ export class Keeping {
   }
 
   #read(payload: PayloadId): void {
+    // Before `load`, which reads everything, the catalog isn't open yet.
+    if (!this.#loaded && this.#loads === 0) return;
     if (this.#stale.has(payload)) return;
     this.#stale.add(payload);
     this.#enqueue(async () => (this.#stale.has(payload) ? this.#readStale() : undefined));

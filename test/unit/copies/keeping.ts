@@ -33,6 +33,11 @@ t.test('a copy becomes the last one even if the catalog is busy when its origina
     onRead() {},
     trouble: (error) => t.error(error),
   });
+  catalogWork = Promise.reject(new Error('the catalog is not open yet'));
+  catalogWork.catch(() => {});
+  keeping.cacheChanged(healthy);
+  await keeping.settled();
+  catalogWork = Promise.resolve();
   keeping.load();
   await keeping.settled();
 

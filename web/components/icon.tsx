@@ -17,6 +17,7 @@ const DRAWINGS = {
   shuffle: '<path d="M3 7h4l9 10h5M3 17h4l2.5-2.8M13.5 9.8 16 7h5M18.5 4.5 21 7l-2.5 2.5M18.5 14.5 21 17l-2.5 2.5"/>',
   repeat: '<path d="M4 11V7h15M16.5 4.5 19 7l-2.5 2.5M20 13v4H5M7.5 14.5 5 17l2.5 2.5"/>',
   queue: '<path d="M4 6h16M4 11h16M4 16h8"/><path fill="currentColor" d="M16 14v6l5-3z"/>',
+  playNext: '<path d="M12 7h8M4 13h16M4 18h16"/><path fill="currentColor" d="M4 4v5l4-2.5z"/>',
   volume: '<path d="M4 9.5v5h3.5L12 18.5v-13L7.5 9.5zM15.5 9a4.5 4.5 0 0 1 0 6M18 6.5a8 8 0 0 1 0 11"/>',
   heart:
     '<path d="M12 20 4 12a4.7 4.7 0 0 1 0-6.5 4.7 4.7 0 0 1 6.6 0L12 7l1.4-1.5a4.7 4.7 0 0 1 6.6 0 4.7 4.7 0 0 1 0 6.5z"/>',
@@ -32,6 +33,7 @@ const DRAWINGS = {
   close: '<path d="m6 6 12 12M18 6 6 18"/>',
   check: '<path d="m5 12.5 4.5 4.5L19 7"/>',
   down: '<path d="m6 9 6 6 6-6"/>',
+  up: '<path d="m6 15 6-6 6 6"/>',
   grip: '<path d="M9 6h.01M15 6h.01M9 12h.01M15 12h.01M9 18h.01M15 18h.01" stroke-width="2.2"/>',
   folder: '<path d="M3 6h7l2 2.5h9V19H3z"/>',
   warn: '<path d="M12 4 3 20h18zM12 10v5M12 17.5h.01"/>',

@@ -21,7 +21,7 @@ appTest('an open page follows changes', async (t, watch) => {
   await core.people(({ stars }) => stars.star(nora, things.slice(0, 1)));
   const liked = (count: number) =>
     page
-      .locator('.item-list .song-loved')
+      .locator('.item-list .song .love[aria-pressed=true]')
       .nth(count - 1)
       .waitFor();
   const asked = new Set<string>();

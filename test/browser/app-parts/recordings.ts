@@ -22,11 +22,11 @@ appTest('a like shows on every album, and a deleted song keeps its name in a pla
   // The heart appears before the like is saved, and leaving the page could cancel the request.
   const saved = page.waitForResponse('**/api/stars');
   await page.getByRole('menuitem', { name: /^Like/ }).click();
-  await row('Tail').locator('.song-loved').waitFor();
+  await row('Tail').locator('.love[aria-pressed=true]').waitFor();
   await saved;
   await page.goto(`${httpUrl}/albums/${standard?.albumId}`);
-  await row('Tail').locator('.song-loved').waitFor();
-  t.equal(await page.locator('.song-loved').count(), 1);
+  await row('Tail').locator('.love[aria-pressed=true]').waitFor();
+  t.equal(await page.locator('.song .love[aria-pressed=true]').count(), 1);
 
   const { id } = await anna.act('playlists', { name: 'Kites', songs: [newOne?.id] });
   await page.goto(`${httpUrl}/playlists/${id}`);

@@ -75,4 +75,5 @@ export const songList = {
   withSelected: (songs: string): string => `Actions for ${songs}`,
   clear: 'Clear selection',
   selectedSome: (songs: string): string => `You can select up to ${songs} songs at a time`,
+  like: (song: string): string => `Like ${song}`,
 };

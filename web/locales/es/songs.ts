@@ -74,4 +74,5 @@ export const songList: Texts['songList'] = {
   withSelected: (songs) => `Acciones para ${songs}`,
   clear: 'Quitar la selección',
   selectedSome: (songs) => `Puedes seleccionar hasta ${songs} canciones a la vez`,
+  like: (song) => `Me gusta ${song}`,
 };

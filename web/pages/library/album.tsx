@@ -18,7 +18,7 @@ import { AlbumFacts } from './album-facts.tsx';
 import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import './album.css';
-import { LikeButton } from '../../widgets/library/like-button.tsx';
+import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
@@ -38,7 +38,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
       <PlayButtons source={source} play={play} />
       <LikeButton kind="albums" id={album.id} label={words.love} />
       <IconButton
-        icon="queue"
+        icon="plus"
         label={songMenu.addToQueue}
         class="wide"
         onClick={() => addToQueue(withoutHidden(tracks))}
@@ -95,7 +95,8 @@ const By = ({ album }: { readonly album: AlbumJson }) => (
           <b>{name}</b>
         </a>
       </span>
-    ))}{' '}
+    ))}
+    {' · '}
     <span class="soft">
       {[album.year || undefined, common.songs(album.songs), common.length(album.durationMs)].filter(Boolean).join(', ')}
     </span>

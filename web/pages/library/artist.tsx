@@ -18,7 +18,7 @@ import { artistPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import './artist.css';
-import { LikeButton } from '../../widgets/library/like-button.tsx';
+import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { isLiked, recordingOf, withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';

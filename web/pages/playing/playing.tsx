@@ -5,7 +5,7 @@ import { common, devices, player as words, songMenu } from '../../locales/texts.
 import { machines } from '../../api/machines.ts';
 import { computers, nameOf } from '../../api/status.ts';
 import { isGuest } from '../../api/session.ts';
-import { LikeButton } from '../../widgets/library/like-button.tsx';
+import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
 import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
 import { artistOf, titleOf } from '../../components/names.ts';

@@ -61,7 +61,7 @@ export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem
     ...(playlist.songs === 0
       ? []
       : ([
-          { icon: 'queue', text: words.playNext, act: async () => playNext(await songs()) },
+          { icon: 'playNext', text: words.playNext, act: async () => playNext(await songs()) },
           { icon: 'plus', text: words.addToQueue, act: async () => addToQueue(await songs()) },
           {
             icon: 'radio',

@@ -49,7 +49,7 @@ export function Mix() {
   const songs = suggestions.map(({ song }) => song);
   const source = { name, href: `/mixes/${id}?${day}` };
   const menu = [
-    { icon: 'queue', text: songMenu.playNext, act: () => playNext(withoutHidden(songs)) },
+    { icon: 'playNext', text: songMenu.playNext, act: () => playNext(withoutHidden(songs)) },
     { icon: 'plus', text: songMenu.addToQueue, act: () => addToQueue(withoutHidden(songs)) },
   ] as const;
   return (

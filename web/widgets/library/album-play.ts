@@ -26,7 +26,7 @@ export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> 
 export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
   const [artist] = album.artists;
   const everywhere: MenuItem[] = [
-    { icon: 'queue', text: words.playNext, act: () => playNext(withoutHidden(tracks)) },
+    { icon: 'playNext', text: words.playNext, act: () => playNext(withoutHidden(tracks)) },
     { icon: 'plus', text: words.addToQueue, act: () => addToQueue(withoutHidden(tracks)) },
     { icon: 'radio', text: radio.fromIt, act: () => startRadio({ from: [album.id], name: album.name }) },
   ];

@@ -6,7 +6,7 @@ import { openDevices } from '../devices/devices-sheet.tsx';
 import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
 import { devices, player as words } from '../../locales/texts.ts';
 import { isGuest } from '../../api/session.ts';
-import { LikeButton } from '../library/like-button.tsx';
+import { LikeButton } from '../song-list/like-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
 import { addToPlaylist, songMenuOf } from '../song-list/song-menu.ts';
 import { IconButton } from '../../components/controls.tsx';

@@ -10,6 +10,6 @@ export function menuOf<T>(list: List<T>, picked: readonly Picked<T>[]): MenuItem
   const own: MenuItem[] = [];
   if (remove)
     own.push({ icon: 'less', text: remove.label, key: 'Del', act: () => remove.act(picked.map(({ item }) => item)) });
-  if (onMove && toTop.length > 0) own.push({ icon: 'queue', text: words.toTop, act: () => onMove(toTop) });
+  if (onMove && toTop.length > 0) own.push({ icon: 'up', text: words.toTop, act: () => onMove(toTop) });
   return [...own, ...songMenuOf(songsOf(list, picked))];
 }

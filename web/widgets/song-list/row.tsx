@@ -1,4 +1,4 @@
-// A row of a song list. The length of its underline shows the song's duration.
+// A row of a song list.
 import type { VNode } from 'preact';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
@@ -7,9 +7,9 @@ import { Highlighted } from '../../components/highlighted.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { common, songList as words, songMenu } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
-import { isHidden, isLiked, recordingOf } from '../../state/library/marks.ts';
+import { isHidden, recordingOf } from '../../state/library/marks.ts';
 import { titleOf } from '../../components/names.ts';
-import { current, isPlaying, position } from '../../state/player/now.ts';
+import { current, isPlaying } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
 import { type Keyboard, pressKey } from './keyboard.ts';
 import { ArtistLinks } from './links.tsx';
@@ -17,14 +17,7 @@ import type { Picked } from './list.ts';
 import { menuOf } from './menu.ts';
 import { pointerHandlers } from './pointer.ts';
 import './row.css';
-
-/** Songs of this length and longer have a whole line. */
-const LONGEST_MS = 7 * 60_000;
-
-const lineOf = (durationMs: number, isCurrent: boolean): Record<string, string | number> => ({
-  '--length': Math.min(1, durationMs / LONGEST_MS),
-  '--played': `${isCurrent ? (position.value * 100_000) / Math.max(durationMs, 1) : 0}%`,
-});
+import { LikeButton } from './like-button.tsx';
 
 const Bars = (): VNode => (
   <span class={`bars ${isPlaying.value ? '' : 'still'}`} aria-hidden="true">
@@ -69,7 +62,6 @@ export function Row<T>({
       aria-rowindex={index + 1}
       aria-current={isCurrent ? 'true' : undefined}
       aria-selected={selection.rows.value.has(list.keyOf(item))}
-      style={lineOf(durationMs, isCurrent)}
       onFocusIn={() => (selection.focused.value = index)}
       onKeyDown={(event) => pressKey(event, row, keyboard)}
       {...pointerHandlers(row, { list, selection, title, play })}
@@ -105,12 +97,8 @@ export function Row<T>({
       </div>
       {list.columns?.(item)}
       <span role="gridcell" class="line">
-        {song && isLiked(recordingOf(song)) && (
-          <span class="song-loved" role="img" aria-label={common.loved}>
-            <Icon name="heart" />
-          </span>
-        )}
         {list.more?.(item)}
+        {song && <LikeButton kind="songs" id={recordingOf(song)} label={words.like(title)} />}
       </span>
       <span role="gridcell" class="song-time number soft small">
         {durationMs > 0 ? clock(durationMs / 1000) : ''}

@@ -72,7 +72,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
   const areLoved = ids.every(isLiked);
   const artist = songs.length === 1 ? song.artists?.[0] : undefined;
   return [
-    { icon: 'queue', text: words.playNext, key: 'N', act: () => playNext(songs) },
+    { icon: 'playNext', text: words.playNext, key: 'N', act: () => playNext(songs) },
     { icon: 'plus', text: words.addToQueue, act: () => addToQueue(songs) },
     ...(songs.length === 1
       ? ([

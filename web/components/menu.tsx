@@ -74,6 +74,9 @@ function Menu({ label, items, at }: OpenMenu) {
   return (
     <div class="menu-veil" onClick={close} onContextMenu={(event) => (event.preventDefault(), close())}>
       <div class="menu" role="menu" aria-label={label} ref={box} onKeyDown={press}>
+        <p class="menu-title slim cut" dir="auto" aria-hidden="true">
+          {label}
+        </p>
         {items.map(({ icon, text, key, act }) => (
           <button
             key={text}

@@ -38,6 +38,7 @@ export const frame = {
     undo: 'Undo',
     all: 'Show keyboard shortcuts',
   },
+  back: 'Go back',
 };
 
 export const expiredLink = {

@@ -37,6 +37,7 @@ export const frame: Texts['frame'] = {
     undo: 'Deshacer',
     all: 'Ver los atajos de teclado',
   },
+  back: 'Volver',
 };
 
 export const expiredLink: Texts['expiredLink'] = {

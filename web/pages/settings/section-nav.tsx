@@ -38,7 +38,7 @@ export function SectionNav({ box }: { readonly box: () => Element | null }) {
     };
   }, []);
   return (
-    <nav class="jump wide" aria-label={words.onThisPage}>
+    <nav class="jump" aria-label={words.onThisPage}>
       {places.value.map(({ id, title }) => (
         <a key={id} href={`#${id}`} aria-current={id === current.value || undefined}>
           {title}

@@ -36,13 +36,20 @@ export function Settings() {
       <div class="settings">
         <SectionNav box={() => parts.current} />
         <div ref={parts}>
-          {session.value?.open ? <You /> : <People />}
-          <Logins />
+          {session.value?.open && <You />}
+          <Playback />
+          <Appearance />
+          <LanguageSetting />
+          <Section id="notices" title={notices.title} about={notices.about}>
+            <NoticeChoices />
+          </Section>
           <Section id="history" title={history.title} about={history.about}>
             <HistoryChoice />
             <PrivateListening />
           </Section>
           <NeverPlayed />
+          {!session.value?.open && <People />}
+          <Logins />
           {!isGuest.value && <Apps />}
           {(!isGuest.value || session.value?.machine) && (
             <>
@@ -80,12 +87,6 @@ export function Settings() {
               <Network />
             </>
           )}
-          <Section id="notices" title={notices.title} about={notices.about}>
-            <NoticeChoices />
-          </Section>
-          <Playback />
-          <Appearance />
-          <LanguageSetting />
           <Keys />
         </div>
       </div>

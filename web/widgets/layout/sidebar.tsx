@@ -1,4 +1,5 @@
 // The main navigation: a sidebar on large screens, and tabs on phones.
+import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -16,6 +17,9 @@ import { SearchField } from './search-field.tsx';
 import { Logo } from './logo.tsx';
 import './sidebar.css';
 import { SmallHouse } from './small-house.tsx';
+import { goBack, withQuery } from '../../components/navigate.ts';
+import { store, stored } from '../../api/stored.ts';
+import { searched } from './search-query.ts';
 
 type Place = readonly [path: string, icon: IconName, name: string];
 
@@ -30,6 +34,9 @@ const SEARCH: Place = ['/search', 'search', common.search];
 const PLAYLISTS: Place = ['/playlists', 'list', common.playlistsPage];
 const LIKED: Place = ['/liked', 'heart', common.likedPage];
 const HISTORY: Place = ['/history', 'clock', common.historyPage];
+const LIBRARY_PATHS = [...LIBRARY, PLAYLISTS, LIKED].map(([path]) => path);
+const TAB_PATHS = new Set(['/', '/search', '/house', ...LIBRARY_PATHS]);
+const LAST_LIBRARY_PAGE = 'library-page';
 
 /** Guests can't like songs. */
 const liked = (): readonly Place[] => (isGuest.value ? [] : [LIKED]);
@@ -78,6 +85,12 @@ function Playlists({ path }: { readonly path: string }) {
 const countOn = (): string =>
   words.on(computers.value.filter(({ isOnline }) => isOnline).length, computers.value.length);
 
+const SettingsButton = () => (
+  <a class="icon-button push" href="/settings" aria-label={common.settingsPage} title={common.settingsPage}>
+    <Icon name="settings" />
+  </a>
+);
+
 export function Sidebar() {
   const { path } = useLocation();
   return (
@@ -86,6 +99,7 @@ export function Sidebar() {
         <div class="brand">
           <Logo />
           <span>spotify-peer</span>
+          <SettingsButton />
           <AccountButton />
         </div>
         <SearchField />
@@ -116,7 +130,8 @@ export function Sidebar() {
         </a>
       </aside>
       <header class="top slim">
-        <Logo />
+        {TAB_PATHS.has(path) ? <Logo /> : <IconButton icon="back" label={words.back} onClick={goBack} />}
+        <SettingsButton />
         <AccountButton />
       </header>
     </>
@@ -125,18 +140,23 @@ export function Sidebar() {
 
 export function Tabs() {
   const { path } = useLocation();
-  const isLibrary = [...LIBRARY, PLAYLISTS, LIKED].some(([place]) => isAt(path, place));
+  const isLibrary = LIBRARY_PATHS.some((place) => isAt(path, place));
+  const isLibraryList = LIBRARY_PATHS.includes(path);
+  useEffect(() => {
+    if (isLibraryList) store(LAST_LIBRARY_PAGE, path);
+  }, [path]);
+  const libraryPage = isLibraryList ? path : (stored(LAST_LIBRARY_PAGE) ?? '/albums');
   return (
     <nav class="tabs night slim" aria-label={words.pages}>
       <a href="/" {...mark(path === '/')}>
         <Icon name="home" />
         {common.home}
       </a>
-      <a href="/search" {...mark(isAt(path, '/search'))}>
+      <a href={withQuery('/search', { q: searched.value || undefined })} {...mark(isAt(path, '/search'))}>
         <Icon name="search" />
         {common.search}
       </a>
-      <a href="/albums" {...mark(isLibrary)}>
+      <a href={libraryPage} {...mark(isLibrary)}>
         <Icon name="album" />
         {words.library}
       </a>

@@ -1,8 +1,8 @@
 // The menu of one or several rows of a song list.
-import type { MenuItem } from '../../components/menu.tsx';
+import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { songMenuOf } from './song-menu.ts';
 import { type List, movesInto, type Picked, songsOf } from './list.ts';
-import { songList as words } from '../../locales/texts.ts';
+import { common, songList as words } from '../../locales/texts.ts';
 
 export function menuOf<T>(list: List<T>, picked: readonly Picked<T>[]): MenuItem[] {
   const { remove, onMove } = list;
@@ -12,4 +12,8 @@ export function menuOf<T>(list: List<T>, picked: readonly Picked<T>[]): MenuItem
     own.push({ icon: 'less', text: remove.label, key: 'Del', act: () => remove.act(picked.map(({ item }) => item)) });
   if (onMove && toTop.length > 0) own.push({ icon: 'up', text: words.toTop, act: () => onMove(toTop) });
   return [...own, ...songMenuOf(songsOf(list, picked))];
+}
+
+export function openRowMenu<T>(event: MouseEvent, title: string, list: List<T>, picked: readonly Picked<T>[]): void {
+  openMenu(event, picked.length > 1 ? common.songs(picked.length) : title, menuOf(list, picked));
 }

@@ -1,11 +1,10 @@
 // How a row reacts to a mouse and to a finger. A click selects and a double-click plays. A tap plays and a long press
 // selects.
 import type { HTMLAttributes } from 'preact';
-import { openMenu } from '../../components/menu.tsx';
 import { showError } from '../../components/toast.tsx';
 import { drag } from './drag.ts';
 import { type List, movesInto, type Picked, songsOf } from './list.ts';
-import { menuOf } from './menu.ts';
+import { openRowMenu } from './menu.ts';
 import type { Selection } from './selection.ts';
 
 /** iOS sends no contextmenu event, so the long press is timed here. */
@@ -65,7 +64,7 @@ export function pointerHandlers<T>(
       if (press.isTouch) return isOnControl(event) ? undefined : selectByTouch();
       const picked = selection.around(list, row);
       if (picked.length === 1) selection.only(list, row);
-      openMenu(event, title, menuOf(list, picked));
+      openRowMenu(event, title, list, picked);
     },
   };
 }

@@ -4,7 +4,6 @@ import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Highlighted } from '../../components/highlighted.tsx';
-import { openMenu } from '../../components/menu.tsx';
 import { common, songList as words, songMenu } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
 import { isHidden, recordingOf } from '../../state/library/marks.ts';
@@ -14,7 +13,7 @@ import { toggle } from '../../state/player/player.ts';
 import { type Keyboard, pressKey } from './keyboard.ts';
 import { ArtistLinks } from './links.tsx';
 import type { Picked } from './list.ts';
-import { menuOf } from './menu.ts';
+import { openRowMenu } from './menu.ts';
 import { pointerHandlers } from './pointer.ts';
 import './row.css';
 import { LikeButton } from './like-button.tsx';
@@ -108,7 +107,7 @@ export function Row<T>({
           icon="more"
           label={songMenu.moreAbout(title)}
           aria-haspopup="menu"
-          onClick={(event) => openMenu(event, title, menuOf(list, selection.around(list, row)))}
+          onClick={(event) => openRowMenu(event, title, list, selection.around(list, row))}
         />
         {list.onMove && <IconButton icon="grip" class="grip" label={words.move(title)} title={words.moveHow} />}
       </span>

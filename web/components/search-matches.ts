@@ -29,3 +29,11 @@ export function partsOf(text: string, searched: string): readonly Part[] {
     ];
   });
 }
+
+/** Whether a text contains every word of a filter. */
+export function containsWords(text: string, filter: string): boolean {
+  const within = plain(text);
+  return plain(filter)
+    .split(/\s+/)
+    .every((word) => within.includes(word));
+}

@@ -39,6 +39,7 @@ export const frame = {
     all: 'Show keyboard shortcuts',
   },
   back: 'Go back',
+  filterPlaylists: 'Filter playlists',
 };
 
 export const expiredLink = {

@@ -8,6 +8,7 @@ export const liked = {
   browse: 'Browse songs',
   missing: (count: number): string =>
     `${common.songs(count)} that you liked ${plural(count, { one: 'is', other: 'are' })} no longer in your library.`,
+  filter: 'Search in Liked Songs',
 };
 
 export const history = {

@@ -113,6 +113,7 @@ export const playlists = {
   streams: (count: number): string =>
     `Skipped ${plural(count, { one: '1 internet stream', other: `${number(count)} internet streams` })}.`,
   openIt: 'Open playlist',
+  nothingToPlay: 'Nothing to play. These songs aren’t in your library, or you’ve hidden them.',
 };
 
 export const smart = {

@@ -38,6 +38,7 @@ export const frame: Texts['frame'] = {
     all: 'Ver los atajos de teclado',
   },
   back: 'Volver',
+  filterPlaylists: 'Filtrar listas',
 };
 
 export const expiredLink: Texts['expiredLink'] = {

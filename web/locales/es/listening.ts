@@ -8,6 +8,7 @@ export const liked: Texts['liked'] = {
   browse: 'Ver canciones',
   missing: (count) =>
     `${common.songs(count)} que te ${plural(count, { one: 'gusta ya no está', other: 'gustan ya no están' })} en tu biblioteca.`,
+  filter: 'Buscar en tus «Me gusta»',
 };
 
 export const history: Texts['history'] = {

@@ -116,6 +116,7 @@ export const playlists: Texts['playlists'] = {
       other: `Se han omitido ${number(count)} emisiones por internet.`,
     }),
   openIt: 'Abrir lista',
+  nothingToPlay: 'No hay nada que reproducir. Estas canciones no están en tu biblioteca o las has ocultado.',
 };
 
 export const smart: Texts['smart'] = {

@@ -22,7 +22,7 @@ export function Shortcuts(): VNode | null {
       </a>
       {playlists.map(({ id, name }) => (
         <a key={id} class="chip" href={`/playlists/${id}`}>
-          <Icon name="list" />
+          <Icon name="song" />
           <span class="cut" dir="auto">
             {name}
           </span>

@@ -1,6 +1,8 @@
 // Liked Songs, most recently liked first.
+import { useMemo, useState } from 'preact/hooks';
+import type { PlaylistSort } from '../../../lib/api/playlists.ts';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
-import { liked as words } from '../../locales/later-texts.ts';
+import { liked as words, playlists } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
@@ -11,11 +13,17 @@ import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import '../../widgets/playlists/playlist.css';
 import { Waiting } from '../../widgets/playlists/states.tsx';
 import { useLikedSongs } from './use-liked-songs.ts';
+import { FilterField } from '../../components/filter-field.tsx';
+import { NoMatches } from '../../components/no-matches.tsx';
+import { viewOfLiked } from './liked-view.ts';
 
 const source = { name: common.likedPage, href: '/liked' };
 
 function Content() {
   const { value, error } = useLikedSongs();
+  const [filter, setFilter] = useState('');
+  const [sort, setSort] = useState<PlaylistSort>('added');
+  const shown = useMemo(() => viewOfLiked(value?.songs ?? [], filter, sort), [value, filter, sort]);
   if (value === undefined) return error === undefined ? <Waiting /> : <LoadError error={error} />;
   const { songs, missing } = value;
   const durationMs = songs.reduce((sum, song) => sum + song.durationMs, 0);
@@ -33,14 +41,31 @@ function Content() {
           <div class="line wrap actions">
             <PlayButtons
               source={source}
-              disabled={songs.length === 0}
-              play={(isShuffled) => playSongs(withoutHidden(songs), { source, isShuffled })}
+              disabled={shown.length === 0}
+              play={(isShuffled) => playSongs(withoutHidden(shown), { source, isShuffled })}
             />
           </div>
         </div>
       </section>
       {songs.length > 0 ? (
-        <SongList songs={songs} source={source} />
+        <>
+          <div class="playlist-view">
+            <FilterField label={words.filter} value={filter} onInput={setFilter} />
+            <select
+              class="button"
+              aria-label={playlists.sortBy}
+              value={sort}
+              onChange={({ currentTarget }) => setSort(currentTarget.value as PlaylistSort)}
+            >
+              {Object.entries(playlists.sorts).map(([one, text]) => (
+                <option key={one} value={one}>
+                  {text}
+                </option>
+              ))}
+            </select>
+          </div>
+          {shown.length > 0 ? <SongList songs={shown} source={source} /> : <NoMatches text={filter} />}
+        </>
       ) : (
         <EmptyState title={words.none} text={words.noneMore}>
           <a class="button" href="/songs">

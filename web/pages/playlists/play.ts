@@ -7,6 +7,8 @@ import { withoutHidden } from '../../state/library/marks.ts';
 import { playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import type { View, ViewedPlaylist } from './view.ts';
+import { showToast } from '../../components/toast.tsx';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 type Playable = Pick<ViewedPlaylist, 'id' | 'name' | 'songs' | 'view' | 'matching'>;
 
@@ -46,18 +48,21 @@ export async function playPlaylist(
   const source = sourceOf({ id, name });
   const offsets = Array.from({ length: Math.ceil(matching / PAGE) }, (_, i) => i * PAGE);
   // The page with the chosen song comes first, then what follows it. A mixed list may begin anywhere.
-  const [first = 0, ...others] = isShuffled ? shuffle(offsets) : offsets.slice(Math.floor((at ?? 0) / PAGE));
+  const pending = isShuffled ? shuffle(offsets) : offsets.slice(Math.floor((at ?? 0) / PAGE));
   const rest = async (): Promise<string[]> => {
     const ids: string[] = [];
-    for (const offset of others)
+    for (const offset of pending)
       ids.push(...withoutHidden(songsOf(await itemsFrom(id, offset, view))).map((song) => song.id));
     return ids;
   };
-  await playWhenLoaded(
-    itemsFrom(id, first, view).then((items) => ({
-      ...(at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, items[at - first])),
-      source,
-      rest,
-    })),
-  );
+  const firstSongs = async (): Promise<PlayRequest> => {
+    for (let first = pending.shift(); first !== undefined; first = pending.shift()) {
+      const items = await itemsFrom(id, first, view);
+      const start = at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, items[at - first]);
+      if (start.songs.length > 0) return { ...start, source, rest };
+    }
+    showToast(words.nothingToPlay);
+    return { songs: [], source };
+  };
+  await playWhenLoaded(firstSongs());
 }

@@ -1,4 +1,5 @@
 // The list of playlists.
+import { useState } from 'preact/hooks';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
@@ -10,7 +11,7 @@ import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { imports, playlists as words } from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
+import { common, frame } from '../../locales/texts.ts';
 import { ArchedTile } from '../../widgets/playlists/arched-tile.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import { DeletedPlaylists } from './deleted.tsx';
@@ -18,6 +19,9 @@ import { isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import { newSheet } from '../../widgets/playlists/new-sheet.tsx';
 import './playlists.css';
 import '../../widgets/playlists/states.css';
+import { FilterField } from '../../components/filter-field.tsx';
+import { containsWords } from '../../components/search-matches.ts';
+import { NoMatches } from '../../components/no-matches.tsx';
 
 const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
   <li class={playlist.cover === undefined ? undefined : 'own-cover'}>
@@ -54,7 +58,7 @@ const Tiles = ({
         <h2>{title}</h2>
         {more !== undefined && <span class="soft small">{more}</span>}
       </div>
-      <ul class="arched-tiles">
+      <ul class="arched-tiles playlist-tiles">
         {playlists.map((playlist) => (
           <Tile key={playlist.id} playlist={playlist} />
         ))}
@@ -63,7 +67,7 @@ const Tiles = ({
   );
 
 const Waiting = () => (
-  <ul class="arched-tiles later" aria-busy="true">
+  <ul class="arched-tiles playlist-tiles later" aria-busy="true">
     {[0, 1, 2].map((tile) => (
       <li key={tile}>
         <ArchedWindow covers={[]} isWaiting />
@@ -84,6 +88,8 @@ const None = () => (
 
 export function Playlists() {
   const { value: all, error } = useQuery('GET /api/playlists', {}, [...PLAYLIST_TOPICS, 'smartSongs', 'catalog']).value;
+  const [filter, setFilter] = useState('');
+  const shown = all?.filter(({ name, owner }) => containsWords(`${name} ${owner}`, filter)) ?? [];
   return (
     <>
       <LibraryTabs />
@@ -109,15 +115,21 @@ export function Playlists() {
       {all?.length === 0 && <None />}
       {all !== undefined && (
         <>
+          {all.length > 0 && (
+            <div class="playlists-filter">
+              <FilterField label={frame.filterPlaylists} value={filter} onInput={setFilter} />
+            </div>
+          )}
+          {all.length > 0 && shown.length === 0 && <NoMatches text={filter} />}
+          <Tiles title={words.yours} playlists={shown.filter(isOwn)} />
           <Tiles
             title={words.ofTheHouse}
             {...(!isGuest.value &&
               all.every((one) => isOwn(one) || (one.visibility ?? 'collaborative') === 'collaborative') && {
                 more: words.everybody,
               })}
-            playlists={all.filter((one) => !isOwn(one))}
+            playlists={shown.filter((one) => !isOwn(one))}
           />
-          <Tiles title={words.yours} playlists={all.filter(isOwn)} />
           <DeletedPlaylists />
         </>
       )}

@@ -1,8 +1,7 @@
 // The controls that filter and sort a playlist.
 import type { PlaylistSort } from '../../../lib/api/playlists.ts';
-import { QUERY_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { IconButton } from '../../components/controls.tsx';
-import { Icon } from '../../components/icon.tsx';
+import { FilterField } from '../../components/filter-field.tsx';
 import type { OpenPlaylist } from './use-playlist.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -19,17 +18,11 @@ export function ViewBar({ playlist, isSmart }: { readonly playlist: OpenPlaylist
     });
   return (
     <div class="playlist-view">
-      <label class="field">
-        <Icon name="search" />
-        <input
-          type="search"
-          placeholder={words.filter}
-          aria-label={words.filter}
-          maxLength={QUERY_CHARACTERS_MAX}
-          value={q}
-          onInput={({ currentTarget }) => playlist.show({ ...view, q: currentTarget.value || undefined })}
-        />
-      </label>
+      <FilterField
+        label={words.filter}
+        value={q}
+        onInput={(text) => playlist.show({ ...view, q: text || undefined })}
+      />
       <select
         class="button"
         aria-label={words.sortBy}

@@ -1,17 +1,12 @@
 // The main navigation: a sidebar on large screens, and tabs on phones.
 import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
-import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useQuery } from '../../api/use-query.ts';
-import { profile, isGuest } from '../../api/session.ts';
+import { isGuest } from '../../api/session.ts';
 import { computers } from '../../api/status.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
-import { lazyModule } from '../../components/lazy-module.ts';
-import { openSheet } from '../../components/sheet.tsx';
 import { party } from '../../state/player/party.ts';
 import { common, frame as words, party as partyWords } from '../../locales/texts.ts';
-import { Person } from '../../components/person.tsx';
 import { AccountButton } from '../profiles/account-button.tsx';
 import { SearchField } from './search-field.tsx';
 import { Logo } from './logo.tsx';
@@ -20,6 +15,7 @@ import { SmallHouse } from './small-house.tsx';
 import { goBack, withQuery } from '../../components/navigate.ts';
 import { store, stored } from '../../api/stored.ts';
 import { searched } from './search-query.ts';
+import { SidebarPlaylists } from './sidebar-playlists.tsx';
 
 type Place = readonly [path: string, icon: IconName, name: string];
 
@@ -55,33 +51,6 @@ const places = (): readonly Place[] => [
 ];
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
 
-const sheets = lazyModule(() => import('../playlists/new-sheet.tsx'));
-const newPlaylist = async (): Promise<void> => {
-  const { newSheet } = await sheets();
-  openSheet(newSheet());
-};
-
-function Playlists({ path }: { readonly path: string }) {
-  const lists = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
-  return (
-    <nav class="side-lists" aria-label={common.playlistsPage}>
-      <h2>
-        <a href="/playlists">{common.playlistsPage}</a>
-        {!isGuest.value && <IconButton icon="plus" label={words.newPlaylist} onClick={() => void newPlaylist()} />}
-      </h2>
-      {lists?.length === 0 && <p class="soft small">{words.noPlaylists}</p>}
-      {lists?.map(({ id, name, owner }) => (
-        <a key={id} href={`/playlists/${id}`} {...mark(isAt(path, `/playlists/${id}`))}>
-          <span class="cut" dir="auto">
-            {name}
-          </span>
-          {owner !== profile.value && <Person name={owner} />}
-        </a>
-      ))}
-    </nav>
-  );
-}
-
 const countOn = (): string =>
   words.on(computers.value.filter(({ isOnline }) => isOnline).length, computers.value.length);
 
@@ -116,7 +85,7 @@ export function Sidebar() {
             </a>
           ))}
         </nav>
-        <Playlists path={path} />
+        <SidebarPlaylists path={path} />
         <a
           class="side-house"
           href="/house"

@@ -14,8 +14,10 @@ interface ArchedTileProps extends Pick<ArchedWindowProps, 'covers' | 'icon'> {
 export const ArchedTile = ({ href, name, detail, covers, icon, children }: ArchedTileProps) => (
   <a class="arched-tile" href={href}>
     <ArchedWindow covers={covers} name={name} icon={icon} />
-    <h3 dir="auto">{name}</h3>
-    <p class="soft small">{detail}</p>
-    {children}
+    <div>
+      <h3 dir="auto">{name}</h3>
+      <p class="soft small">{detail}</p>
+      {children}
+    </div>
   </a>
 );

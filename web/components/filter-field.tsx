@@ -1,0 +1,24 @@
+// A field that narrows the list below it.
+import type { VNode } from 'preact';
+import { QUERY_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { Icon } from './icon.tsx';
+
+interface FilterFieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onInput: (text: string) => void;
+}
+
+export const FilterField = ({ label, value, onInput }: FilterFieldProps): VNode => (
+  <label class="field">
+    <Icon name="search" />
+    <input
+      type="search"
+      placeholder={label}
+      aria-label={label}
+      maxLength={QUERY_CHARACTERS_MAX}
+      value={value}
+      onInput={({ currentTarget }) => onInput(currentTarget.value)}
+    />
+  </label>
+);

@@ -26,6 +26,8 @@ import { elsewhere } from '../../state/player/devices.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { formatOf } from '../../widgets/song-details/formats.tsx';
 import { Rating } from '../../widgets/song-details/rating.tsx';
+import { followSwipe } from '../../components/swipe.ts';
+import { next, previous } from '../../state/player/player.ts';
 
 /** The queue is below the lyrics on a phone. */
 const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
@@ -50,8 +52,13 @@ function heardFormat(song: SongJson): string {
   return formatOf(codec === undefined ? song : { codec, bitrate: kbps * 1_000 });
 }
 
+function swipeCover(event: PointerEvent): void {
+  if ((event.target as Element).closest('.cover'))
+    followSwipe(event, { left: next, right: previous, ...(scrollY <= 0 && { down: goBack }) });
+}
+
 const Song = ({ song }: { readonly song: SongJson }) => (
-  <section class="playing-disc">
+  <section class="playing-disc" onPointerDown={swipeCover}>
     <Cover id={song.cover} name={song.album || song.title} pixels={800} />
     <div class="line">
       <div class="playing-names">

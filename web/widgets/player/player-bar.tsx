@@ -22,9 +22,15 @@ import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
 import { SeekBar } from './seek-bar.tsx';
 import { SleepButton } from './sleep-button.tsx';
 import { NewSource, SourceAnnouncement, Source } from './source.tsx';
+import { followSwipe } from '../../components/swipe.ts';
+import { next, previous } from '../../state/player/player.ts';
 
 const Playing = ({ song }: { readonly song: SongJson }) => (
-  <div class="playing-song" onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}>
+  <div
+    class="playing-song"
+    onPointerDown={(event) => followSwipe(event, { left: next, right: previous })}
+    onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}
+  >
     <a href="/playing" aria-label={words.open}>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
     </a>

@@ -1,11 +1,13 @@
-// How a row reacts to a mouse and to a finger. A click selects and a double-click plays. A tap plays and a long press
-// selects.
+// How a row reacts to a mouse and to a finger. A click selects and a double-click plays. A tap plays, a long press
+// selects, and a swipe to the right adds to the queue.
 import type { HTMLAttributes } from 'preact';
 import { showError } from '../../components/toast.tsx';
 import { drag } from './drag.ts';
 import { type List, movesInto, type Picked, songsOf } from './list.ts';
 import { openRowMenu } from './menu.ts';
 import type { Selection } from './selection.ts';
+import { followSwipe } from '../../components/swipe.ts';
+import { addToQueue } from './song-menu.ts';
 
 /** iOS sends no contextmenu event, so the long press is timed here. */
 const LONG_PRESS_MS = 450;
@@ -40,6 +42,8 @@ export function pointerHandlers<T>(
     onPointerDown(event) {
       press = { isTouch: event.pointerType === 'touch', isLong: false };
       const isGrip = isOnControl(event, '.grip');
+      const song = list.songOf(row.item);
+      if (song && !isGrip) followSwipe(event, { right: () => press.isLong || addToQueue([song]) });
       if (event.button !== 0 || (!isGrip && isOnControl(event, 'button'))) return;
       if (press.isTouch && !isGrip) return afterLongPress(selectByTouch);
       const grid = event.currentTarget.closest('.song-grid') as HTMLElement;

@@ -36,6 +36,7 @@ const Album = page(() => import('./pages/library/album.tsx'), 'Album');
 const Artists = page(() => import('./pages/library/artists.tsx'), 'Artists');
 const Artist = page(() => import('./pages/library/artist.tsx'), 'Artist');
 const Songs = page(() => import('./pages/songs/songs.tsx'), 'Songs');
+const Song = page(() => import('./pages/songs/song.tsx'), 'Song');
 const Search = page(() => import('./pages/songs/search.tsx'), 'Search');
 const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres');
 const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre');
@@ -105,6 +106,7 @@ function Page() {
           <Route path="/artists" component={Artists} />
           <Route path="/artists/:id" component={Artist} />
           <Route path="/songs" component={Songs} />
+          <Route path="/songs/:id" component={Song} />
           <Route path="/search" component={Search} />
           <Route path="/genres" component={Genres} />
           <Route path="/genres/:id" component={Genre} />

@@ -46,6 +46,9 @@ export const originForPhones = computed(() => {
   return isOnlyHere(origin) ? undefined : origin;
 });
 
+/** The address for links that are sent to other people. */
+export const originForLinks = (): string => (isOnlyHere(location.origin) && originForPhones.value) || location.origin;
+
 /** @returns undefined if no address is known that a phone could open */
 export function linkOf({ name, password }: AppLogin): string | undefined {
   const origin = isRemote.value ? location.origin : originForPhones.value;

@@ -28,6 +28,9 @@ export const songMenu = {
   addTo: (playlist: string): string => `Add to ${playlist}`,
   moreAbout: (name: string): string => `More options for ${name}`,
   playNow: (name: string): string => `Play ${name}`,
+  copyLink: 'Copy link',
+  linkCopied: 'Link copied',
+  linkNotCopied: (url: string): string => `Couldn’t copy the link: ${url}`,
 };
 
 export const songs = {
@@ -52,6 +55,8 @@ export const songs = {
   noMusicMore: 'Go to Home to add your music.',
   fromList: 'All songs',
   queuedSome: (songs: string): string => `Queued ${songs} songs from this list`,
+  gone: 'Song not found',
+  goneMore: 'It may have been removed from your library.',
 };
 
 export const search = {

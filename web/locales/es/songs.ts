@@ -27,6 +27,9 @@ export const songMenu: Texts['songMenu'] = {
   addTo: (playlist) => `Añadir a ${playlist}`,
   moreAbout: (name) => `Más opciones para ${name}`,
   playNow: (name) => `Reproducir ${name}`,
+  copyLink: 'Copiar enlace',
+  linkCopied: 'Enlace copiado',
+  linkNotCopied: (url) => `No se ha podido copiar el enlace: ${url}`,
 };
 
 export const songs: Texts['songs'] = {
@@ -51,6 +54,8 @@ export const songs: Texts['songs'] = {
   noMusicMore: 'Ve a Inicio para añadir tu música.',
   fromList: 'Todas las canciones',
   queuedSome: (songs) => `Se han puesto en cola ${songs} canciones de esta lista`,
+  gone: 'Canción no encontrada',
+  goneMore: 'Puede que ya no esté en tu biblioteca.',
 };
 
 export const search: Texts['search'] = {

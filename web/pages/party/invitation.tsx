@@ -2,17 +2,25 @@
 import { originForPhones } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import { mayChange, party } from '../../state/player/party.ts';
-import { party as words } from '../../locales/texts.ts';
+import { party as words, songMenu } from '../../locales/texts.ts';
+import { Button } from '../../components/controls.tsx';
+import { copyLink } from '../../state/copy-link.ts';
 
 export function Invitation() {
   if (!mayChange.value) return null;
   const origin = originForPhones.value;
   if (origin === undefined) return <p class="party-invitation soft small">{words.inviteNobody}</p>;
   const { link } = party.value;
+  const url = `${origin}/party${link === null ? '' : `#${link}`}`;
   return (
     <figure class="party-invitation">
-      <QrCode text={`${origin}/party${link === null ? '' : `#${link}`}`} label={words.inviteCode} />
-      <figcaption>{words.invite}</figcaption>
+      <QrCode text={url} label={words.inviteCode} />
+      <figcaption>
+        <p>{words.invite}</p>
+        <Button icon="link" onClick={() => copyLink(url)}>
+          {songMenu.copyLink}
+        </Button>
+      </figcaption>
     </figure>
   );
 }

@@ -19,6 +19,7 @@ import { saveFile } from './save-file.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { profile } from '../../api/session.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { copyLinkItem } from '../../state/copy-link.ts';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> =>
@@ -70,6 +71,7 @@ export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem
           },
           { icon: 'folder', text: words.saveFile, act: () => saveFile(playlist) },
         ] satisfies MenuItem[])),
+    ...(playlist.visibility === 'private' ? [] : [copyLinkItem(`/playlists/${playlist.id}`)]),
     ...pinItems,
     ...(canEdit(playlist) ? own : []),
   ];

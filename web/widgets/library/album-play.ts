@@ -11,6 +11,7 @@ import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { isLiked, toggleLike, withoutHidden } from '../../state/library/marks.ts';
 import { addToPlaylist, addToQueue, correct, playNext } from '../song-list/song-menu.ts';
+import { copyLinkItem } from '../../state/copy-link.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
 
@@ -29,6 +30,7 @@ export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): Men
     { icon: 'playNext', text: words.playNext, act: () => playNext(withoutHidden(tracks)) },
     { icon: 'plus', text: words.addToQueue, act: () => addToQueue(withoutHidden(tracks)) },
     { icon: 'radio', text: radio.fromIt, act: () => startRadio({ from: [album.id], name: album.name }) },
+    copyLinkItem(`/albums/${album.id}`),
   ];
   if (artist !== undefined)
     everywhere.push({ icon: 'artist', text: words.goToArtist, act: () => navigate(`/artists/${artist.id}`) });

@@ -12,6 +12,7 @@ import { addSongs, removeEntries } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
 import { hide, isHidden, isLiked, setLiked, recordingOf, unhide } from '../../state/library/marks.ts';
+import { copyLinkItem } from '../../state/copy-link.ts';
 
 export const playNext = (songs: readonly SongJson[]): void => addSongs(songs, 'next', words.isNext(songs.length));
 export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 'queue', words.isInQueue(songs.length));
@@ -100,7 +101,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
     ...(artist === undefined
       ? []
       : [{ icon: 'artist', text: words.goToArtist, act: () => navigate(`/artists/${artist.id}`) } as const]),
-    ...(songs.length === 1 ? detailItems(song) : []),
+    ...(songs.length === 1 ? [copyLinkItem(`/songs/${song.id}`), ...detailItems(song)] : []),
     ...(isGuest.value
       ? []
       : ([

@@ -71,6 +71,8 @@ export const search = {
   none: (words: string): string => `No results for “${words}”`,
   noneMore: 'Check the spelling, or try fewer words.',
   results: (words: string): string => `Search: ${words}`,
+  recent: 'Recent searches',
+  clearRecent: 'Clear searches',
 };
 
 export const songList = {

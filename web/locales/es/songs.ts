@@ -70,6 +70,8 @@ export const search: Texts['search'] = {
   none: (words) => `No hay resultados para «${words}»`,
   noneMore: 'Revisa la ortografía o prueba con menos palabras.',
   results: (words) => `Búsqueda: ${words}`,
+  recent: 'Búsquedas recientes',
+  clearRecent: 'Borrar búsquedas',
 };
 
 export const songList: Texts['songList'] = {

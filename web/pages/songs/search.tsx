@@ -18,6 +18,8 @@ import { number } from '../../locales/format.ts';
 import { SearchField } from '../../widgets/layout/search-field.tsx';
 import { isFirstWanted, readAddress, searched } from '../../widgets/layout/search-query.ts';
 import './search.css';
+import { EmptySearch } from './empty-search.tsx';
+import { rememberSearch } from './recent-searches.ts';
 
 const SONGS = 8;
 const ALBUMS = 6;
@@ -93,10 +95,13 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
     // The words that stand in the field now may find something else.
     if (!isFirstWanted.value || searched.peek().trim() !== query) return;
     isFirstWanted.value = false;
-    results.current?.querySelector<HTMLElement>('.lamp, .song-play')?.click();
+    const play = results.current?.querySelector<HTMLElement>('.lamp, .song-play');
+    play?.click();
+    // Space would type in the field or press the button again. On a row or a link, it pauses.
+    (play?.closest<HTMLElement>('.song') ?? play?.parentElement?.querySelector('a'))?.focus();
   }, [found, isFirstWanted.value]);
   return (
-    <div class="search-results" ref={results} onKeyDown={step}>
+    <div class="search-results" ref={results} onKeyDown={step} onClickCapture={() => rememberSearch(query)}>
       {(best !== undefined || others.length > 0 || genres.length > 0) && (
         <section>
           {best !== undefined && <Best best={best} query={query} />}
@@ -208,12 +213,7 @@ export function Search() {
     <>
       <h1 class="unseen">{common.search}</h1>
       <SearchField class="search-page-field" />
-      {query === '' && (
-        <section class="soft">
-          <h2>{words.type}</h2>
-          <p>{words.typeMore}</p>
-        </section>
-      )}
+      {query === '' && <EmptySearch />}
       {found === undefined && error !== undefined && <LoadError error={error} />}
       {query !== '' && isEmpty && (
         <section role="status">

@@ -96,10 +96,15 @@ export function declareDevices(program: Command): void {
     .addHelpText('after', examples('control sleep 30 --on kitchen', 'control sleep song', 'control sleep off'))
     .action(async (when, options) => (await controlFile()).sleep(when, all(options)));
 
-  program
-    .command('pause')
-    .description('Pause playback on a device (same as control pause)')
-    .option('--on <device...>', ON)
-    .addHelpText('after', examples('pause --on kitchen'))
-    .action(async (options) => (await controlFile()).pause(all(options)));
+  for (const [name, description] of [
+    ['pause', 'Pause playback on a device'],
+    ['next', 'Play the next song'],
+    ['previous', 'Go back one song'],
+  ] as const)
+    program
+      .command(name)
+      .description(`${description} (same as control ${name})`)
+      .option('--on <device...>', ON)
+      .addHelpText('after', examples(`${name} --on kitchen`))
+      .action(async (options) => (await controlFile())[name](all(options)));
 }

@@ -24,6 +24,7 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('star')
+    .alias('like')
     .description('Like a song')
     .argument('<words-or-id...>', 'Search terms or song ID')
     .option('--profile <name>', PROFILE)
@@ -33,6 +34,7 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('unstar')
+    .alias('unlike')
     .description('Unlike a song')
     .argument('<words-or-id...>', 'Search terms or song ID')
     .option('--profile <name>', PROFILE)

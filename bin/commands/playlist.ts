@@ -34,6 +34,8 @@ export async function list(options: ProfileOptions & All & { readonly deleted?: 
       ? playlistTable(playlists, { ...lookOf(process.stdout), owners: Boolean(options.all) })
       : `${none} yet. To create one, run: ${program} playlist create NAME`;
   process.stdout.write(`${text}\n`);
+  if (playlists.length === 0 && (await client.api('GET /api/playlists')).length > 0)
+    process.stdout.write(`Other people have playlists. To list them, run: ${program} playlist list --all\n`);
 }
 
 export async function show(name: readonly string[], options: ProfileOptions): Promise<void> {

@@ -42,6 +42,9 @@ t.test('playlists and stars are made, shown and edited by commands', async (t) =
   t.same((await json('stars')).map(({ song }: any) => song.title), ['Gamma', 'Alpha']);
   t.match(await does('unstar', 'somebody', 'alpha'), /^Unliked Somebody - Alpha$/m);
   t.match(await does('stars'), /^1 +Gamma/m);
+  t.match(await does('like', 'beta'), /^Liked Somebody - Beta$/m);
+  t.match(await does('unlike', 'beta'), /^Unliked Somebody - Beta$/m);
+  t.match((await quickly('playlist', 'list', '--data', data, '--profile', 'Ben')).stdout, 'playlist list --all');
   t.match(await does('rate', '3', 'alpha'), /^Rated Somebody - Alpha 3 out of 5$/m);
   t.match(await json('rate', '5', 'gamma'), { rating: 5, songs: [songs[2]] });
   t.match(await does('rate'), /^RATING +TITLE .*\n +5 +Gamma .*\n +3 +Alpha /);

@@ -67,6 +67,9 @@ t.test('commands play, control and name devices', async (t) => {
   ]);
   await does('play', '--artist', 'somebody', '--on', 'pocket', '--profile', 'Ben');
   await does('control', 'next', '--on', 'pocket');
+  await does('previous', '--on', 'pocket');
+  t.match(await now(), { index: 0 });
+  await does('next', '--on', 'pocket');
   t.match(await now(), { index: 1, playing: true });
   const cases: readonly [what: string, code: number, says: RegExp, ...args: string[]][] = [
     ['a device that is not on', 4, /no online device is named 'attic'/, 'control', 'pause', '--on', 'attic'],

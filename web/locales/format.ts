@@ -31,6 +31,7 @@ export const month = (atMs: number): string => monthAndYear.format(atMs);
 
 /** '31.4 GB', or '120 MB'. */
 export function size(bytes: number): string {
+  if (bytes > 0 && bytes <= 999_000) return `${number(Math.ceil(bytes / 1e3))} kB`;
   const isSmall = bytes < 1e9;
   const unit = isSmall ? 'megabyte' : 'gigabyte';
   const style = { style: 'unit', unit, maximumFractionDigits: isSmall ? 0 : 1 } as const;

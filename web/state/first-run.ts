@@ -24,4 +24,7 @@ effect(() => {
 
 export const isFirstRun = computed(() => isEmpty.value || stage.value === 'started');
 
-export const finishFirstRun = (): void => setStage('done');
+export function finishFirstRun(): void {
+  setStage('done');
+  scrollTo(0, 0);
+}

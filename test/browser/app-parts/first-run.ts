@@ -68,6 +68,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await page.getByText('Add another computer').waitFor();
   await button(page, 'Go to my library').click();
   await page.getByRole('heading', { name: 'Recently added' }).waitFor();
+  t.equal(await page.evaluate('scrollY'), 0);
 
   await page.goto(`${peer.httpUrl}/settings`);
   await button(page, 'Add folder').click();

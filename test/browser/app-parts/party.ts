@@ -103,6 +103,7 @@ appTest('a party on an open network', async (t, watch) => {
     await partyIs(false);
     await host.getByRole('region', { name: 'The party is paused' }).waitFor();
     await button(host, 'Resume').click();
+    t.equal(await host.getByText('took over').count(), 0);
     await partyIs(true);
   });
 

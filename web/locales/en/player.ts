@@ -52,7 +52,7 @@ export const player = {
   autoplayed: 'Autoplay',
   noSleepLeft: (minutes: string): string => `Turn off timer (${minutes} min left)`,
   anHour: '1 hour',
-  playingWhere: (where: string): string => `Now playing: ${where}.`,
+  playingWhere: (where: string): string => `Playing ${where}`,
   andMore: (songs: string): string => `and ${songs} more`,
   autoplay: 'Autoplay similar songs when the queue ends',
   songOf: (at: string, all: string): string => `song ${at} of ${all}`,

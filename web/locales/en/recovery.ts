@@ -41,7 +41,7 @@ export const recovery = {
   computersMore: 'If a computer or its disk is lost, you can rebuild its music from the copies on the others.',
   noComputers: 'No computer with music is offline.',
   files: (files: number): string => plural(files, { one: '1 file', other: `${number(files)} files` }),
-  failedDisk: 'The computer is online, but its music disk has failed',
+  failedDisk: 'Has a music disk failed?',
 
   restoreTitle: (what: string): string => `Restore ${what}`,
   folder: (computer: string): string => `Folder on ${computer}`,

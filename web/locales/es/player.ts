@@ -51,7 +51,7 @@ export const player: Texts['player'] = {
   autoplayed: 'Automática',
   noSleepLeft: (minutes) => `Desactivar temporizador (quedan ${minutes} min)`,
   anHour: '1 hora',
-  playingWhere: (where) => `Sonando ahora: ${where}.`,
+  playingWhere: (where) => `Sonando ${where.charAt(0).toLowerCase()}${where.slice(1)}`,
   andMore: (songs) => `y ${songs} más`,
   autoplay: 'Reproducir canciones similares al terminar la cola',
   songOf: (at, all) => `canción ${at} de ${all}`,

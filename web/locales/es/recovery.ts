@@ -42,7 +42,7 @@ export const recovery: Texts['recovery'] = {
   computersMore: 'Si pierdes un ordenador o su disco, puedes recuperar su música a partir de las copias de los demás.',
   noComputers: 'No hay ningún ordenador con música sin conexión.',
   files: (files) => plural(files, { one: '1 archivo', other: `${number(files)} archivos` }),
-  failedDisk: 'El ordenador está en línea, pero ha fallado su disco de música',
+  failedDisk: '¿Ha fallado un disco de música?',
 
   restoreTitle: (what) => `Restaurar ${what}`,
   folder: (computer) => `Carpeta en ${computer}`,

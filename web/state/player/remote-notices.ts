@@ -1,10 +1,20 @@
 // Shows a toast when someone else takes over this page's devices, or starts music on it.
 import { effect } from '@preact/signals';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import { api } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
 import { isPlaying } from './now.ts';
-import { playsHere, isMine, isSame, queues, shown, activeDevices } from './shared-queue.ts';
+import { playsHere, isMine, isSame, isSameName, queues, shown, activeDevices } from './shared-queue.ts';
 import { namesOf } from './devices.ts';
 import { devices as words } from '../../locales/texts.ts';
+
+/** A party has a queue of its own, but it carries on the music of the person who started it. */
+async function reportTakeover(other: QueueJson, devices: string): Promise<void> {
+  const { queue, startedBy } = await api('GET /api/party');
+  const isOwnParty = queue !== null && isSame(queue, other) && isSameName(startedBy ?? '', profile.peek());
+  if (!isOwnParty) showToast(words.taken(other.person, devices));
+}
 
 let before = activeDevices.peek();
 /** The devices that the music on this page has lost, until it is known who took them. */
@@ -16,7 +26,7 @@ effect(() => {
   before = now;
   const other = queues.value.find(({ playing, devices }) => playing && devices.some((id) => lost.includes(id)));
   if (other === undefined || isSame(other, shown.peek())) return;
-  if (!isMine(other)) showToast(words.taken(other.person, namesOf(lost)));
+  if (!isMine(other)) reportTakeover(other, namesOf(lost)).catch(console.warn);
   lost = [];
 });
 

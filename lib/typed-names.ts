@@ -31,3 +31,5 @@ export const comparable = (name: string): string => name.toLowerCase().normalize
 
 /** The profile that all browsers share until they choose a name. */
 export const UNNAMED_PROFILE = 'Guest';
+/** The name under which a party's queue and plays are stored. */
+export const PARTY_PROFILE = 'the party';

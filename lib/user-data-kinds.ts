@@ -52,6 +52,14 @@ export const USER_DATA_KINDS = {
     keepsNetworksApart: true,
     backup: { counts: { playlists: ['playlist'], playlistSongs: ['playlist entry', 'playlist entries'] } },
   }),
+  placements: declareKind({
+    registers: ['placement'],
+    privacy: 'listening',
+    event: 'userData',
+    logged: [],
+    keepsNetworksApart: false,
+    backup: { counts: {} },
+  }),
   stars: declareKind({
     registers: ['star'],
     privacy: 'listening',

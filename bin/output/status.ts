@@ -242,7 +242,8 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(network.otherVersions ?? []).map((other) => shown('', colors.yellow(otherVersionText(other, network.version ?? 0)))),
     '',
   ];
-  if (members.length === 0)
+  const offline = new Map(status.offline?.map((computer) => [computer.id, computer]));
+  if (members.length === 0 && offline.size === 0)
     return [...lines, 'No other computers found yet', ...(network.open ? [] : [VPN_ADVICE])].join('\n');
   const states = {
     online: colors.green,
@@ -255,7 +256,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   const showsVersions = width >= 80;
   const rows = members.map((member) => [
     member.name,
-    unreachable.has(member.id) ? 'unreachable' : STATE_LABELS[member.state],
+    unreachable.has(member.id) ? 'unreachable' : offline.has(member.id) ? 'offline' : STATE_LABELS[member.state],
     ...(showsVersions ? [member.version ?? '-'] : []),
     member.address,
     member.roles.join(', ') || '-',
@@ -265,6 +266,11 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   for (const { id, name, tunnel } of unreachable.values()) {
     if (!members.some((member) => member.id === id))
       rows.push([name, 'unreachable', ...(showsVersions ? ['-'] : []), tunnel ?? '-', '-', '', shortId(id)]);
+  }
+  for (const { id, name, sinceMs } of offline.values()) {
+    if (unreachable.has(id) || members.some((member) => member.id === id)) continue;
+    const seen = sinceMs === null ? '' : `seen ${formatAge(Math.max(0, Date.now() - sinceMs))} ago`;
+    rows.push([name, 'offline', ...(showsVersions ? ['-'] : []), '-', '-', seen, shortId(id)]);
   }
   const columns: Column[] = [
     { name: 'COMPUTER', share: 4, paint: colors.bold },

@@ -13,7 +13,7 @@ import { machineRoutes } from './machines.ts';
 import { networkRoutes } from './network.ts';
 import { partyRoutes } from './party.ts';
 import { playbackRoutes } from './playback.ts';
-import { playlistRoutes } from './playlists.ts';
+import { placementRoutes, playlistRoutes } from './playlists.ts';
 import { playRoutes } from './plays.ts';
 import { queueRoutes } from './queues.ts';
 import { ratingRoutes } from './ratings.ts';
@@ -41,6 +41,7 @@ export const routes = {
   ...machineRoutes,
   ...networkRoutes,
   ...partyRoutes,
+  ...placementRoutes,
   ...playbackRoutes,
   ...playlistFileRoutes,
   ...playlistRoutes,

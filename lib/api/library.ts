@@ -111,7 +111,7 @@ const TracksQuerySchema = input({}, { ...page, limit: { ...page.limit, maximum: 
 
 const NamesQuerySchema = input({}, { q, ...page });
 
-const ArtistParamsSchema = input({ id: artistId });
+export const ArtistParamsSchema = input({ id: artistId });
 
 const GenreParamsSchema = input({ id: genreId });
 

@@ -97,6 +97,11 @@ export const partyRoutes = {
     body: input({ name: profile, key: string({ maxLength: 64 }) }),
     response: OkSchema,
   },
+  'GET /api/party/ended': {
+    summary: 'Tell a guest whether the party that they were admitted to has ended. It is false for everyone else.',
+    audience: 'anybody',
+    response: object({ hasEnded: flag }),
+  },
   'POST /api/party/guests': {
     summary: "Change a party guest's permissions, or remove the guest",
     audience: 'owner',

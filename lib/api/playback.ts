@@ -110,7 +110,13 @@ const QueuePageSchema = object(
     offset: { ...count, description: 'Index of the first of `entries`' },
     version: { ...text, description: 'Changes whenever `entries` would' },
   },
-  { entries: array(EntrySchema, { description: 'Omitted if the request named this version' }) },
+  {
+    entries: array(EntrySchema, { description: 'Omitted if the request named this version' }),
+    added: {
+      ...object({ before: count, after: count }),
+      description: 'How many of the entries outside this page were added by hand',
+    },
+  },
 );
 export type QueuePageJson = Infer<typeof QueuePageSchema>;
 
@@ -119,7 +125,7 @@ const QueueUpdateSchema = input(
   {
     songs: { ...songs, description: 'Replaces the queue. Leave it empty to let a radio or library shuffle choose.' },
     firstEntry,
-    keepAdded: { ...flag, description: 'With `songs`: keep the upcoming songs that were added by hand' },
+    keepAdded: { ...flag, description: 'With `songs` or `entry`: keep the upcoming songs that were added by hand' },
     source: {
       ...input(
         {

@@ -72,6 +72,7 @@ const view = {
   sort: { ...choice(PLAYLIST_SORTS), description: "Order of the items. Default: the playlist's own order." },
   descending: { ...flag, description: 'Whether to reverse `sort`' },
   q: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the title, artist or album' }),
+  inLibrary: { ...flag, description: 'True to leave out the songs that are not in the library' },
 };
 
 /** How many covers make up the picture of a playlist. */
@@ -118,7 +119,10 @@ const PlaylistPageSchema = extend(
       },
     ),
   },
-  { matching: { ...count, description: 'Number of items that match `q`; absent if none was given' } },
+  {
+    matching: { ...count, description: 'Number of items that match `q` and `inLibrary`; absent if neither was given' },
+    inLibrary: { ...count, description: 'Number of its songs that are in the library' },
+  },
 );
 export type PlaylistPageJson = Infer<typeof PlaylistPageSchema>;
 export type ItemJson = PlaylistPageJson['items'][number];
@@ -159,6 +163,47 @@ const DeletedPlaylistSchema = object({
   restorable: { ...flag, description: 'Whether the caller may restore it' },
 });
 export type DeletedPlaylistJson = Infer<typeof DeletedPlaylistSchema>;
+
+/** Stands for the playlists of all other people. */
+export const OTHERS_PLAYLISTS = 'others';
+
+const PlacementSchema = object({
+  playlist: text,
+  isPinned: flag,
+  isHidden: flag,
+  folder: { ...text, description: 'Empty for none' },
+  playedAtMs: { ...nullable(time), description: 'When the person last started it' },
+});
+export type PlacementJson = Infer<typeof PlacementSchema>;
+
+export const placementRoutes = {
+  'GET /api/playlists/placements': {
+    summary: 'List the playlists that you have pinned, hidden, put in a folder or played',
+    audience: 'listener',
+    query: input({ profile }),
+    response: array(PlacementSchema),
+  },
+  'POST /api/playlists/placements': {
+    summary: 'Pin or hide playlists in your library, or put them in a folder. Omitted fields are unchanged.',
+    audience: 'member',
+    body: input(
+      {
+        profile,
+        playlists: array(string({ pattern: `^([0-9a-f]{32}|${OTHERS_PLAYLISTS})$` }), {
+          minItems: 1,
+          maxItems: HTTP_SONGS_MAX,
+          description: `Hiding "${OTHERS_PLAYLISTS}" hides all playlists of other people that are not pinned or in a folder`,
+        }),
+      },
+      {
+        isPinned: flag,
+        isHidden: flag,
+        folder: string({ maxLength: 4 * PLAYLIST_NAME_CHARACTERS_MAX, description: 'Empty for none' }),
+      },
+    ),
+    response: WrittenSchema,
+  },
+} as const satisfies Routes;
 
 export const playlistRoutes = {
   'GET /api/playlists': {

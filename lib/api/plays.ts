@@ -3,8 +3,9 @@ import { HISTORY_ITEMS_MAX } from '../limits.ts';
 import { count, id, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import { AlbumSchema, ArtistSchema } from './library.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, integer, nullable, object } from './schema.ts';
+import { array, flag, type Infer, input, integer, nullable, object, oneOf } from './schema.ts';
 import { song, SongSchema } from './songs.ts';
+import { MixSummarySchema } from './recommendations.ts';
 
 const HistorySchema = object({
   counts: { ...flag, description: "Whether this profile's listening history may be used for recommendations" },
@@ -44,11 +45,27 @@ const PlaysSchema = object({
 
 const limit = integer({ minimum: 1, maximum: HISTORY_ITEMS_MAX, description: 'Length of each list. Default: 20.' });
 
-const RecentSchema = object({
-  firstPlayedAtMs: { ...nullable(time), description: 'Time of the earliest play; null if there is none' },
-  songs: array(object({ song: SongSchema, playedAtMs: time }), { description: 'Each song once, with its latest play' }),
-  albums: array(AlbumSchema),
-});
+const RecentSourceSchema = object(
+  {
+    kind: oneOf(['playlist', 'album', 'artist', 'mix', 'liked']),
+    href: { ...text, description: 'Its page in the web app' },
+    name: text,
+    cover: nullable(id),
+  },
+  { album: AlbumSchema, mix: MixSummarySchema },
+);
+export type RecentSourceJson = Infer<typeof RecentSourceSchema>;
+
+const RecentSchema = object(
+  {
+    firstPlayedAtMs: { ...nullable(time), description: 'Time of the earliest play; null if there is none' },
+    songs: array(object({ song: SongSchema, playedAtMs: time }), {
+      description: 'Each song once, with its latest play',
+    }),
+    albums: array(AlbumSchema),
+  },
+  { sources: array(RecentSourceSchema, { description: 'What the person has started, the latest first' }) },
+);
 export type RecentJson = Infer<typeof RecentSchema>;
 
 const TopSchema = object({

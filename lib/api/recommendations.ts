@@ -4,6 +4,7 @@ import { count, id, profile, songId, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, type Infer, input, integer, nullable, number, object, oneOf, string } from './schema.ts';
 import { SongParamsSchema, SongSchema } from './songs.ts';
+import { ArtistParamsSchema } from './library.ts';
 
 const time = { ...count, description: 'Milliseconds since the Unix epoch' };
 const limit = integer({ minimum: 1, maximum: SUGGESTIONS_MAX });
@@ -71,15 +72,17 @@ const mix = {
   covers: array(id),
 };
 
+export const MixSummarySchema = object(mix);
+
 const MixesSchema = object({
   day: { ...text, description: 'Date of the mixes, such as 2026-12-24. Mixes change daily.' },
-  mixes: array(object(mix)),
+  mixes: array(MixSummarySchema),
 });
 export type MixesJson = Infer<typeof MixesSchema>;
 
 const MixSchema = object({
   day: text,
-  mix: object(mix),
+  mix: MixSummarySchema,
   suggestions: SuggestionsSchema,
   described: { ...count, description: 'Songs in the library whose audio has been analysed' },
 });
@@ -113,6 +116,13 @@ export const recommendationRoutes = {
     params: SongParamsSchema,
     query: input({ to: { ...songId, description: 'Song at the end of the path' } }, listOptions),
     response: SuggestionsSchema,
+  },
+  'GET /api/artists/:id/top': {
+    summary: "List an artist's most played songs, without private listening",
+    audience: 'listener',
+    params: ArtistParamsSchema,
+    query: input({}, listOptions),
+    response: array(SongSchema),
   },
   'POST /api/radio': {
     summary: 'Get the next songs for a radio. For endless playback, call again with the songs played so far.',

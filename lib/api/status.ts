@@ -277,6 +277,19 @@ const StatusSchema = object(
     ),
   },
   {
+    offline: array(
+      object({
+        id,
+        name: text,
+        sinceMs: {
+          ...nullable(count),
+          description: 'When it went offline, in milliseconds since the Unix epoch; null if unknown',
+        },
+      }),
+      {
+        description: 'Computers of this network that are offline. Unlike `members`, this list survives a restart.',
+      },
+    ),
     unreachable: array(UnreachableSchema, {
       description: 'Computers that others are connected to while this one is not. They may be missing from `members`.',
     }),

@@ -43,6 +43,26 @@ export function started<Entry extends Listed>(before: EntryList<Entry>, next: En
   return inserted(next, added, { place: 'next' });
 }
 
+export const countAdded = (entries: readonly Listed[]): number => entries.filter(({ isAdded }) => isAdded).length;
+
+/** The songs that were added by hand, and play before the list continues. */
+export function nextInQueue<Entry extends Listed>({ entries, index }: EntryList<Entry>): readonly Entry[] {
+  const end = entries.findIndex(({ isAdded }, i) => i > index && !isAdded);
+  return entries.slice(index + 1, end < 0 ? undefined : end);
+}
+
+/** Jumps to another entry. The songs that were added by hand follow it, unless the jump skips ahead among them. */
+export function jumpedWithAdded<Entry extends Listed>(
+  { entries, index }: EntryList<Entry>,
+  to: number,
+): EntryList<Entry> {
+  const from = entries[to]?.isAdded ? to : Math.min(index, to);
+  const waiting = entries.filter(
+    ({ isAdded }, i) => isAdded && i > from && (i > index || (i === index && i === to + 1)),
+  );
+  return inserted(removed({ entries, index: to }, new Set(waiting.map(({ id }) => id))), waiting, { place: 'next' });
+}
+
 /** Entries that are already in the queue are skipped, so a request can safely be repeated.
  *  @param where.after takes precedence over `place`, as long as that entry is in the queue */
 export function inserted<Entry extends Listed>(

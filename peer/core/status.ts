@@ -67,6 +67,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
         distant,
         apart: apart ?? null,
       })),
+    offline: session.members.offline().filter(({ id }) => !catalog.leaves(id)),
     unreachable: session.reachability.unreachable,
     ...coordinationShown(roles, neighbours.names.gatewayNameHeard ?? null),
     catalog: {

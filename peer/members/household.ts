@@ -44,11 +44,14 @@ export class Household {
     return (this.#members?.has(peer) === true || origins().has(peer)) && !isForgotten(peer);
   }
 
+  get remembered(): readonly PeerId[] {
+    return [...(this.#members ?? [])].filter((peer) => !this.#options.isForgotten(peer));
+  }
+
   /** The computers that have not been seen with a feature, including offline ones. */
   lacking(feature: Feature, online: Iterable<PeerId>): readonly PeerId[] {
-    const { known, isForgotten } = this.#options;
-    const remembered = [...(this.#members ?? [])].filter((peer) => !isForgotten(peer));
-    return [...new Set([...online, ...remembered])].filter(
+    const { known } = this.#options;
+    return [...new Set([...online, ...this.remembered])].filter(
       (peer) => !supports({ programVersion: known.versionOf(peer) }, feature),
     );
   }

@@ -5,7 +5,7 @@ import type { NetworkId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import { type Feature, supports } from '../../lib/protocol/features.ts';
 import type { Shutdown } from '../../lib/shutdown.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import type { OtherNetworks } from '../replication/other-networks.ts';
 import type { Replica } from '../replication/replica.ts';
 import { DistantLinks } from '../transport/distant-links.ts';
@@ -117,6 +117,17 @@ export class Members extends EventEmitter<MembersEvents> {
     }));
   }
 
+  /** The computers of the network that are switched off or out of reach, also from before this one started. */
+  offline(): { readonly id: PeerId; readonly name: string; readonly sinceMs: WallClock | null }[] {
+    const { neighbours, household, known } = this.#options;
+    const heard = new Set(
+      neighbours.members.flatMap(({ peer, state }) => (state === 'dead' || state === 'left' ? [] : peer)),
+    );
+    return household.remembered
+      .filter((id) => !heard.has(id))
+      .map((id) => ({ id, name: this.nameOf(id), sinceMs: known.offlineSince(id) ?? null }));
+  }
+
   /** Whether a computer has ever been part of the network. */
   knows(peer: PeerId): boolean {
     const { neighbours, replica, household } = this.#options;
@@ -154,7 +165,9 @@ export class Members extends EventEmitter<MembersEvents> {
   #stateChanged(change: MemberChange): void {
     const { peer, to } = change;
     const isGone = to === 'dead' || to === 'left';
-    if (isGone) this.#options.otherNetworks.gone(peer);
+    const { otherNetworks, household, known, clock } = this.#options;
+    if (isGone) otherNetworks.gone(peer);
+    known.setOfflineSince(peer, isGone && household.has(peer) ? Math.round(clock.wall()) : undefined);
     this.emit('state', change);
     this.emit('links');
     if (to === 'alive') this.emit('online', peer);

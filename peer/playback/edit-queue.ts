@@ -124,6 +124,10 @@ export function editedContents(
     source = { ...source, isShuffled: shuffle };
   }
   if (radio && source.radio) source = { ...source, radio: withFeedback(source.radio, radio) };
-  if (!songs) list = jumped(list, update);
+  if (!songs) {
+    const { entries, index } = jumped(list, update);
+    const takesAdded = update.keepAdded && index !== list.index;
+    list = takesAdded ? edits.jumpedWithAdded({ entries, index: list.index }, index) : { entries, index };
+  }
   return { entries: list.entries, index: list.index, source };
 }

@@ -7,6 +7,7 @@ import { visibleReason } from '../recommendations/words.ts';
 import { NO_SOURCE, type QueueEntry, type Source } from '../user-data/queues/queue.ts';
 import type { Viewer } from '../user-data/viewer.ts';
 import type { HouseQueue } from './remote.ts';
+import { countAdded } from '../../lib/music/queue-edits.ts';
 
 interface Songs {
   readonly songs: Pick<SongLookup, 'getMany'>;
@@ -44,7 +45,8 @@ export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]
 /** Leaves out the name of a playlist that the viewer may not see. */
 function sourceJson(source: Source, viewer: Viewer): QueueSourceJson {
   const playlist = /^\/(?:playlists\/|radio\/pl-)([0-9a-f]{32})/.exec(source.href)?.[1];
-  const { name, href } = playlist === undefined || viewer.seesEvent({ playlist }) ? source : NO_SOURCE;
+  const { name, href } =
+    playlist === undefined || viewer.seesEvent({ kind: 'playlist', playlist }) ? source : NO_SOURCE;
   const { isShuffled, library, radio } = source;
   const radioJson = radio ? { from: radio.from, far: radio.far, skipped: radio.skipped } : null;
   return { name, href, isShuffled, isLibrary: library !== undefined, radio: radioJson };
@@ -78,6 +80,7 @@ export async function queuePageJson(library: Songs, house: HouseQueue, options: 
     next,
     source: sourceJson(source, viewer),
     offset,
+    added: { before: countAdded(entries.slice(0, offset)), after: countAdded(entries.slice(offset + limit)) },
     version,
     ...(version !== options.version && { entries: await toJson(page) }),
   };

@@ -106,11 +106,22 @@ export class Remote {
     const [library, lengthOf] = await Promise.all([this.#options.library(), this.#lengths()]);
     const first = await this.#firstSongs(owner, update);
     const acknowledgement = await this.#options.people((people) =>
-      people.queues.change((lamport) => {
-        const resumeAt = (song: SongId): Millis => resumePosition(owner.who.profile, song, { people, library });
-        const moment = { lamport, now: this.#options.now(), lengthOf, nameOf: people.profiles.nameOf, resumeAt, first };
-        return changesFor(update, owner, queuesOf(people), moment).map((change) => withBegun(change, people.queues));
-      }),
+      people.queues.change(
+        (lamport) => {
+          const resumeAt = (song: SongId): Millis => resumePosition(owner.who.profile, song, { people, library });
+          const moment = {
+            lamport,
+            now: this.#options.now(),
+            lengthOf,
+            nameOf: people.profiles.nameOf,
+            resumeAt,
+            first,
+          };
+          return changesFor(update, owner, queuesOf(people), moment).map((change) => withBegun(change, people.queues));
+        },
+        update.songs &&
+          update.source && { href: update.source.href, clearedAt: people.plays.historyOf(owner.who.profile).clearedAt },
+      ),
     );
     if (isAtParty) await this.#takeTurn();
     return acknowledgement;

@@ -13,7 +13,7 @@ import { type Evidence, Cooccurrence } from './cooccurrence.ts';
 /** Plays of one person that the main thread sorts itself, in about 2 ms. */
 const RECENT_PLAYS_MAX = 2_000;
 /** Frequent kinds of registers that change neither likes nor playlists. */
-const FREQUENT_REGISTERS: readonly string[] = ['play', 'skip', 'bookmark'];
+const FREQUENT_REGISTERS: readonly string[] = ['play', 'skip', 'bookmark', 'placement'];
 
 function mayChangeModel({ key }: Operation): boolean {
   const kind = declarationOf(kindOf(key));

@@ -7,6 +7,7 @@ import { isId, type PeerId } from '../../lib/ids.ts';
 import { NAME_CHARACTERS_MAX, PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
 import type { PageTuple } from './http-addresses.ts';
+import type { WallClock } from '../../lib/time.ts';
 
 /** A machine that was here before, and the address it had. */
 export interface KnownMachine {
@@ -31,6 +32,8 @@ export class Known {
   readonly #stored: Section;
   readonly #locations: Section;
   readonly #versionRows: Section;
+  readonly #offlineRows: Section;
+  readonly #offline = new Map<PeerId, WallClock>();
   readonly #versions = new Map<PeerId, string>();
   readonly #distant = new Set<PeerId>();
 
@@ -41,6 +44,7 @@ export class Known {
     this.#members = section(database, 'members');
     this.#locations = section(database, 'distant');
     this.#versionRows = section(database, 'versions');
+    this.#offlineRows = section(database, 'offline');
     this.#stored = stored;
     this.#names = names;
   }
@@ -54,6 +58,8 @@ export class Known {
       known.#distant.add(peer as PeerId);
     for await (const [peer, version] of known.#versionRows.iterator({ limit: PEERS_REMEMBERED_MAX }))
       known.#versions.set(peer as PeerId, Buffer.from(version).toString());
+    for await (const [peer, time] of known.#offlineRows.iterator({ limit: PEERS_REMEMBERED_MAX }))
+      known.#offline.set(peer as PeerId, Number(Buffer.from(time).toString()));
     return known;
   }
 
@@ -74,6 +80,7 @@ export class Known {
     this.#names.delete(oldest);
     this.located(oldest, false);
     this.setVersion(oldest, undefined);
+    this.setOfflineSince(oldest, undefined);
     written(this.#database, () => this.#stored.del(oldest)).catch(() => undefined);
   }
 
@@ -88,6 +95,20 @@ export class Known {
     else this.#versions.set(peer, version);
     const save = (): Promise<void> =>
       version === undefined ? this.#versionRows.del(peer) : this.#versionRows.put(peer, Buffer.from(version));
+    written(this.#database, save).catch(() => undefined);
+  }
+
+  /** When a peer went offline; undefined if this computer wasn't running to see that. */
+  offlineSince(peer: PeerId): WallClock | undefined {
+    return this.#offline.get(peer);
+  }
+
+  setOfflineSince(peer: PeerId, time: WallClock | undefined): void {
+    if (time === this.#offline.get(peer)) return;
+    if (time === undefined) this.#offline.delete(peer);
+    else this.#offline.set(peer, time);
+    const save = (): Promise<void> =>
+      time === undefined ? this.#offlineRows.del(peer) : this.#offlineRows.put(peer, Buffer.from(String(time)));
     written(this.#database, save).catch(() => undefined);
   }
 

@@ -4,6 +4,7 @@ import { kindOf } from '../../lib/protocol/kinds.ts';
 import { USER_DATA_KINDS } from '../../lib/user-data-kinds.ts';
 import { REGISTERS } from './kinds.ts';
 import { parseProfilePart } from './base/profile.ts';
+import { startedPathOf } from './queues/started.ts';
 
 /** Lists each change once, however many registers it took. */
 export class Changes {
@@ -16,6 +17,9 @@ export class Changes {
 
   /** Adds the change of a register. Queues, devices and parties have an event of their own, and are left out. */
   addKey(key: string): void {
+    // Starting a playlist moves it to the top of the person's library.
+    if (startedPathOf(key)?.startsWith('/playlists/'))
+      return this.add({ kind: 'placements', profile: parseProfilePart(key.split('/')[1]) });
     // A bulk edit has thousands of keys in a row that begin alike.
     if (this.#lastPrefix !== undefined && key.startsWith(this.#lastPrefix)) return;
     const [first, second = ''] = key.split('/', 2);

@@ -15,6 +15,7 @@ import { lateLikes } from './late-likes.ts';
 import { hiddenBackup, ratingBackup, starBackup } from './mark-backup.ts';
 import { party } from './party.ts';
 import { plays } from './play.ts';
+import { placementBackup, placements } from './playlists/placements.ts';
 import { playlistBackup } from './playlists/playlist-backup.ts';
 import { playlists } from './playlists/playlist.ts';
 import { privacy } from './privacy.ts';
@@ -28,6 +29,7 @@ export const KINDS = {
   profiles,
   privacy,
   playlists,
+  placements,
   stars,
   lateLikes,
   ratings,
@@ -55,6 +57,7 @@ export const BACKUPS = {
   profiles: profileBackup,
   privacy: profileBackup,
   playlists: playlistBackup,
+  placements: placementBackup,
   stars: starBackup,
   ratings: ratingBackup,
   hidden: hiddenBackup,

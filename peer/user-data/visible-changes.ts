@@ -53,7 +53,11 @@ function mayHaveOtherSongs({ rules, profile: owner }: Playlist, changes: readonl
   return changes.some(({ kind, profile = owner }) => {
     if (kind === 'playlists') return playlists.length > 0;
     return (
-      usesListening && kind !== 'bookmarks' && profile === owner && LISTENING_TOPICS.some((topic) => topic === kind)
+      usesListening &&
+      kind !== 'bookmarks' &&
+      kind !== 'placements' &&
+      profile === owner &&
+      LISTENING_TOPICS.some((topic) => topic === kind)
     );
   });
 }

@@ -91,9 +91,10 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       if (kinds.has('queues') && !people.queues.isEmpty)
         queueSupport.announce().catch(trouble('cannot announce support for long queues'));
       if ([...kinds].some(isPlaybackState) || kinds.has('privacy') || kinds.has('profiles')) emit('playing');
-      if ([...kinds].every(isPlaybackState)) return;
-      // Bookmarks change every minute, and no list depends on them.
-      if ([...kinds].every((kind) => kind === 'bookmarks' || isPlaybackState(kind))) return emit('userData', changes);
+      if ([...kinds].every(isPlaybackState) && !changes?.length) return;
+      // Bookmarks and placements change often, and no list of songs depends on them.
+      if ([...kinds].every((kind) => kind === 'bookmarks' || kind === 'placements' || isPlaybackState(kind)))
+        return emit('userData', changes);
       smartLists.changed();
       songList.userDataChanged();
       if (kinds.has('stars') || kinds.has('hidden')) regrouping.userDataChanged();

@@ -83,10 +83,14 @@ export class Access {
     throw new PeerError('FORBIDDEN', 'changes made with a login cookie require an Origin header');
   }
 
+  /** The login that a request carries, which may be invalid. */
+  loginOf(request: FastifyRequest): string | undefined {
+    return this.#bearer(request) ?? (this.#origins.isElsewhere(request) ? undefined : this.#persons.loginIn(request));
+  }
+
   /** A browser with both logins is the person, so it sees only what the account may see. */
   async visitorOf(request: FastifyRequest): Promise<Visitor> {
-    const cookie = this.#origins.isElsewhere(request) ? undefined : this.#persons.loginIn(request);
-    const login = this.#bearer(request) ?? cookie;
+    const login = this.loginOf(request);
     const account = await this.#persons.accountOf(login);
     if (account && login) return { kind: 'person', account, login };
     if (await this.managesComputer(request)) return { kind: 'machine' };

@@ -14,6 +14,7 @@ import { logHandlers } from './log.ts';
 import { machineHandlers } from './machines.ts';
 import { networkHandlers } from './network.ts';
 import { partyHandlers } from './party.ts';
+import { placementHandlers } from './placements.ts';
 import { playbackHandlers } from './playback.ts';
 import { playlistFileHandlers } from './playlist-files.ts';
 import { playlistHandlers } from './playlists.ts';
@@ -45,6 +46,7 @@ export const handlers: Handlers<Api> = {
   ...machineHandlers,
   ...networkHandlers,
   ...partyHandlers,
+  ...placementHandlers,
   ...playbackHandlers,
   ...playlistFileHandlers,
   ...playlistHandlers,

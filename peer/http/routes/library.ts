@@ -3,12 +3,37 @@ import type { libraryRoutes } from '../../../lib/api/library.ts';
 import type { Page } from '../../library/browse.ts';
 import type { Handlers } from '../route.ts';
 import { found } from '../shared.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import type { Core } from '../../core/core.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
+import { songsHiddenBy } from './hidden.ts';
 
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;
 
 const pageOf = ({ limit = LIMIT_DEFAULT, offset = 0 }: Partial<Page>): Page => ({ limit, offset });
 const wordsOf = ({ q = '' }: { readonly q?: string }): string => q.trim();
+
+interface Ranked {
+  readonly song: SongJson;
+  readonly times: number;
+}
+
+/** An artist's songs, most played first. Lists each recording once, without the listener's hidden songs. */
+export async function rankedSongs(core: Core, artist: string, listener: Profile | undefined): Promise<Ranked[]> {
+  const { library, catalog } = await core.session();
+  const { songs = [] } = (await library.songsOfArtist(artist, { offset: 0, limit: Infinity })) ?? {};
+  const histories = await core.people(({ plays }) => [...plays.shared().values()]);
+  const hidden = listener && (await songsHiddenBy(core, listener));
+  const ranked = new Map<SongId, Ranked>();
+  for (const song of songs) {
+    const id = catalog.recordings.idOf(song.id as SongId);
+    if (ranked.has(id) || hidden?.has(song.id)) continue;
+    ranked.set(id, { song, times: histories.reduce((sum, times) => sum + (times.get(id)?.length ?? 0), 0) });
+  }
+  return [...ranked.values()].sort((a, b) => b.times - a.times);
+}
 
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/albums': async ({ query, core }) => {

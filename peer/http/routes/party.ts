@@ -56,6 +56,13 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     return { ok: true };
   },
 
+  'GET /api/party/ended': async ({ core, access, request }) => {
+    const pass = core.logins.readPass(access.loginOf(request) ?? '');
+    if (pass === undefined) return { hasEnded: false };
+    const { queue, link } = await core.party.now();
+    return { hasEnded: queue === undefined || link?.party !== pass.party };
+  },
+
   'POST /api/party/guests': ({ body: { name, ...change }, core }) => written(core.party.changeGuest(name, change)),
 
   'POST /api/party/remove': ({ body, core }) => written(core.party.takeOut(body.songs)),

@@ -8,6 +8,10 @@ import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, withSongs, written } from '../shared.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { recentSources } from '../../playback/recent-sources.ts';
+import type { Playlist } from '../../user-data/playlists/playlist.ts';
+import { coverOf } from './playlists.ts';
+import { visibleMixes } from './recommendations.ts';
 
 const HISTORY_LIMIT_DEFAULT = 20;
 
@@ -59,9 +63,17 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     const who = await readableProfile(call, profile);
     const { catalog, members } = await call.core.session();
     const library = await catalog.library();
-    return songData(call.core, ({ plays }) =>
-      recentlyPlayed(plays.timesByStoredId(who), { library, isOnline: members.isOnline, limit }),
-    );
+    const lookup = {
+      library,
+      viewer: await viewerOf(call),
+      coverOf: (playlist: Playlist) => coverOf(call.core, playlist),
+      mixes: async () => (await visibleMixes(call, who)).mixes,
+    };
+    const people = await songData(call.core, (all) => all);
+    return {
+      ...recentlyPlayed(people.plays.timesByStoredId(who), { library, isOnline: members.isOnline, limit }),
+      sources: await recentSources(who, limit, { ...lookup, people }),
+    };
   },
 
   'GET /api/history/top': async (call) => {

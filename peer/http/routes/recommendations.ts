@@ -1,5 +1,5 @@
 // Routes for suggestions: similar songs, radio, mixes and charts.
-import type { MixJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
+import type { MixesJson, MixJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
@@ -7,6 +7,8 @@ import { visibleReason, reasonText } from '../../recommendations/words.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
+import { rankedSongs } from './library.ts';
 
 const LIMIT_DEFAULT = 20;
 const FAR_DEFAULT = 35;
@@ -38,6 +40,12 @@ async function screened(caller: Caller, suggestions: readonly SuggestionJson[]):
 const seesMix = (viewer: Viewer, { kind, name }: MixJson['mix']): boolean =>
   kind !== 'together' || viewer.seesListeningOf(name);
 
+export async function visibleMixes(caller: Caller, profile: Profile): Promise<MixesJson> {
+  const { day, mixes } = await (await caller.core.session()).suggestions.mixes(profile);
+  const viewer = await viewerOf(caller);
+  return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)) };
+}
+
 export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
   'GET /api/songs/:id/similar': async (call) => {
     const { suggestions } = await call.core.session();
@@ -67,12 +75,13 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
     return screened(call, songs);
   },
 
-  'GET /api/mixes': async (call) => {
-    const { suggestions } = await call.core.session();
-    const { day, mixes } = await suggestions.mixes(await readableProfile(call, call.query.profile));
-    const viewer = await viewerOf(call);
-    return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)) };
+  'GET /api/artists/:id/top': async (call) => {
+    const { limit, profile } = await queryOf(call, call.query);
+    const ranked = await rankedSongs(call.core, call.params.id, profile);
+    return ranked.flatMap(({ song, times }) => (times > 0 ? song : [])).slice(0, limit);
   },
+
+  'GET /api/mixes': async (call) => visibleMixes(call, await readableProfile(call, call.query.profile)),
 
   'GET /api/mixes/:id': async (call) => {
     const { params, query, core } = call;

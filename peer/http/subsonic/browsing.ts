@@ -2,10 +2,8 @@
 import type { ArtistJson, ArtistPageJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { SongId } from '../../../lib/ids.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
-import { songsHiddenBy } from '../routes/hidden.ts';
 import { artistIndex, hasAlbums, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
@@ -13,6 +11,7 @@ import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
 import { FOLDER } from './system.ts';
 import { Written } from './format/written.ts';
+import { rankedSongs } from '../routes/library.ts';
 
 /** Articles that the order of names leaves out. */
 const IGNORED_ARTICLES = 'The El La Los Las Le Les';
@@ -97,20 +96,7 @@ async function topSongs(call: Call): Promise<readonly SongJson[]> {
   const { peer, parameters, who } = call;
   const count = parameters.maybeWhole('count') ?? TOP_SONGS;
   const id = parameters.maybeText('id') ?? artistIdNamed(parameters.maybeText('artist') ?? '');
-  const { library } = await peer.session();
-  const songs = await library.songsOfArtist(id, ALL);
-  const histories = await peer.people(({ plays }) => [...plays.shared().values()]);
-  const { recordings } = (await peer.session()).catalog;
-  const recordingOf = (song: SongJson): SongId => recordings.idOf(song.id as SongId);
-  const timesOf = (song: SongJson): number =>
-    histories.reduce((sum, times) => sum + (times.get(recordingOf(song))?.length ?? 0), 0);
-  const distinct = new Map<SongId, SongJson>();
-  for (const song of songs?.songs ?? []) if (!distinct.has(recordingOf(song))) distinct.set(recordingOf(song), song);
-  const hidden = await songsHiddenBy(peer, who.profile);
-  return [...distinct.values()]
-    .filter((song) => !hidden.has(song.id))
-    .sort((a, b) => timesOf(b) - timesOf(a))
-    .slice(0, count);
+  return (await rankedSongs(peer, id, who.profile)).slice(0, count).map(({ song }) => song);
 }
 
 export const browsing: Endpoints = {

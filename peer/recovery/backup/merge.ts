@@ -38,6 +38,7 @@ export class Merge {
     this.#target = target;
     const context: MergeContext<People> = {
       ...target,
+      playlistIds: new Map(),
       count: (name, amount = 1) => {
         this.added[name] += amount;
         this.#current.isCounted = true;

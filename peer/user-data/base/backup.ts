@@ -1,7 +1,7 @@
 // The contract between a kind of user data and backups. docs/reference/backup-format.md describes the records for
 // other programs.
 import { checker } from '../../../lib/check.ts';
-import { isHalfId, isId, type SongId } from '../../../lib/ids.ts';
+import { isHalfId, isId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { SkipReason } from '../../../lib/reports/restore-skips.ts';
@@ -72,6 +72,8 @@ export interface MergeTarget<People> {
 }
 
 export interface MergeContext<People> extends MergeTarget<People> {
+  /** The ids that the backup's playlists have in this library, once they are merged. */
+  readonly playlistIds: Map<string, PlaylistId>;
   /** Finds songs by their tags. Each call may go through the whole library. */
   readonly match: (songs: readonly SongTags[]) => Promise<readonly (SongId | undefined)[]>;
   /** Adds to a number that the restore reports. Default: 1. */

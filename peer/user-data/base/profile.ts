@@ -5,7 +5,7 @@ import { decode, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
-import { comparable, typedName } from '../../../lib/typed-names.ts';
+import { comparable, PARTY_PROFILE, typedName } from '../../../lib/typed-names.ts';
 
 export type Profile = string & { readonly __brand: 'Profile' };
 
@@ -27,7 +27,7 @@ export function profileNamed(text: string): NamedProfile {
 }
 
 /** Nobody's profile, under which the queue of the party lies. */
-export const PARTY: NamedProfile = profileNamed('the party');
+export const PARTY: NamedProfile = profileNamed(PARTY_PROFILE);
 
 /** @throws PeerError BAD_OPERATION */
 export function checkProfile(value: unknown): Profile {

@@ -187,6 +187,7 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord)
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
     const merged = mergePlaylist({ ...record, visibility: strictest(record.visibility, ofNamesake(record)) }, context);
+    context.playlistIds.set(saved.id, merged.id);
     const visibility = strictest(record.visibility, merged.visibility);
     if (visibility !== merged.visibility) {
       // This is written first, so that no computer shows the returning songs to others.

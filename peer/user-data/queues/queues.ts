@@ -2,24 +2,27 @@
 //
 // `session/<profile>/<device>` and the keys below it: see session-record.ts and list-records.ts
 // `session/<profile>/autoplay` -> true; deleted when autoplay is off
+// `session/<profile>/started/…`: see started.ts
 import { encode } from '../../../lib/codec.ts';
 import { type DeviceId, isId, shortId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
-import { newest, setWithin } from '../base/merge.ts';
+import { newest, setWithin, type Stamped } from '../base/merge.ts';
 import { type NamedProfile, parseProfilePart, PARTY, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import { NO_SOURCE, type OwnedQueue, type Queue, type QueueChange, type QueueOwner } from './queue.ts';
 import { decodeSession } from './session-record.ts';
 import { SESSION_PART, StoredQueue } from './stored-queue.ts';
+import { decodeStart, type Start, startChanges, startedPathOf } from './started.ts';
 
 const AUTOPLAY = 'autoplay';
 
 interface Queues {
   readonly stored: Map<Profile, Map<DeviceId, StoredQueue>>;
   readonly autoplay: Set<Profile>;
+  readonly started: Map<Profile, Map<string, Stamped<Start>>>;
 }
 
 /** A whole queue, as a music app saves it. */
@@ -30,7 +33,9 @@ export const queueKey = ({ profile, device }: QueueOwner, part = SESSION_PART): 
 
 interface KeyParts {
   readonly profile: Profile;
-  /** Undefined for the autoplay setting. */
+  /** Set for a page that the person has started. */
+  readonly path?: string;
+  /** Set for a queue. */
   readonly device?: DeviceId;
   readonly part?: string;
 }
@@ -40,6 +45,8 @@ function parseKey(key: string): KeyParts | undefined {
   const profile = parseProfilePart(name);
   if (profile === undefined) return undefined;
   if (device === AUTOPLAY && more.length === 0) return { profile };
+  const path = startedPathOf(key);
+  if (path) return { profile, path };
   if (!isId(device)) return undefined;
   return { profile, device: device as DeviceId, ...(more.length > 0 && { part: more.join('/') }) };
 }
@@ -89,6 +96,11 @@ class QueuesOfPeople {
     return stored?.isWindowOutdated(this.#writer.recordings) === true && this.#writer.hasOlderPeers();
   }
 
+  /** By the paths of their pages, including those that a cleared history hides. */
+  starts(profile: Profile): ReadonlyMap<string, Stamped<Start>> {
+    return this.#data().started.get(profile) ?? new Map();
+  }
+
   hasAutoplay(profile: Profile): boolean {
     return this.#data().autoplay.has(profile);
   }
@@ -111,21 +123,30 @@ class QueuesOfPeople {
     });
   }
 
-  /** Changes several queues in one step. @param decide sees the queues as they are at that moment */
-  change(decide: (now: Lamport) => readonly QueueChange[]): Promise<Acknowledgement> {
+  /** Changes several queues in one step. @param decide sees the queues as they are at that moment
+   *  @param start the page that the first of them was started from */
+  change(
+    decide: (now: Lamport) => readonly QueueChange[],
+    start?: Pick<Start, 'clearedAt'> & { readonly href: string },
+  ): Promise<Acknowledgement> {
     const writer = this.#writer;
     return writer.inTurn('queues', async () => {
       const needsWindow = await writer.hasOlderPeers();
       const recordings = await writer.settledRecordings();
       const context = { self: writer.self, stamp: writer.lamport() + 1, at: writer.wall(), recordings };
-      const changes = decide(writer.lamport()).flatMap((change) => {
+      const changes = decide(writer.lamport()).flatMap((change, i) => {
         const { who, device } = change;
         const stored = this.#data().stored.get(who.profile)?.get(device) ?? new StoredQueue();
         // Votes decide the order of a party, so its queue only holds the few songs that have played.
         const sessionSongs = who.profile === PARTY.profile ? 'whole' : needsWindow ? 'window' : 'current';
         const values = [...stored.write(change, { ...context, sessionSongs })];
         const owner = { profile: who.profile, device };
-        return [...writer.introduce(who), ...values.map(([part, value]) => ({ key: queueKey(owner, part), value }))];
+        const started = start && i === 0 ? startChanges(who.profile, start.href, { ...start, atMs: context.at }) : [];
+        return [
+          ...writer.introduce(who),
+          ...started,
+          ...values.map(([part, value]) => ({ key: queueKey(owner, part), value })),
+        ];
       });
       return writer.write(changes);
     });
@@ -136,7 +157,8 @@ export const queues = defineKind({
   registers: {
     session: defineRegister<Queues, KeyParts>({
       parts: parseKey,
-      put: ({ stored, autoplay }, { profile, device, part = SESSION_PART }, winners) => {
+      put: ({ stored, autoplay, started }, { profile, path, device, part = SESSION_PART }, winners) => {
+        if (path) return setWithin(started, profile, path, newest(winners, decodeStart));
         if (device === undefined) {
           if (newest(winners, () => true)) autoplay.add(profile);
           else autoplay.delete(profile);
@@ -168,6 +190,6 @@ export const queues = defineKind({
       },
     }),
   },
-  empty: (): Queues => ({ stored: new Map(), autoplay: new Set() }),
+  empty: (): Queues => ({ stored: new Map(), autoplay: new Set(), started: new Map() }),
   actions: (writer, data) => new QueuesOfPeople(writer, data),
 });

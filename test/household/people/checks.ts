@@ -19,7 +19,11 @@ async function listeningOf(visitor: Visitor, names: readonly [string, ...string[
   const query = { profile: names[0] };
   const liked = await unlessRefused(visitor.api('GET /api/stars', { query }), 'FORBIDDEN');
   const played = await unlessRefused(visitor.api('GET /api/plays', { query }), 'FORBIDDEN');
+  const recent = await unlessRefused(visitor.api('GET /api/history/recent', { query }), 'FORBIDDEN');
+  const placed = await unlessRefused(visitor.api('GET /api/playlists/placements', { query }), 'FORBIDDEN');
   return [
+    ...(recent?.sources ?? []).map(({ name }) => sighting('playlist', name)),
+    ...(placed ?? []).flatMap(({ folder }) => (folder ? sighting('playlist', folder) : [])),
     ...(liked?.stars ?? []).map(({ song }) => sighting('like', song?.title, names)),
     ...(played?.plays ?? []).flatMap(({ song, plays }) =>
       Array.from({ length: plays }, () => sighting('play', song?.title, names)),

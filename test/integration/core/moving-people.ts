@@ -127,7 +127,8 @@ async function family(t: Test): Promise<Computer> {
   const one = await household(t, 'Mum', 'Ben');
   const list = await one.create('Mum', 'secret', { ...PRIVATE, comment: 'secret', songs: [song('secret')] });
   const deleted = await one.create('Mum', 'old secret', { ...PRIVATE, songs: [song('secret')] });
-  await one.as('Mum', async ({ playlists }, who) => {
+  await one.as('Mum', async ({ playlists, placements }, who) => {
+    await placements.change(who, [{ playlist: list, folder: 'secret' }], playlists);
     for (const picture of ['secret 1', 'secret 2']) await playlists.changeCover(list, Buffer.from(picture));
     await playlists.delete(deleted, who);
   });
@@ -494,4 +495,19 @@ t.test('merging open networks lists equal names, and neither side overrides the 
       [1, true],
     ],
   );
+});
+
+t.test("a person's folders move with her playlists, and not to her namesake", async (t) => {
+  const { ours, diary, code } = await twoAnnas(t);
+  await ours.as('Anna', ({ placements, playlists }, who) =>
+    placements.change(who, [{ playlist: diary, folder: 'Mine' }], playlists),
+  );
+  await ours.run(['join', code, '--bring']);
+  const filed = (name: string) =>
+    ours.as(name, ({ placements, playlists }, { profile }) =>
+      [...placements.of(profile, playlists)].map(
+        ([id, { folder }]) => `${folder}/${playlists.find(id as PlaylistId)?.name}`,
+      ),
+    );
+  t.strictSame([await filed('Anna'), await filed('Anna-2')], [[], ['Mine/Diary']]);
 });

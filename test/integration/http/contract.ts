@@ -17,6 +17,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { Caller } from '../../fixtures/private-house.ts';
 
 /** Enough for a daily mix. */
 const SONGS = 12;
@@ -64,9 +65,7 @@ t.test('a path is filled in and encoded, and absent query values are left out', 
 
 function clientOf(peer: Peer, token = peer.core.token) {
   const send = async (name: JsonRoute, input?: AnyInput): Promise<any> => {
-    const { method, path, body } = prepare(name, input);
-    const headers = { authorization: `Bearer ${token}`, ...(body && { 'content-type': 'application/json' }) };
-    const response = await fetch(peer.httpUrl + path, { method, headers, body });
+    const response = await new Caller(peer, token).send(name, input);
     if (!response.ok) throw new Error(`${name}: ${await response.text()}`);
     return response.json();
   };
@@ -120,6 +119,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   const artist = idOf((await api('GET /api/artists')).artists);
   await api('GET /api/artists/:id', artist);
   await api('GET /api/artists/:id/songs', artist);
+  await api('GET /api/artists/:id/top', artist);
+  await api('GET /api/party/ended');
   const genre = idOf((await api('GET /api/genres')).genres);
   await api('GET /api/genres/:id', genre);
   await api('GET /api/genres/:id/songs', genre);
@@ -170,6 +171,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/playlists/:id/duplicates', { params, body: { songs: ['0'.repeat(32)] } });
   await api('POST /api/playlists/:id/visibility', { params, body: { profile, visibility: 'collaborative' } });
   await api('GET /api/playlists/:id', { params });
+  await api('POST /api/playlists/placements', { body: { profile, playlists: [params.id], folder: 'Trips' } });
+  await api('GET /api/playlists/placements', { query: { profile } });
   await api('GET /api/search', { query: { q: 'song', groups: true } });
   await api('POST /api/playlists/:id/delete', { params });
   await api('GET /api/playlists/deleted');

@@ -110,7 +110,7 @@ t.test('private listening changes nothing that an owner or a guest can read', as
     t.ok(changes.includes(request), `shared listening shows in ${request}`);
   t.strictSame(
     await changesFor('Gil', guest),
-    ['getTopSongs', 'getAlbumList2 frequent'],
+    ['GET /api/artists/:id/top', 'GET /api/artists/:id/top for Gil', 'getTopSongs', 'getAlbumList2 frequent'],
     'a guest then only sees anonymous rankings',
   );
 });

@@ -153,6 +153,40 @@ const RECOVERY: readonly Mutation[] = [
 
 const PRIVACY: readonly Mutation[] = [
   {
+    name: 'recent-private-playlist',
+    why: 'Recently played names a private playlist to other people.',
+    patches: [{ file: 'peer/playback/recent-sources.js', find: ' || !viewer.seesPlaylist(playlist)', replace: '' }],
+    trace: { file: 'user-data/your-library', claim: 'what a person started' },
+  },
+  {
+    name: 'recent-after-clearing',
+    why: 'Recently played survives clearing the history.',
+    patches: [{ file: 'peer/playback/recent-sources.js', find: 'record.clearedAt >= clearedAt', replace: 'true' }],
+    trace: { file: 'user-data/your-library', claim: 'clearing the history' },
+  },
+  {
+    name: 'folders-readable',
+    why: "Other accounts can read a person's folders.",
+    patches: [{ file: 'peer/http/routes/placements.js', find: 'viewer.profile !== profile', replace: 'false' }],
+    trace: { file: 'user-data/your-library', claim: 'nobody reads' },
+  },
+  {
+    name: 'typo-finds-private',
+    why: 'A misspelled search finds private playlists.',
+    patches: [
+      { file: 'peer/http/routes/playlists.js', find: 'viewer.seesPlaylist(one) && respell', replace: 'respell' },
+    ],
+    trace: { file: 'user-data/your-library', claim: 'nobody reads' },
+  },
+  {
+    name: 'restored-folders-lost',
+    why: 'A restore under another name loses pins and folders.',
+    patches: [
+      { file: 'peer/user-data/playlists/placements.js', find: 'playlistIds.get(record.playlist) ?? ', replace: '' },
+    ],
+    trace: { file: 'user-data/your-library', claim: 'a pin and a folder' },
+  },
+  {
     name: 'left-out-data-returns',
     why: "A family's private data reaches the computers that joined while its network was open.",
     patches: [{ file: 'peer/core/networks/migration.js', find: 'atRisk.length > 0 ? [] : move', replace: 'move' }],

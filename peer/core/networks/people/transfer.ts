@@ -18,6 +18,9 @@ import { newPlaylistIds } from './playlist-ids.ts';
 import { ownerOf, type PrivateData, privateDataOf } from './private-data.ts';
 import type { NetworkData } from './stored-people.ts';
 import { elementsOf, isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
+import { OTHERS_PLAYLISTS } from '../../../../lib/api/playlists.ts';
+import { decodePlacement, placementChange } from '../../../user-data/playlists/placements.ts';
+import { startedPathOf } from '../../../user-data/queues/started.ts';
 
 export interface TransferOptions {
   readonly source: NetworkData;
@@ -184,13 +187,30 @@ export class Transfer {
 
   #listening(operation: Operation): Operation | undefined {
     const profile = parseProfilePart(subjectOf(operation));
+    if (profile && kindOf(operation.key) === 'placement') return this.#placement(operation, profile);
     if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
       return undefined;
     if (profile === PARTY.profile) return this.#withinHousehold(operation);
     const register = kindOf(operation.key);
     const mayReveal = NAMING_PLAYLISTS.has(register) && this.#private.owners.has(profile);
     if (mayReveal && !this.#exposes(profile)) return undefined;
+    // Another household doesn't know when the history was cleared.
+    if (startedPathOf(operation.key)) return this.#withinHousehold(operation);
     return register === 'import' ? this.#import(operation, profile) : this.#rekeyed(operation, profile);
+  }
+
+  #placement(operation: Operation, profile: Profile): Operation | undefined {
+    const placement = operation.value && readable(operation.value, decodePlacement);
+    if (!placement || !this.takesListening(profile)) return undefined;
+    const { playlist } = placement;
+    if (playlist === OTHERS_PLAYLISTS) return this.#rekeyed(operation, profile);
+    const latest = this.#people.playlists.currentId(playlist);
+    const id = this.#people.playlists.find(latest) ? latest : playlist;
+    if (!this.takesPlaylist(id)) return undefined;
+    return {
+      ...operation,
+      ...placementChange(this.#newProfile(profile), { ...placement, playlist: this.#newIds?.get(id) ?? id }),
+    };
   }
 
   #import(operation: Operation, profile: Profile): Operation | undefined {

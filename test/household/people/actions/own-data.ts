@@ -46,7 +46,12 @@ export async function makePlaylist(
   const { computer, name: profile, playlist: name, isPrivate } = choice;
   const songs = [await songIdOf(world, computer, SONGS[0] as string)];
   const body = { profile, name, songs, ...(isPrivate && { visibility: 'private' as const }) };
-  await (await actAs(world, choice)).api('POST /api/playlists', { body });
+  const visitor = await actAs(world, choice);
+  const { id } = await visitor.api('POST /api/playlists', { body });
+  // The folder has the playlist's name, so that the checks recognise it.
+  await visitor.api('POST /api/playlists/placements', { body: { profile, playlists: [id], folder: name } });
+  const source = { name, href: `/playlists/${id}` };
+  await visitor.api('POST /api/queues/:person/:id', { params: { person: profile, id }, body: { songs, source } });
   world.model.people.addItem(profileOf(world.model, choice), { kind: 'playlist', name, isPrivate });
 }
 
@@ -68,7 +73,7 @@ export const OWN_DATA_ACTIONS = {
         isPrivate: profileOf(model, choice).account !== undefined,
       })),
     tell: (choice) =>
-      `${subject(choice)} makes the ${choice.isPrivate ? 'private ' : ''}playlist "${choice.playlist}".`,
+      `${subject(choice)} makes the ${choice.isPrivate ? 'private ' : ''}playlist "${choice.playlist}", files it and starts it.`,
     run: makePlaylist,
   }),
 

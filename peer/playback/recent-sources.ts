@@ -1,0 +1,93 @@
+// What a person has chosen to play lately, under its current name and as far as the viewer may see it.
+import type { RecentSourceJson } from '../../lib/api/plays.ts';
+import type { MixesJson } from '../../lib/api/recommendations.ts';
+import type { PlaylistId } from '../../lib/ids.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { albumOrOthers } from '../../storage/library/other-songs.ts';
+import { toAlbumJson, toArtistJson } from '../library/album-json.ts';
+import type { Profile } from '../user-data/base/profile.ts';
+import type { Playlist } from '../user-data/playlists/playlist.ts';
+import type { People } from '../user-data/user-data.ts';
+import type { Viewer } from '../user-data/viewer.ts';
+
+interface Started {
+  /** The first part of the page's path. */
+  readonly section: string;
+  readonly id: string;
+  readonly atMs: WallClock;
+}
+
+/** The latest first. */
+export function startedBy(profile: Profile, { queues, plays, playlists }: People): Started[] {
+  const { clearedAt } = plays.historyOf(profile);
+  return [...queues.starts(profile)]
+    .filter(([, { record }]) => record.clearedAt >= clearedAt)
+    .sort(([a, x], [b, y]) => y.lamport - x.lamport || (a < b ? -1 : 1))
+    .map(
+      ([
+        path,
+        {
+          record: { atMs },
+        },
+      ]) => {
+        const [, section = '', id = ''] = path.split('/');
+        return { section, id: section === 'playlists' ? playlists.currentId(id as PlaylistId) : id, atMs };
+      },
+    );
+}
+
+interface Lookup {
+  readonly people: People;
+  readonly library: Library;
+  readonly viewer: Viewer;
+  readonly coverOf: (playlist: Playlist) => Promise<string | null>;
+  /** The person's mixes of today that the viewer may see. */
+  readonly mixes: () => Promise<MixesJson['mixes']>;
+}
+
+async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<RecentSourceJson | undefined> {
+  const { people, library, viewer } = lookup;
+  const href = `/${section}/${id}`;
+  switch (section) {
+    case 'liked':
+      return { kind: 'liked', href: '/liked', name: 'Liked Songs', cover: null };
+    case 'playlists': {
+      const playlist = people.playlists.find(id as PlaylistId);
+      if (!playlist || !viewer.seesPlaylist(playlist)) return undefined;
+      return { kind: 'playlist', href, name: playlist.shownName, cover: await lookup.coverOf(playlist) };
+    }
+    case 'albums': {
+      const found = albumOrOthers(library, id);
+      const album = found && toAlbumJson(found);
+      return album && { kind: 'album', href: `/albums/${album.id}`, name: album.name, cover: album.cover, album };
+    }
+    case 'artists': {
+      const artist = library.artist(id);
+      return (
+        artist && {
+          kind: 'artist',
+          href: `/artists/${artist.id}`,
+          name: artist.name,
+          cover: toArtistJson(artist, library).cover,
+        }
+      );
+    }
+    case 'mixes': {
+      const mix = (await lookup.mixes()).find((one) => one.id === id);
+      return mix && { kind: 'mix', href, name: mix.title, cover: mix.covers[0] ?? null, mix };
+    }
+    default:
+      return undefined;
+  }
+}
+
+export async function recentSources(profile: Profile, limit: number, lookup: Lookup): Promise<RecentSourceJson[]> {
+  const sources = new Map<string, RecentSourceJson>();
+  for (const started of startedBy(profile, lookup.people)) {
+    if (sources.size === limit) break;
+    const source = await sourceOf(started, lookup);
+    if (source) sources.set(source.href, source);
+  }
+  return [...sources.values()];
+}

@@ -20,6 +20,7 @@ import { PlayerBar } from './widgets/player/player-bar.tsx';
 import { QueuePanel } from './widgets/player/queue-panel.tsx';
 import { WhosListening } from './widgets/profiles/whos-listening.tsx';
 import './app.css';
+import { isInvited } from './state/player/party.ts';
 
 function page<T extends string>(load: () => Promise<{ readonly [K in T]: ComponentType }>, name: T) {
   const loaded = lazyModule(load);
@@ -145,7 +146,7 @@ export function App() {
       </ErrorBoundary>
     );
   }
-  if (needsLogin.value) {
+  if (needsLogin.value || isInvited) {
     const pageWithoutLogin = { '/music-app': <MusicApp />, '/party': <GuestParty /> }[location.pathname];
     return (
       <ErrorBoundary onError={showError}>

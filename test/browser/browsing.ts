@@ -8,3 +8,4 @@ import './app-parts/playlist-details.ts';
 import './app-parts/touch.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';
+import './app-parts/your-library.ts';

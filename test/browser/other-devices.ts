@@ -3,3 +3,4 @@ import './app-parts/devices.ts';
 import './app-parts/remote.ts';
 import './app-parts/network-speakers.ts';
 import './app-parts/party.ts';
+import './app-parts/switched-off.ts';

@@ -32,6 +32,11 @@ export const changes = Object.fromEntries([...KINDS, ...USER_TOPICS].map((topic)
   Record<Topic, Signal<number>>
 >;
 
+/** Follows `changes.playing` a moment later, so that other requests don't hold up a remote pause or seek. */
+export const afterPlayingChanges = signal(0);
+const AFTER_PLAYING_MS = 150;
+changes.playing.subscribe((count) => setTimeout(() => (afterPlayingChanges.value = count), AFTER_PLAYING_MS));
+
 const playlistChanges = new Map<string, Signal<number>>();
 
 /** A number that grows with each change of one playlist. */

@@ -58,7 +58,9 @@ export const rooms = computed<readonly Room[]>(() => {
     listeners: activities.get(computer.id)?.listeners ?? [],
     songs: held.get(computer.id)?.songs,
     only: held.get(computer.id)?.only ?? 0,
-    heardAt: statusAt - (members.get(computer.id)?.lastHeardMs ?? statusAt),
+    heardAt:
+      now.offline?.find(({ id }) => id === computer.id)?.sinceMs ??
+      statusAt - (members.get(computer.id)?.lastHeardMs ?? statusAt),
   }));
 });
 

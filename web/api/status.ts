@@ -19,10 +19,12 @@ export interface Computer {
 /** All computers of the network, in a stable order. */
 export const computers = computed<readonly Computer[]>(() => {
   if (status.value === undefined) return [];
-  const { peer, members } = status.value;
+  const { peer, members, offline = [] } = status.value;
   const others = members
     .filter(({ state, apart }) => state !== 'left' && apart == null)
     .map(({ id, name, state }) => ({ id, name, isOnline: state !== 'dead', isLocal: false }));
+  for (const { id, name } of offline)
+    if (!others.some((other) => other.id === id)) others.push({ id, name, isOnline: false, isLocal: false });
   return [{ id: peer.id, name: peer.name, isOnline: true, isLocal: true }, ...others].sort((a, b) =>
     a.id < b.id ? -1 : 1,
   );

@@ -2,9 +2,14 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import { NOBODY } from '../api/session.ts';
 import { common } from '../locales/texts.ts';
+import { PARTY_PROFILE } from '../../lib/typed-names.ts';
 
 export const titleOf = ({ title }: SongJson): string => title || common.unknownTitle;
 export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;
 
 /** A profile's name in the language of the page. */
-export const displayName = (name: string): string => (name === NOBODY ? common.guest : name);
+export const displayName = (name: string): string =>
+  name === NOBODY ? common.guest : name === PARTY_PROFILE ? common.theParty : name;
+
+/** The class that keeps a long name from filling the screen as a page's heading. */
+export const headingClass = (name: string): string => (name.length > 28 ? 'long-name' : '');

@@ -55,3 +55,6 @@ export function day(atMs: number, now = new Date()): string {
     ? dayAndMonth.format(then)
     : String(then.getFullYear());
 }
+
+export const timeOrDay = (atMs: number): string =>
+  new Date(atMs).toDateString() === new Date().toDateString() ? timeOfDay(atMs) : day(atMs);

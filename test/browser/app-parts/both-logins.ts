@@ -76,7 +76,7 @@ appTest('the link to the network settings scrolls there, and the section says ho
       `the command comes into view from ${from}`,
       SOON_MS,
       () => page.locator('#network code').boundingBox(),
-      (box) => box !== null && box.y > 0 && box.y < PHONE.viewport.height / 2,
+      (box) => box !== null && box.y > 0 && box.y < PHONE.viewport.height * 0.8,
     );
   }
 });

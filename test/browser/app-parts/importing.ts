@@ -71,7 +71,7 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
   await page.getByRole('heading', { name: 'Nothing new to import' }).waitFor();
   await page.locator('.side').getByRole('link', { name: 'Seaside' }).click();
   await page.locator('.song-title', { hasText: 'Driftwood' }).waitFor();
-  t.same(await page.locator('main .song-title').allTextContents(), ['Low Tide', 'Cliff', 'Driftwood']);
+  t.same(await page.locator('.item .song-title').allTextContents(), ['Low Tide', 'Cliff', 'Driftwood']);
 
   await page.goBack();
   await page.getByRole('button', { name: 'Undo import of Playlist1.json, History.json' }).click();

@@ -161,9 +161,11 @@ appTest('the queue: play next, move, take out, undo, shuffle and repeat', async 
   await page.locator('.player').getByRole('button', { name: 'Shuffle', exact: true }).click();
   const tracks = Object.keys(SALT.songs);
   const now = await page.locator('.playing-song strong').textContent();
-  await follow('Low Tide', ...tracks.slice(tracks.indexOf(now as string) + 1));
+  const rest = tracks.slice(tracks.indexOf(now as string) + 1);
+  // The songs that were dragged above an added one have joined it.
+  await follow('Blue Plates', 'Seven Spoons', 'Low Tide', ...rest);
   await press('Clear');
-  await follow();
+  await follow(...rest);
   await press('Repeat');
   await press('Repeat all');
   await page.getByRole('slider', { name: 'Playback position' }).fill('60');

@@ -59,6 +59,8 @@ appTest('a guest comes to the party by a link, adds a song, and it is heard next
   await laptop.getByRole('button', { name: 'End party' }).click();
   await laptop.getByRole('dialog').getByRole('button', { name: 'End party' }).click();
   await laptop.getByText('The party keeps going').waitFor();
+  await phone.reload();
+  await phone.getByRole('heading', { name: 'The party has ended' }).waitFor();
 });
 
 const LONG: MadeAlbum = {
@@ -176,3 +178,20 @@ appTest('a party on an open network', async (t, watch) => {
     t.equal((await ask('/api/party')).isPaused, false);
   });
 });
+
+appTest(
+  'an invitation on an open network leads to the guest page, which says when the party has ended',
+  async (t, watch) => {
+    const peer = await machineWith(t, [SALT]);
+    const [song] = (await asMachine(peer, '/api/search?q=tide')).json.songs;
+    await asMachine(peer, '/api/party', { profile: 'Nora', songs: [song.id], devices: [SPEAKER] });
+    const phone = await watch.open(PHONE);
+    await visit(phone, `${peer.httpUrl}/party#guest`, 'Mia');
+    await phone.getByRole('searchbox', { name: 'Add a song' }).fill('drift');
+    await phone.getByRole('button', { name: 'Add Driftwood' }).click();
+    await phone.getByText('Added by Mia').waitFor();
+    t.equal(await phone.locator('.player, .party-invitation').count(), 0);
+    await asMachine(peer, '/api/party/end', {});
+    await phone.getByRole('heading', { name: 'The party has ended' }).waitFor();
+  },
+);

@@ -41,7 +41,6 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
   await becomes('level.value.toFixed(1)', '0.5', 'volume levelling is on by default');
   await becomes('element.duration >= 5 && !element.paused', true, 'an element holds the audio focus');
 
-  await page.getByRole('button', { name: /profile and settings/ }).click();
   await page.getByRole('link', { name: 'Settings', exact: true }).click();
   const levelling = page.getByRole('switch', { name: 'Normalize volume' });
   await levelling.uncheck();

@@ -40,7 +40,7 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
   const page = await watch.open();
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const rows = (titles: readonly string[]): Promise<unknown> =>
-    eventually(`the rows are ${titles}`, () => page.locator('main .song-title').allTextContents(), titles);
+    eventually(`the rows are ${titles}`, () => page.locator('.item .song-title').allTextContents(), titles);
   const choose = async (subject: string, item: string): Promise<void> => {
     await page
       .locator('main')

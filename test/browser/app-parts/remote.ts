@@ -69,32 +69,38 @@ appTest('a phone as a remote control', async (t, watch) => {
     await phone.getByRole('button', { name: 'Sleep timer', pressed: true }).first().waitFor();
     await phone.getByRole('switch', { name: /^Autoplay/ }).click();
     await phone.getByRole('switch', { name: /^Autoplay/, checked: true }).waitFor();
-    await press('Clear');
+    const [own] = await remote.queues();
+    await remote.change({ who: profileNamed('Anna'), device: own!.device }, { clear: true });
     await becomes('autoplay has added songs', ({ queue }) => queue.entries.at(-1)?.reason);
     await phone.getByRole('switch', { name: /^Autoplay/ }).click();
   });
 
-  await t.test('a queue of 10,000 songs is edited, cleared and restored as a whole', async () => {
-    const songs = Array.from({ length: 10_000 }, (_, i) => idOf(i % 2 === 0 ? 'Kettle' : 'Blue Plates'));
-    await playOnSpeaker('Anna', songs.toSpliced(5_001, 1, idOf('Driftwood')), { index: 5_000 });
-    await phone.getByText('song 5,001 of 10,000').waitFor();
-    await phone.getByText('and 4,899 more').waitFor();
-    await press('Remove Driftwood from queue');
-    await becomes('one song is gone', ({ queue }) => queue.songs.length === 9_999);
-    await press('Clear');
-    await until(
-      'nothing follows',
-      SOON_MS,
-      () => following(phone),
-      ({ length }) => length === 0,
-    );
-    await press('Undo');
-    await phone.getByText('song 1 of 4,999').waitFor();
-  });
+  await t.test(
+    'a queue of 10,000 songs is edited, and more added songs than a page holds are cleared and restored',
+    async () => {
+      const songs = Array.from({ length: 10_000 }, (_, i) => idOf(i % 2 === 0 ? 'Kettle' : 'Blue Plates'));
+      await playOnSpeaker('Anna', songs.toSpliced(5_001, 1, idOf('Driftwood')), { index: 5_000 });
+      await phone.getByText('song 5,001 of 10,000').waitFor();
+      await phone.getByText('and 4,899 more').waitFor();
+      await press('Remove Driftwood from queue');
+      await becomes('one song is gone', ({ queue }) => queue.songs.length === 9_999);
+      await playOnSpeaker('Anna', [idOf('Low Tide'), idOf('Driftwood')], { insert: { songs: songs.slice(0, 1_200) } });
+      await phone.getByText('song 1 of 2').waitFor();
+      await press('Clear');
+      await until(
+        'only the list follows',
+        SOON_MS,
+        () => following(phone),
+        (titles) => titles.join() === 'Driftwood',
+      );
+      await press('Undo');
+      await phone.getByText('and 1,101 more').waitFor();
+    },
+  );
 
   await t.test('songs that were added by hand survive Clear and Undo, a pause, and another album', async () => {
     await playOnSpeaker('Anna', [idOf('Low Tide'), idOf('Harbour Light')], { insert: { songs: [idOf('Kettle')] } });
-    await phone.getByText('song 1 of 3').waitFor();
+    await phone.locator('.queue-next').getByText('Harbour Light').waitFor();
     await press('Clear');
     await press('Undo');
     await becomes('all are back', ({ queue }) => queue.entries.length === 3);

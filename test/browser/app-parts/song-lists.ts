@@ -145,9 +145,9 @@ appTest('song lists', async (t, watch) => {
       const rating = () =>
         peer.core.people(({ ratings }) => ratings.ratingOf(profileNamed('Ben').profile, songs[1]!.id));
       await until('the song is rated', SOON_MS, rating, (stars) => stars === 4);
-      await phone.goto(peer.httpUrl);
+      await phone.goto(`${peer.httpUrl}/playlists`);
       await phone.locator('main').getByRole('link', { name: 'Full' }).tap();
-      await phone.getByRole('heading', { name: 'Full' }).waitFor();
+      await phone.getByRole('heading', { name: 'Full', level: 1 }).waitFor();
     },
   );
 });

@@ -45,4 +45,5 @@ export const common = {
   wentWrong: 'Something went wrong. Try reloading the page.',
   didNotCome: 'Couldn’t load this page',
   nobodyAnswered: 'Can’t reach any of your computers. Check that this device is on your home Wi-Fi.',
+  theParty: 'The party',
 };

@@ -94,7 +94,7 @@ export const house = {
   uncounted: (songs: number): string =>
     `${common.songs(songs)} ${plural(songs, { one: 'isn’t', other: 'aren’t' })} counted there.`,
   counting: 'Counting songs…',
-  work: 'Roles',
+  work: 'Technical details',
   workMore: 'If a computer goes offline, another one takes over its roles.',
   workHere: 'Each location has its own roles. These are the ones here.',
   apart: (name: string): string => `${name} is on a separate network with the same name`,

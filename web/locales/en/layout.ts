@@ -40,6 +40,7 @@ export const frame = {
   },
   back: 'Go back',
   filterPlaylists: 'Filter playlists',
+  pinned: 'Pinned',
 };
 
 export const expiredLink = {

@@ -69,6 +69,7 @@ export const artistPage = {
   gone: 'Artist not found',
   goneMore: 'Their songs may have been removed from your library.',
   allArtists: 'All artists',
+  topSongs: 'Top songs',
 };
 
 export const genrePages = {

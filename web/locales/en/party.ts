@@ -57,4 +57,7 @@ export const party = {
   isAdded: (songs: number): string =>
     plural(songs, { one: 'Added to the party', other: `${number(songs)} songs added to the party` }),
   votesDecide: 'During a party, votes decide the order.',
+  ended: 'The party has ended',
+  endedMore: 'Thanks for coming.',
+  toLibrary: 'Browse the library',
 };

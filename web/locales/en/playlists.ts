@@ -5,7 +5,6 @@ import { number, plural } from './intl.ts';
 export const playlists = {
   // All playlists
   ofTheHouse: 'Shared playlists',
-  everybody: 'Anyone can edit these',
   yours: 'Your playlists',
   smart: 'Smart',
   new: 'New',
@@ -114,6 +113,29 @@ export const playlists = {
     `Skipped ${plural(count, { one: '1 internet stream', other: `${number(count)} internet streams` })}.`,
   openIt: 'Open playlist',
   nothingToPlay: 'Nothing to play. These songs aren’t in your library, or you’ve hidden them.',
+  pin: 'Pin playlist',
+  unpin: 'Unpin playlist',
+  toFolder: 'Move to folder',
+  fromFolder: 'Remove from folder',
+  newFolder: 'New folder',
+  folderName: 'Folder name',
+  saveFolder: 'Save',
+  renameFolder: 'Rename folder',
+  removeFolder: 'Remove folder',
+  folderRemoved: 'Folder removed. Its playlists were kept.',
+  movedToFolder: (folder: string): string => `Moved to ${folder}`,
+  hide: 'Hide from your library',
+  show: 'Show in your library',
+  isHidden: (name: string): string => `${name} is now hidden from your library`,
+  hidden: 'Hidden playlists',
+  hideOthers: 'Hide other people’s playlists',
+  showOthers: 'Show other people’s playlists',
+  inLibrary: (some: string, songs: string): string => `${some} of ${songs} in your library`,
+  hideMissing: 'Hide missing songs',
+  showMissing: 'Show missing songs',
+  suggested: 'Suggested songs',
+  refresh: 'Refresh',
+  addSuggested: (song: string): string => `Add ${song} to this playlist`,
 };
 
 export const smart = {

@@ -57,6 +57,7 @@ export const songs = {
   queuedSome: (songs: string): string => `Queued ${songs} songs from this list`,
   gone: 'Song not found',
   goneMore: 'It may have been removed from your library.',
+  show: 'Show',
 };
 
 export const search = {

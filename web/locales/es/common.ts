@@ -44,4 +44,5 @@ export const common: Texts['common'] = {
   didNotCome: 'No se ha podido cargar la página',
   nobodyAnswered:
     'No se puede conectar con ningún ordenador. Comprueba que este dispositivo está conectado al wifi de casa.',
+  theParty: 'La fiesta',
 };

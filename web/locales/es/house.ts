@@ -84,7 +84,7 @@ export const house: Texts['house'] = {
   uncounted: (songs) =>
     `${common.songs(songs)} no ${plural(songs, { one: 'cuenta', other: 'cuentan' })} en ese ordenador.`,
   counting: 'Contando canciones…',
-  work: 'Funciones',
+  work: 'Detalles técnicos',
   workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',
   workHere: 'Cada ubicación tiene sus propias funciones. Estas son las de aquí.',
   apart: (name) => `${name} está en otra red con el mismo nombre`,

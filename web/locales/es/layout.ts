@@ -39,6 +39,7 @@ export const frame: Texts['frame'] = {
   },
   back: 'Volver',
   filterPlaylists: 'Filtrar listas',
+  pinned: 'Fijada',
 };
 
 export const expiredLink: Texts['expiredLink'] = {

@@ -66,6 +66,7 @@ export const artistPage: Texts['artistPage'] = {
   gone: 'Artista no encontrado',
   goneMore: 'Puede que sus canciones ya no estén en tu biblioteca.',
   allArtists: 'Todos los artistas',
+  topSongs: 'Canciones más escuchadas',
 };
 
 export const genrePages: Texts['genrePages'] = {

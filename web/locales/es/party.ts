@@ -57,4 +57,7 @@ export const party: Texts['party'] = {
   isAdded: (songs) =>
     plural(songs, { one: 'Añadida a la fiesta', other: `${number(songs)} canciones añadidas a la fiesta` }),
   votesDecide: 'Durante una fiesta, los votos deciden el orden.',
+  ended: 'La fiesta ha terminado',
+  endedMore: 'Gracias por venir.',
+  toLibrary: 'Explorar la biblioteca',
 };

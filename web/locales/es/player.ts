@@ -55,6 +55,9 @@ export const player: Texts['player'] = {
   andMore: (songs) => `y ${songs} más`,
   autoplay: 'Reproducir canciones similares al terminar la cola',
   songOf: (at, all) => `canción ${at} de ${all}`,
+  nextInQueue: 'Siguiente en la cola',
+  nextFrom: (source) => `Siguiente de ${source}`,
+  fromQueue: 'De tu cola',
 };
 
 export const takeover: Texts['takeover'] = {

@@ -4,7 +4,6 @@ import { number, plural } from './intl.ts';
 
 export const playlists: Texts['playlists'] = {
   ofTheHouse: 'Listas compartidas',
-  everybody: 'Cualquiera puede editarlas',
   yours: 'Tus listas',
   smart: 'Inteligente',
   new: 'Nueva',
@@ -117,6 +116,29 @@ export const playlists: Texts['playlists'] = {
     }),
   openIt: 'Abrir lista',
   nothingToPlay: 'No hay nada que reproducir. Estas canciones no están en tu biblioteca o las has ocultado.',
+  pin: 'Fijar lista',
+  unpin: 'Dejar de fijar',
+  toFolder: 'Mover a una carpeta',
+  fromFolder: 'Quitar de la carpeta',
+  newFolder: 'Nueva carpeta',
+  folderName: 'Nombre de la carpeta',
+  saveFolder: 'Guardar',
+  renameFolder: 'Renombrar carpeta',
+  removeFolder: 'Quitar carpeta',
+  folderRemoved: 'Carpeta quitada. Sus listas se conservan.',
+  movedToFolder: (folder) => `Se ha movido a ${folder}`,
+  hide: 'Ocultar de tu biblioteca',
+  show: 'Mostrar en tu biblioteca',
+  isHidden: (name) => `${name} ya no aparece en tu biblioteca`,
+  hidden: 'Listas ocultas',
+  hideOthers: 'Ocultar listas de otras personas',
+  showOthers: 'Mostrar listas de otras personas',
+  inLibrary: (some, songs) => `${some} de ${songs} en tu biblioteca`,
+  hideMissing: 'Ocultar las que faltan',
+  showMissing: 'Mostrar las que faltan',
+  suggested: 'Canciones sugeridas',
+  refresh: 'Actualizar',
+  addSuggested: (song) => `Añadir ${song} a esta lista`,
 };
 
 export const smart: Texts['smart'] = {

@@ -56,6 +56,7 @@ export const songs: Texts['songs'] = {
   queuedSome: (songs) => `Se han puesto en cola ${songs} canciones de esta lista`,
   gone: 'Canción no encontrada',
   goneMore: 'Puede que ya no esté en tu biblioteca.',
+  show: 'Mostrar',
 };
 
 export const search: Texts['search'] = {

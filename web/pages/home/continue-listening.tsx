@@ -10,7 +10,7 @@ import { device } from '../../api/this-device.ts';
 import { Button, RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { showError } from '../../components/toast.tsx';
-import { artistOf, titleOf } from '../../components/names.ts';
+import { artistOf, headingClass, titleOf } from '../../components/names.ts';
 import { current, isPlaying, position, queue } from '../../state/player/now.ts';
 import { seek, transferPlayback, toggle } from '../../state/player/player.ts';
 import { playHere } from '../../state/player/play-there.ts';
@@ -28,12 +28,19 @@ import { networkNow } from '../../api/time.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import { clock, day } from '../../locales/format.ts';
 import './continue-listening.css';
+import type { RecentSourceJson } from '../../../lib/api/plays.ts';
+import type { Source } from '../../state/player/queue.ts';
+import { nameOfSource } from './recent-sources.tsx';
 
 const FOLLOWING = 2;
 
-interface Stopped {
-  readonly song: SongJson;
+interface Context {
+  readonly source?: Source;
   readonly then: readonly SongJson[];
+}
+
+interface Stopped extends Context {
+  readonly song: SongJson;
   readonly told: string;
   /** Words on the button that goes on. */
   readonly button: string;
@@ -44,7 +51,7 @@ interface Stopped {
 function stoppedHere(): Stopped | undefined {
   const song = current.value;
   if (song === undefined) return undefined;
-  const { entries, index } = queue.value;
+  const { entries, index, source } = queue.value;
   const then = entries.slice(index + 1, index + 1 + FOLLOWING).map((entry) => entry.song);
   const restart = (): void => {
     seek(0);
@@ -52,11 +59,19 @@ function stoppedHere(): Stopped | undefined {
   };
   if (isPlaying.value && !playsHere.value) {
     const goOn = (): void => transferPlayback([device]);
-    return { song, then, told: words.playsOn(namesOf(activeDevices.value)), button: words.playHere, goOn, restart };
+    return {
+      song,
+      source,
+      then,
+      told: words.playsOn(namesOf(activeDevices.value)),
+      button: words.playHere,
+      goOn,
+      restart,
+    };
   }
   // The button tells the seconds while the music stands still.
-  if (isPlaying.value) return { song, then, told: words.playing, button: common.pause, goOn: toggle, restart };
-  return { song, then, told: words.stopped, button: words.goOn(clock(position.value)), goOn: toggle, restart };
+  if (isPlaying.value) return { song, source, then, told: words.playing, button: common.pause, goOn: toggle, restart };
+  return { song, source, then, told: words.stopped, button: words.goOn(clock(position.value)), goOn: toggle, restart };
 }
 
 /** The queue that this person played last on another device. */
@@ -66,13 +81,13 @@ const latestElsewhere = (): QueueJson | undefined => {
   return hasName.value ? queues.value.find((one) => isOwn(one) && one.song !== null) : undefined;
 };
 
-function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped | undefined {
+function stoppedElsewhere(place: QueueJson, context: Context): Stopped | undefined {
   const { song, savedAtMs } = place;
   if (song == null) return undefined;
   const isOn = place.playing && place.devices.length > 0;
   return {
     song,
-    then,
+    ...context,
     told: isOn ? words.playsOn(namesOf(place.devices)) : words.stoppedElsewhere(day(savedAtMs)),
     button: isOn ? words.playHere : words.goOn(clock(secondsAt(place, networkNow()))),
     goOn: () => void playHere(place).catch(showError),
@@ -80,32 +95,38 @@ function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped 
   };
 }
 
-async function followingOf(place: QueueJson): Promise<readonly SongJson[]> {
+async function contextOf(place: QueueJson): Promise<Context> {
   const query = { offset: place.index + 1, limit: FOLLOWING };
-  const { entries = [] } = await api('GET /api/queues/:person/:id/entries', { params: place, query });
-  return entries.flatMap(({ song }) => song ?? []);
+  const { entries = [], source } = await api('GET /api/queues/:person/:id/entries', { params: place, query });
+  return { source, then: entries.flatMap(({ song }) => song ?? []) };
 }
 
 /** Renders nothing for somebody who has not played anything yet. */
-export function ContinueListening() {
+export function ContinueListening({ recent }: { readonly recent: readonly RecentSourceJson[] }) {
   const elsewhere = useComputed(latestElsewhere).value;
-  const then = useSignal<readonly SongJson[]>([]);
+  const context = useSignal<Context>({ then: [] });
   /** Music that begins later must not push the page down under the finger that began it. */
   const isShown = useRef(current.peek() !== undefined);
   // A page with nothing to play switches to the listener's queue on another device, which is then no longer `elsewhere`.
   const isFromElsewhere = shown.value.id !== device && isMine(shown.value);
   if (elsewhere !== undefined || isFromElsewhere) isShown.current = true;
   useEffect(() => {
-    if (elsewhere) followingOf(elsewhere).then((songs) => (then.value = songs), console.warn);
+    if (elsewhere) contextOf(elsewhere).then((found) => (context.value = found), console.warn);
   }, [elsewhere?.savedAtMs]);
-  const there = elsewhere && stoppedElsewhere(elsewhere, then.value);
+  const there = elsewhere && stoppedElsewhere(elsewhere, context.value);
   const here = isShown.current ? stoppedHere() : undefined;
   // A playing queue takes priority over a paused one.
   const stopped = elsewhere?.playing && !isPlaying.value ? there : (here ?? there);
   if (stopped === undefined) return null;
-  const { song, told, button, goOn, restart } = stopped;
-  const name = song.album || titleOf(song);
-  const href = song.albumId == null ? '/playing' : `/albums/${song.albumId}`;
+  const { song, source, told, button, goOn, restart } = stopped;
+  // The queue has the name from when it was started, which may have changed since.
+  const known = recent.find((one) => one.href === source?.href.split('?')[0]);
+  const isChosen = source !== undefined && /^\/(playlists|artists|mixes|liked|genres|radio)/.test(source.href);
+  const album = {
+    name: song.album || titleOf(song),
+    href: song.albumId == null ? '/playing' : `/albums/${song.albumId}`,
+  };
+  const { name, href } = known ? { ...known, name: nameOfSource(known) } : isChosen ? source : album;
   return (
     <section class="go-on">
       <a href={href} aria-label={name} tabIndex={-1}>
@@ -113,11 +134,11 @@ export function ContinueListening() {
       </a>
       <div>
         <p class="soft">{told}</p>
-        <h1 dir="auto">
+        <h1 class={headingClass(name)} dir="auto">
           <a href={href}>{name}</a>
         </h1>
-        <p class="soft" dir="auto">
-          {artistOf(song)}, {titleOf(song)}
+        <p class="soft cut" dir="auto">
+          {titleOf(song)} · {artistOf(song)}
         </p>
         <div class="line wrap">
           <RoundButton isPlaying={button === common.pause} onClick={goOn}>

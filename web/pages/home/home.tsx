@@ -20,6 +20,8 @@ import { othersListening, ListeningNow } from './listening-now.tsx';
 import { ErrorBoundary, lazy } from 'preact-iso';
 import { showError } from '../../components/toast.tsx';
 import { Shortcuts } from './shortcuts.tsx';
+import type { RecentSourceJson } from '../../../lib/api/plays.ts';
+import { SourceTile, withAlbums } from './recent-sources.tsx';
 
 const ALBUMS = 6;
 const DAY_MS = 24 * 60 * 60_000;
@@ -52,18 +54,22 @@ const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => 
   <AlbumShelf albums={useQuery('GET /api/albums', { query: { ...query, limit: ALBUMS } }).value.value?.albums} />
 );
 
-/** New plays appear on the next visit, so that the page doesn't move while someone is using it. */
-function RecentlyPlayed() {
-  const query = { profile: profile.value, limit: ALBUMS };
-  const albums = useQuery('GET /api/history/recent', { query }, []).value.value?.albums ?? [];
-  if (albums.length === 0) return null;
+function RecentlyPlayed({ sources }: { readonly sources: readonly RecentSourceJson[] }) {
+  const list = useRef<HTMLUListElement>(null);
+  useRowKeys(list, true);
   return (
     <section>
       <div class="heading">
         <h2>{words.recent}</h2>
         <a href="/history">{words.history}</a>
       </div>
-      <AlbumShelf albums={albums} />
+      <ul class="home-albums" ref={list}>
+        {sources.map((source) => (
+          <li key={source.href}>
+            <SourceTile source={source} />
+          </li>
+        ))}
+      </ul>
     </section>
   );
 }
@@ -75,6 +81,10 @@ const Welcome = lazy(() => loadWelcome().then((module) => module.Welcome));
 const OPENING_MS = 1_500;
 
 export function Home() {
+  // New plays appear on the next visit, so that the page doesn't move while someone is using it.
+  const recent = useQuery('GET /api/history/recent', { query: { profile: profile.value, limit: ALBUMS } }, []).value
+    .value;
+  const played = recent ? withAlbums(recent).slice(0, ALBUMS) : [];
   const openedAt = useRef(performance.now());
   /** Music that begins later must not push the page down under a finger, so it shows further below. */
   const soundsOnTop = useRef(false);
@@ -89,10 +99,10 @@ export function Home() {
   return (
     <>
       <JoinBanner />
-      <Shortcuts />
-      <ContinueListening key={profile.value} />
+      <Shortcuts recent={recent?.sources ?? []} />
+      <ContinueListening key={profile.value} recent={played} />
       {soundsOnTop.current && <ListeningNow />}
-      <RecentlyPlayed />
+      {played.length > 0 && <RecentlyPlayed sources={played} />}
       <MixesShelf />
       <section>
         <div class="heading">

@@ -8,12 +8,13 @@ import { device } from '../../api/this-device.ts';
 import { Button } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { showError } from '../../components/toast.tsx';
-import { canSync, deviceWith } from '../../state/player/devices.ts';
+import { canSync, deviceWith, nameOfDevice } from '../../state/player/devices.ts';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import { listenAlong } from '../../state/player/play-there.ts';
 import { queues, activeDevices } from '../../state/player/shared-queue.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import './listening-now.css';
+import { displayName } from '../../components/names.ts';
 
 /** The Your house page shows the rest. */
 const SHOWN = 3;
@@ -31,15 +32,22 @@ function join({ player, song }: Listener): Promise<void> {
 const queueOn = (player: string): QueueJson | undefined =>
   isGuest.value || !canSync([player]) ? undefined : queues.value.find(({ devices }) => devices.includes(player));
 
+/** A computer is only named if the sound comes out of it, and not for a phone that it serves. */
+function whereOf({ person, player, here }: Listener, room: Room): string {
+  const used = deviceWith(player);
+  const place = used?.name ?? (here ? room.name : undefined);
+  if (place !== undefined) return words.listens(displayName(person), place);
+  return used ? nameOfDevice(used) : displayName(person);
+}
+
 const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: Listener }) => {
-  const { person, song, player } = listener;
-  const speaker = deviceWith(player);
+  const { song, player } = listener;
   return (
     <li>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
       <span class="sounding-song">
         <span class="small" dir="auto">
-          {words.listens(person, (speaker?.isNetworkSpeaker && speaker.name) || room.name)}
+          {whereOf(listener, room)}
         </span>
         <b class="cut" dir="auto">
           {song.title || common.unknownTitle}

@@ -1,4 +1,4 @@
-// Liked Songs and the person's playlists at the top of Home, on phones, which have no sidebar.
+// Liked Songs, pinned playlists and recent choices at the top of Home, on phones, which have no sidebar.
 import type { VNode } from 'preact';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { isGuest, profile } from '../../api/session.ts';
@@ -6,23 +6,39 @@ import { useQuery } from '../../api/use-query.ts';
 import { Icon } from '../../components/icon.tsx';
 import { common } from '../../locales/texts.ts';
 import './shortcuts.css';
+import type { RecentSourceJson } from '../../../lib/api/plays.ts';
+import { Cover } from '../../components/cover.tsx';
+import { arranged } from '../../state/playlists/your-library.ts';
+import { nameOfSource } from './recent-sources.tsx';
 
-const PLAYLISTS_SHOWN = 5;
+const SHOWN = 5;
+/** Pins leave room for what was played last. */
+const PINS_SHOWN = 3;
 
-export function Shortcuts(): VNode | null {
+export function Shortcuts({ recent }: { readonly recent: readonly RecentSourceJson[] }): VNode | null {
   const all = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value ?? [];
   if (isGuest.value) return null;
-  const isOwn = ({ owner }: (typeof all)[number]): boolean => owner === profile.value;
-  const playlists = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))].slice(0, PLAYLISTS_SHOWN);
+  const { pinned, loose } = arranged(all);
+  const link = ({ id, name, cover, covers }: (typeof all)[number]) => ({
+    href: `/playlists/${id}`,
+    name,
+    cover: cover ?? covers?.[0],
+  });
+  const links = [
+    ...pinned.slice(0, PINS_SHOWN).map(link),
+    ...recent.flatMap((source) => (source.kind === 'liked' ? [] : { ...source, name: nameOfSource(source) })),
+    ...[...pinned, ...loose.filter(({ owner }) => owner === profile.value)].map(link),
+  ];
+  const shown = [...new Map(links.map((one) => [one.href, one])).values()].slice(0, SHOWN);
   return (
     <nav class="shortcuts slim" aria-label={common.playlistsPage}>
       <a class="chip" href="/liked">
         <Icon name="heart" />
         <span class="cut">{common.likedPage}</span>
       </a>
-      {playlists.map(({ id, name }) => (
-        <a key={id} class="chip" href={`/playlists/${id}`}>
-          <Icon name="song" />
+      {shown.map(({ href, name, cover }) => (
+        <a key={href} class="chip" href={href}>
+          <Cover id={cover} name={name} pixels={96} />
           <span class="cut" dir="auto">
             {name}
           </span>

@@ -1,17 +1,40 @@
 // The details below the house: copies, roles and recent events.
 import type { Room } from '../../api/rooms.ts';
-import { JOBS } from '../../api/rooms.ts';
-import { status } from '../../api/status.ts';
+import { JOBS, rooms } from '../../api/rooms.ts';
+import { nameOf, status } from '../../api/status.ts';
 import { LatestEvents } from '../../widgets/log/latest-events.tsx';
-import { Icon } from '../../components/icon.tsx';
+import { Icon, type IconName } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import { JOB_ICONS } from './window.tsx';
+import { jobsAfter } from './simulate-outage.ts';
+import type { OutageJson } from '../../../lib/api/house.ts';
 import { Protection } from '../../widgets/shortfall.tsx';
+import type { VNode } from 'preact';
 
-function Keeps() {
+const JOB_ICONS = {
+  gateway: 'door',
+  coordinator: 'key',
+  music: 'copies',
+  users: 'book',
+  recommendations: 'spark',
+} as const satisfies Readonly<Record<Room['jobs'][number], IconName>>;
+
+function successorsOf(room: Room, off: OutageJson): readonly string[] {
+  const jobs = new Map<string | null, string[]>();
+  for (const [job, to] of jobsAfter(off, room)) jobs.set(to, [...(jobs.get(to) ?? []), jobNames[job][0]]);
+  const hasRemote = rooms.value.some(({ isOnline, isRemote }) => isOnline && isRemote);
+  const takers = [...jobs].map(([to, names]) => {
+    const all = names.join(', ');
+    return to === null
+      ? (hasRemote ? words.nobodyHere : words.nobody)(all)
+      : words.takesOver(nameOf(to) ?? words.anotherOne, all);
+  });
+  return room.isRemote ? [...takers, words.remoteRoles] : takers;
+}
+
+function Keeps({ children }: { readonly children: VNode }) {
   const copies = status.value?.copies;
   const apart = status.value?.members.filter((member) => member.apart != null && member.state === 'alive') ?? [];
   const counts = Object.entries(copies?.songs ?? {}).map(([on, songs]) => [Number(on), songs] as const);
@@ -39,38 +62,52 @@ function Keeps() {
           {words.apart(name)}
         </p>
       ))}
+      {children}
     </section>
   );
 }
 
-export function HouseDetails({ all }: { readonly all: readonly Room[] }) {
+interface HouseDetailsProps {
+  readonly all: readonly Room[];
+  readonly chosen: Room;
+  readonly off: OutageJson | undefined;
+}
+
+export function HouseDetails({ all, chosen, off }: HouseDetailsProps) {
+  const successors = off && chosen.isOnline && !chosen.isUnreachable ? successorsOf(chosen, off) : [];
   const held = JOBS.flatMap((job) => {
     const holder = all.find(({ jobs }) => jobs.includes(job));
     return holder === undefined ? [] : [[job, holder.name] as const];
   });
   return (
     <div class="cellar night">
-      <Keeps />
-      <section>
-        <h2>{words.work}</h2>
-        <p class="soft">
-          {all.some(({ isOnline, isRemote }) => isOnline && isRemote) ? words.workHere : words.workMore}
-        </p>
-        <ul class="work">
-          {held.map(([job, holder]) => (
-            <li key={job}>
-              <Icon name={JOB_ICONS[job]} />
-              <span>
-                <b>{jobNames[job][0]}</b>
-                <span class="small soft">{jobNames[job][1]}</span>
-              </span>
-              <span class="push" dir="auto">
-                {holder}
-              </span>
-            </li>
-          ))}
-        </ul>
-      </section>
+      <Keeps>
+        <details class="house-roles">
+          <summary>{words.work}</summary>
+          <p class="soft">
+            {all.some(({ isOnline, isRemote }) => isOnline && isRemote) ? words.workHere : words.workMore}
+          </p>
+          <ul class="work">
+            {held.map(([job, holder]) => (
+              <li key={job}>
+                <Icon name={JOB_ICONS[job]} />
+                <span>
+                  <b>{jobNames[job][0]}</b>
+                  <span class="small soft">{jobNames[job][1]}</span>
+                </span>
+                <span class="push" dir="auto">
+                  {holder}
+                </span>
+              </li>
+            ))}
+          </ul>
+          {successors.length > 0 && (
+            <p class="soft" dir="auto">
+              {words.whatIf(chosen.name)} {successors.join(' ')}
+            </p>
+          )}
+        </details>
+      </Keeps>
       <LatestEvents />
     </div>
   );

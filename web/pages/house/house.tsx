@@ -95,7 +95,7 @@ function Scene({ here }: { readonly here: Room }) {
         </div>
         <Facade picture={shown} chosen={room.id} onChoose={(id) => (chosen.value = id)} />
       </section>
-      <HouseDetails all={now.rooms} />
+      <HouseDetails all={now.rooms} chosen={room} off={off} />
     </div>
   );
 }

@@ -4,14 +4,13 @@ import type { OutageJson } from '../../../lib/api/house.ts';
 import { activity } from '../../api/activity.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
-import { type Room, rooms } from '../../api/rooms.ts';
+import type { Room } from '../../api/rooms.ts';
 import { profile } from '../../api/session.ts';
 import { computers, nameOf, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { copies as copyWords, house as words, jobs as jobNames } from '../../locales/later-texts.ts';
+import { copies as copyWords, house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { jobsAfter } from './simulate-outage.ts';
 import { size } from '../../locales/format.ts';
 
 /** Fetches the effects of this computer's outage, and refetches them when the network changes. */
@@ -37,16 +36,7 @@ function sentencesOf(off: OutageJson, room: Room): readonly string[] {
     const source = (from.length === 1 && nameOf(from[0] as string)) || words.another;
     return isMe ? words.yourSong(source) : words.songOf(person, source);
   });
-  const jobs = new Map<string | null, string[]>();
-  for (const [job, to] of jobsAfter(off, room)) jobs.set(to, [...(jobs.get(to) ?? []), jobNames[job][0]]);
-  const hasRemote = rooms.value.some(({ isOnline, isRemote }) => isOnline && isRemote);
-  const takers = [...jobs].map(([to, names]) => {
-    const all = names.join(', ');
-    return to === null
-      ? (hasRemote ? words.nobodyHere : words.nobody)(all)
-      : words.takesOver(nameOf(to) ?? words.anotherOne, all);
-  });
-  const sentences = [...new Set([...people, ...takers, ...(room.isRemote ? [words.remoteRoles] : [])])];
+  const sentences = [...new Set(people)];
   return sentences.length > 0 || room.only > 0 ? sentences : [words.nobodyNotices];
 }
 

@@ -1,26 +1,19 @@
-// A computer drawn as a window, with its playback, songs and roles.
+// A computer drawn as a window, with its playback and songs.
 import type { Listener, Room, Wire } from '../../api/rooms.ts';
 import { isPlayingAudio } from '../../api/rooms.ts';
 import { nameOf, status } from '../../api/status.ts';
 import { Cover } from '../../components/cover.tsx';
-import { Icon, type IconName } from '../../components/icon.tsx';
+import { Icon } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { Person } from '../../components/person.tsx';
-import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
+import { house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { number, timeOfDay, transferRate } from '../../locales/format.ts';
-
-export const JOB_ICONS = {
-  gateway: 'door',
-  coordinator: 'key',
-  music: 'copies',
-  users: 'book',
-  recommendations: 'spark',
-} as const satisfies Readonly<Record<Room['jobs'][number], IconName>>;
+import { number, timeOrDay, transferRate } from '../../locales/format.ts';
+import { displayName } from '../../components/names.ts';
 
 function stateOf(room: Room): string {
   if (room.isUnreachable) return words.unreachable;
-  if (!room.isOnline) return room.heardAt > 0 ? words.offSince(timeOfDay(room.heardAt)) : words.off;
+  if (!room.isOnline) return room.heardAt > 0 ? words.offSince(timeOrDay(room.heardAt)) : words.off;
   if (room.isLocal) return words.here;
   const member = status.value?.members.find(({ id }) => id === room.id);
   if (member?.state === 'suspect') return words.noAnswer;
@@ -58,7 +51,7 @@ const Song = ({ listener: { person, song } }: { readonly listener: Listener }) =
         {song.title || common.unknownTitle}
       </b>
       <span class="small cut" dir="auto">
-        {words.listens(person)}
+        {words.listens(displayName(person))}
       </span>
     </span>
   </span>
@@ -84,7 +77,7 @@ interface WindowProps {
   readonly onChoose: () => void;
 }
 
-/** More do not fit beside the jobs. */
+/** More do not fit in a window. */
 const PEOPLE_SHOWN = 2;
 
 export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: WindowProps) {
@@ -122,12 +115,6 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: 
                 {number(room.only)} {words.onlyHere}
               </span>
             )}
-            {room.jobs.map((job) => (
-              <span key={job} class="job" title={jobNames[job].join(': ')}>
-                <Icon name={JOB_ICONS[job]} />
-                <span class="job-name">{jobNames[job][0]}</span>
-              </span>
-            ))}
           </span>
         </span>
       )}

@@ -25,6 +25,7 @@ import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { addToPlaylist, addToQueue } from '../../widgets/song-list/song-menu.ts';
 import { usePinItems } from '../../state/library/pins.ts';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
+import { headingClass } from '../../components/names.ts';
 
 function Actions({ album, tracks }: AlbumPageJson) {
   const pinItems = usePinItems({ kind: 'album', id: album.id });
@@ -191,7 +192,7 @@ export function Album() {
           <AlbumFacts {...page} />
         </div>
         <div>
-          <h1 class="huge" dir="auto">
+          <h1 class={`huge ${headingClass(album.name)}`} dir="auto">
             {album.name}
           </h1>
           <By album={album} />

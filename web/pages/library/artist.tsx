@@ -23,11 +23,16 @@ import { isLiked, recordingOf, withoutHidden } from '../../state/library/marks.t
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
+import { profile } from '../../api/session.ts';
+import { Cover } from '../../components/cover.tsx';
+import { coverColor } from '../../widgets/library/cover-color.ts';
+import { headingClass } from '../../components/names.ts';
 
 /** The most that one response holds. */
 const SONGS = 1_000;
 /** Songs to show before somebody asks for all. */
 const FIRST_SONGS = 10;
+const TOP_SONGS = 5;
 
 function Actions({
   artist,
@@ -44,7 +49,6 @@ function Actions({
       <PlayButtons source={source} disabled={songs.length === 0} play={play} />
       <RadioButton from={[artist.id]} name={artist.name} />
       <LikeButton kind="artists" id={artist.id} label={words.love} />
-      <span class="soft">{words.has(artist.albums, artist.songs)}</span>
     </div>
   );
 }
@@ -134,6 +138,8 @@ export function Artist() {
     'catalog',
     'members',
   ]).value;
+  const topQuery = { params: { id }, query: { limit: TOP_SONGS, profile: profile.value } };
+  const top = useQuery('GET /api/artists/:id/top', topQuery, ['catalog', 'members']).value.value ?? [];
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return (
       <NotFound error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />
@@ -144,12 +150,27 @@ export function Artist() {
   const songs = tracks?.songs ?? [];
   return (
     <>
-      <section>
-        <h1 class="huge" dir="auto">
-          {artist.name}
-        </h1>
+      <section class="artist-head" style={{ '--light': coverColor(artist.cover, artist.name) }}>
+        <Cover id={artist.cover} name={artist.name} />
+        <div>
+          <h1 class={headingClass(artist.name)} dir="auto">
+            {artist.name}
+          </h1>
+          <p>{words.has(artist.albums, artist.songs)}</p>
+        </div>
         <Actions artist={artist} songs={songs} source={source} />
       </section>
+      {top.length > 0 && (
+        <section>
+          <h2 class="heading-line">{words.topSongs}</h2>
+          <SongList
+            songs={top}
+            queue={[...top, ...songs.filter((song) => !top.some((one) => one.id === song.id))]}
+            source={source}
+            detail={(song) => <AlbumLink song={song} />}
+          />
+        </section>
+      )}
       {albums.length > 0 && <ByYear {...page} />}
       {songs.length > 0 && <Songs key={id} songs={songs} source={source} />}
       {songs[0] !== undefined && <SimilarArtists artist={artist} song={songs[0].id} />}

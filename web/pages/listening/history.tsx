@@ -6,15 +6,12 @@ import { useQuery } from '../../api/use-query.ts';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { history as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { day, timeOfDay } from '../../locales/format.ts';
+import { timeOrDay } from '../../locales/format.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import './history.css';
 import { MostPlayed } from './most-played.tsx';
 
 const RECENT_SONGS = 100;
-
-const whenOf = (atMs: number): string =>
-  new Date(atMs).toDateString() === new Date().toDateString() ? timeOfDay(atMs) : day(atMs);
 
 const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
   <section>
@@ -22,7 +19,7 @@ const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
     <SongList
       songs={songs.map(({ song, playedAtMs }) => ({ ...song, playedAtMs }))}
       source={{ name: words.recent, href: '/history' }}
-      more={({ playedAtMs }) => <span class="history-note soft small number">{whenOf(playedAtMs)}</span>}
+      more={({ playedAtMs }) => <span class="history-note soft small number">{timeOrDay(playedAtMs)}</span>}
     />
     {songs.length === RECENT_SONGS && <p class="history-end soft small">{words.latest(RECENT_SONGS)}</p>}
   </section>

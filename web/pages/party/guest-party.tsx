@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { api, ApiError } from '../../api/client.ts';
-import { setProfile, refreshMachines, profile } from '../../api/session.ts';
+import { hasAccess, setProfile, refreshMachines, profile } from '../../api/session.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { Logo } from '../../widgets/layout/logo.tsx';
 import { PartyPage } from './party-page.tsx';
@@ -14,15 +14,19 @@ import { party as words } from '../../locales/texts.ts';
 const LOOK_MS = 2_000;
 
 const isLetIn = signal<boolean | undefined>(undefined);
+const hasEnded = signal(false);
 
 async function look(): Promise<void> {
   try {
     const now = await api('GET /api/party');
     if (now.you !== null && now.you !== profile.peek()) setProfile(now.you);
     party.value = now;
+    hasEnded.value = now.queue === null;
     isLetIn.value = true;
   } catch (error) {
-    if (error instanceof ApiError) isLetIn.value = false;
+    if (!(error instanceof ApiError)) return;
+    hasEnded.value = (await api('GET /api/party/ended').catch(() => undefined))?.hasEnded ?? false;
+    isLetIn.value = false;
   }
 }
 
@@ -34,6 +38,8 @@ async function knock(): Promise<void> {
 
 async function enter(name: string, key: string): Promise<void> {
   await api('POST /api/party/enter', { body: { name, key } });
+  // A reload must not offer to join again once the party has ended.
+  history.replaceState(null, '', '/party');
   await knock();
 }
 
@@ -43,14 +49,17 @@ function GuestView() {
     const timer = setInterval(() => {
       if (isLetIn.peek() && !document.hidden) void look();
     }, LOOK_MS);
+    // The link to the next party only differs after the #.
+    addEventListener('hashchange', () => location.reload());
     return () => clearInterval(timer);
   }, []);
   const wasIn = useRef(false);
   wasIn.current ||= isLetIn.value === true;
   const link = location.hash.slice(1);
   if (isLetIn.value === undefined) return null;
-  if (isLetIn.value) return <PartyPage />;
+  if (isLetIn.value && !hasEnded.value) return <PartyPage />;
   if (link !== '' && !wasIn.current) return <NamePrompt onEnter={(name) => enter(name, link)} />;
+  if (hasEnded.value) return <EmptyState isPage title={words.ended} text={words.endedMore} />;
   return (
     <EmptyState isPage title={words.isOver} text={words.isOverMore}>
       <a class="button" href="/">
@@ -65,6 +74,11 @@ export const GuestParty = () => (
     <div class="brand">
       <Logo />
       <span>spotify-peer</span>
+      {hasAccess.value && (
+        <a class="link small push" href="/">
+          {words.toLibrary}
+        </a>
+      )}
     </div>
     <GuestView />
   </div>

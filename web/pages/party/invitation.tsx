@@ -1,7 +1,7 @@
 // The QR code that leads phones to the party. On a private network, its link admits guests to the party and nothing else.
 import { originForPhones } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
-import { mayChange, party } from '../../state/player/party.ts';
+import { mayChange, OPEN_INVITATION, party } from '../../state/player/party.ts';
 import { party as words, songMenu } from '../../locales/texts.ts';
 import { Button } from '../../components/controls.tsx';
 import { copyLink } from '../../state/copy-link.ts';
@@ -11,7 +11,7 @@ export function Invitation() {
   const origin = originForPhones.value;
   if (origin === undefined) return <p class="party-invitation soft small">{words.inviteNobody}</p>;
   const { link } = party.value;
-  const url = `${origin}/party${link === null ? '' : `#${link}`}`;
+  const url = `${origin}/party#${link ?? OPEN_INVITATION}`;
   return (
     <figure class="party-invitation">
       <QrCode text={url} label={words.inviteCode} />

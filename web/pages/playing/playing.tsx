@@ -13,14 +13,14 @@ import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { goBack } from '../../components/navigate.ts';
-import { clock, number } from '../../locales/format.ts';
-import { coverColor } from './cover-color.ts';
+import { number } from '../../locales/format.ts';
+import { coverColor } from '../../widgets/library/cover-color.ts';
 import { SongLyrics } from '../../widgets/player/lyrics.tsx';
 import './playing.css';
 import { Controls } from '../../widgets/player/player-controls.tsx';
 import { conversion, current, queue } from '../../state/player/now.ts';
 import { QueueList } from '../../widgets/player/queue-list.tsx';
-import { Elapsed, SeekBar } from '../../widgets/player/seek-bar.tsx';
+import { SeekBar } from '../../widgets/player/seek-bar.tsx';
 import { SleepButton } from '../../widgets/player/sleep-button.tsx';
 import { elsewhere } from '../../state/player/devices.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
@@ -28,6 +28,7 @@ import { formatOf } from '../../widgets/song-details/formats.tsx';
 import { Rating } from '../../widgets/song-details/rating.tsx';
 import { followSwipe } from '../../components/swipe.ts';
 import { next, previous } from '../../state/player/player.ts';
+import { placeInSource } from '../../state/player/queue.ts';
 
 /** The queue is below the lyrics on a phone. */
 const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
@@ -92,12 +93,6 @@ const Song = ({ song }: { readonly song: SongJson }) => (
     </div>
     <div class="playing-deck slim">
       <SeekBar />
-      <div class="line number small soft">
-        <span>
-          <Elapsed />
-        </span>
-        <span class="push">{clock(song.durationMs / 1000)}</span>
-      </div>
       <Controls />
     </div>
     {playsHere.value ? (
@@ -110,7 +105,8 @@ const Song = ({ song }: { readonly song: SongJson }) => (
 
 export function Playing() {
   const song = current.value;
-  const { source, index, entries, before, after } = queue.value;
+  const { source, index, entries } = queue.value;
+  const place = placeInSource(queue.value);
   if (song === undefined) {
     return (
       <section>
@@ -121,7 +117,7 @@ export function Playing() {
       </section>
     );
   }
-  const light = coverColor(song);
+  const light = coverColor(song.cover, song.album || song.title);
   const isOfSource = entries[index]?.isAdded === false;
   return (
     <div class="playing-page" style={{ '--light': light }}>
@@ -133,7 +129,7 @@ export function Playing() {
               {words.fromSource} <a href={source.href || undefined}>{source.name}</a>,{' '}
             </>
           )}
-          {words.songOf(number(before + index + 1), number(before + entries.length + after))}
+          {isOfSource ? words.songOf(number(place.at), number(place.of)) : words.fromQueue}
         </span>
         <span class="line push slim">
           <IconButton

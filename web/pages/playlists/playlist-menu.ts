@@ -20,6 +20,7 @@ import { comparable } from '../../../lib/typed-names.ts';
 import { profile } from '../../api/session.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { copyLinkItem } from '../../state/copy-link.ts';
+import { placementItems } from '../../widgets/playlists/placement-menu.tsx';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> =>
@@ -69,9 +70,10 @@ export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem
             text: radio.fromIt,
             act: () => startRadio({ from: [`pl-${playlist.id}`], name: playlist.name }),
           },
-          { icon: 'folder', text: words.saveFile, act: () => saveFile(playlist) },
+          { icon: 'download', text: words.saveFile, act: () => saveFile(playlist) },
         ] satisfies MenuItem[])),
     ...(playlist.visibility === 'private' ? [] : [copyLinkItem(`/playlists/${playlist.id}`)]),
+    ...placementItems(playlist),
     ...pinItems,
     ...(canEdit(playlist) ? own : []),
   ];

@@ -27,9 +27,12 @@ import { playlistMenu, rename } from './playlist-menu.ts';
 import '../../widgets/playlists/playlist.css';
 import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
 import { inWords } from './rule-words.tsx';
-import type { ViewedPlaylist } from './view.ts';
+import type { View, ViewedPlaylist } from './view.ts';
 import { ViewBar } from './view-bar.tsx';
 import { usePinItems } from '../../state/library/pins.ts';
+import { number } from '../../locales/format.ts';
+import { Suggested } from './suggested.tsx';
+import { headingClass } from '../../components/names.ts';
 
 const editor = lazyModule(() => import('./smart-editor.tsx'));
 const SmartEditor = lazy(() => editor().then((module) => module.SmartEditor));
@@ -51,7 +54,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
   const canEditSongs = canEdit(about) && about.rules === undefined;
   return (
     <>
-      <Head about={about} />
+      <Head about={about} onView={(view) => playlist.show(view)} />
       {about.songs > 0 && <ViewBar playlist={playlist} isSmart={about.rules !== undefined} />}
       {about.songs === 0 ? (
         <Empty about={about} />
@@ -60,13 +63,18 @@ function OnePlaylist({ id }: { readonly id: string }) {
       ) : (
         <ItemList playlist={playlist} about={about} canEdit={canEditSongs} />
       )}
+      {canEditSongs && (about.inLibrary ?? about.songs) > 0 && about.view?.q === undefined && (
+        <Suggested playlist={about} />
+      )}
     </>
   );
 }
 
-function Head({ about }: { readonly about: ViewedPlaylist }) {
+function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onView: (view: View) => void }) {
   const pinItems = usePinItems({ kind: 'playlist', id: about.id });
   const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
+  const { inLibrary = songs, view } = about;
+  const count = inLibrary < songs ? words.inLibrary(number(inLibrary), common.songs(songs)) : common.songs(songs);
   const isMine = owner === profile.value;
   const isSmart = rules !== undefined;
   const access = canEdit(about) && !(isSmart && visibility === 'collaborative') && words.access[visibility];
@@ -97,7 +105,7 @@ function Head({ about }: { readonly about: ViewedPlaylist }) {
           {isSmart ? words.smartOf(isMine ? null : owner) : words.playlistOf(isMine ? null : owner)}
           {access && ` · ${access}`}
         </p>
-        <h1>
+        <h1 class={headingClass(name)}>
           <Name name={name} canEdit={canEdit(about)} onRename={(typed) => rename(about, typed)} />
         </h1>
         {comment && <p dir="auto">{comment}</p>}
@@ -108,7 +116,21 @@ function Head({ about }: { readonly about: ViewedPlaylist }) {
         )}
         {visibility === 'private' && <ExposingComputers />}
         {isSmart && <p class="in-words">{inWords(rules, isMine ? null : owner)}</p>}
-        <p class="soft">{[common.songs(songs), ...(durationMs ? [common.length(durationMs)] : [])].join(', ')}</p>
+        <p class="soft">
+          {[count, ...(durationMs ? [common.length(durationMs)] : [])].join(', ')}
+          {(view?.inLibrary || (inLibrary > 0 && inLibrary < songs)) && (
+            <>
+              {' · '}
+              <button
+                type="button"
+                class="link"
+                onClick={() => onView({ ...view, inLibrary: !view?.inLibrary || undefined })}
+              >
+                {view?.inLibrary ? words.showMissing : words.hideMissing}
+              </button>
+            </>
+          )}
+        </p>
         <div class="line wrap actions">
           <PlayButtons
             source={sourceOf(about)}

@@ -5,7 +5,7 @@ import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isGuest } from '../../api/session.ts';
-import { Button } from '../../components/controls.tsx';
+import { Button, IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
@@ -20,8 +20,22 @@ import { newSheet } from '../../widgets/playlists/new-sheet.tsx';
 import './playlists.css';
 import '../../widgets/playlists/states.css';
 import { FilterField } from '../../components/filter-field.tsx';
-import { containsWords } from '../../components/search-matches.ts';
+import { type MenuItem, openMenu } from '../../components/menu.tsx';
+import { navigate } from '../../components/navigate.ts';
+import { arranged, OTHERS, place, placementOf } from '../../state/playlists/your-library.ts';
+import { Folder } from '../../widgets/playlists/folder.tsx';
+import { folderItems, placementItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
+
+const More = ({ name, items }: { readonly name: string; readonly items: () => MenuItem[] }) =>
+  isGuest.value ? null : (
+    <IconButton
+      icon="more"
+      label={words.moreAbout(name)}
+      aria-haspopup="menu"
+      onClick={(event) => openMenu(event, name, items())}
+    />
+  );
 
 const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
   <li class={playlist.cover === undefined ? undefined : 'own-cover'}>
@@ -31,6 +45,12 @@ const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
       detail={playlist.rules === undefined ? common.songs(playlist.songs) : words.fillsItself(playlist.songs)}
       covers={playlist.cover === undefined ? (playlist.covers ?? []) : [playlist.cover]}
     >
+      {placementOf(playlist.id).isPinned && (
+        <p class="soft small pinned">
+          <Icon name="pin" />
+          {frame.pinned}
+        </p>
+      )}
       {playlist.visibility === 'private' && <p class="soft small">{words.access.private}</p>}
       {!isOwn(playlist) && (
         <p class="people">
@@ -40,34 +60,63 @@ const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
         </p>
       )}
     </ArchedTile>
+    <More name={playlist.name} items={() => placementItems(playlist)} />
   </li>
 );
 
-const Tiles = ({
-  title,
-  more,
-  playlists,
-}: {
-  readonly title: string;
-  readonly more?: string;
-  readonly playlists: readonly PlaylistJson[];
-}) =>
+const Tiles = ({ playlists }: { readonly playlists: readonly PlaylistJson[] }) =>
   playlists.length === 0 ? null : (
-    <section>
-      <div class="heading playlists-heading">
-        <h2>{title}</h2>
-        {more !== undefined && <span class="soft small">{more}</span>}
-      </div>
-      <ul class="arched-tiles playlist-tiles">
-        {playlists.map((playlist) => (
-          <Tile key={playlist.id} playlist={playlist} />
-        ))}
-      </ul>
-    </section>
+    <ul class="playlist-tiles">
+      {playlists.map((playlist) => (
+        <Tile key={playlist.id} playlist={playlist} />
+      ))}
+    </ul>
   );
 
+function YourLibrary({ all }: { readonly all: readonly PlaylistJson[] }) {
+  const [filter, setFilter] = useState('');
+  const { pinned, folders, loose, hidden } = arranged(all, filter);
+  return (
+    <section>
+      <h2 class="unseen">{words.yours}</h2>
+      <div class="playlists-filter">
+        <FilterField label={frame.filterPlaylists} value={filter} onInput={setFilter} />
+      </div>
+      {[pinned, folders, loose, hidden].every(({ length }) => length === 0) && <NoMatches text={filter} />}
+      <Tiles playlists={pinned} />
+      {folders.map(({ name, playlists }) => (
+        <div key={name} class="folder-line">
+          <Folder name={name} count={playlists.length} isFiltered={filter !== ''}>
+            <Tiles playlists={playlists} />
+          </Folder>
+          <More name={name} items={() => folderItems(name)} />
+        </div>
+      ))}
+      <Tiles playlists={loose} />
+      {hidden.length > 0 && (
+        <Folder name={words.hidden} count={hidden.length} isFiltered={filter !== ''}>
+          <Tiles playlists={hidden} />
+        </Folder>
+      )}
+    </section>
+  );
+}
+
+function pageItems(): MenuItem[] {
+  const { isHidden } = placementOf(OTHERS);
+  return [
+    {
+      icon: 'artist',
+      text: isHidden ? words.showOthers : words.hideOthers,
+      act: () => place([OTHERS], { isHidden: !isHidden }),
+    },
+    { icon: 'spark', text: words.smart, act: () => navigate('/playlists/smart') },
+    { icon: 'download', text: imports.title, act: () => navigate('/import') },
+  ];
+}
+
 const Waiting = () => (
-  <ul class="arched-tiles playlist-tiles later" aria-busy="true">
+  <ul class="playlist-tiles later" aria-busy="true">
     {[0, 1, 2].map((tile) => (
       <li key={tile}>
         <ArchedWindow covers={[]} isWaiting />
@@ -88,8 +137,6 @@ const None = () => (
 
 export function Playlists() {
   const { value: all, error } = useQuery('GET /api/playlists', {}, [...PLAYLIST_TOPICS, 'smartSongs', 'catalog']).value;
-  const [filter, setFilter] = useState('');
-  const shown = all?.filter(({ name, owner }) => containsWords(`${name} ${owner}`, filter)) ?? [];
   return (
     <>
       <LibraryTabs />
@@ -100,13 +147,14 @@ export function Playlists() {
             <a class="button wide" href="/import">
               {imports.title}
             </a>
-            <a class="button" href="/playlists/smart">
+            <a class="button wide" href="/playlists/smart">
               <Icon name="spark" />
               {words.smart}
             </a>
             <Button icon="plus" onClick={() => openSheet(newSheet())}>
               {words.new}
             </Button>
+            <More name={common.playlistsPage} items={pageItems} />
           </span>
         )}
       </div>
@@ -115,21 +163,7 @@ export function Playlists() {
       {all?.length === 0 && <None />}
       {all !== undefined && (
         <>
-          {all.length > 0 && (
-            <div class="playlists-filter">
-              <FilterField label={frame.filterPlaylists} value={filter} onInput={setFilter} />
-            </div>
-          )}
-          {all.length > 0 && shown.length === 0 && <NoMatches text={filter} />}
-          <Tiles title={words.yours} playlists={shown.filter(isOwn)} />
-          <Tiles
-            title={words.ofTheHouse}
-            {...(!isGuest.value &&
-              all.every((one) => isOwn(one) || (one.visibility ?? 'collaborative') === 'collaborative') && {
-                more: words.everybody,
-              })}
-            playlists={shown.filter((one) => !isOwn(one))}
-          />
+          {all.length > 0 && <YourLibrary all={all} />}
           <DeletedPlaylists />
         </>
       )}

@@ -12,7 +12,7 @@ export function ViewBar({ playlist, isSmart }: { readonly playlist: OpenPlaylist
   const sorts = Object.entries(words.sorts).filter(([one]) => !(isSmart && one === 'added'));
   const sortBy = (chosen: string): void =>
     playlist.show({
-      q: view.q,
+      ...view,
       sort: (chosen || undefined) as PlaylistSort | undefined,
       descending: chosen === 'added' || undefined,
     });

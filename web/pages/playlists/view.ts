@@ -7,20 +7,22 @@ export interface View {
   readonly sort?: PlaylistSort | undefined;
   readonly descending?: true | undefined;
   readonly q?: string | undefined;
+  readonly inLibrary?: true | undefined;
 }
 
 /** A playlist as its page shows it. Playback follows `view`, which has `matching` items if it filters. */
 export interface ViewedPlaylist extends PlaylistJson {
   readonly view?: View;
   readonly matching?: number;
+  readonly inLibrary?: number;
 }
 
-export const isDefault = ({ sort, q }: View): boolean => sort === undefined && q === undefined;
+export const isDefault = ({ sort, q, inLibrary }: View): boolean => !inLibrary && sort === undefined && q === undefined;
 
 const keyOf = (playlist: string): string => `playlist-sort ${playlist}`;
 
-/** The browser remembers each playlist's sort order, but not its filter. */
-export const saveView = (playlist: string, { sort, descending }: View): void =>
-  store(keyOf(playlist), JSON.stringify({ sort, descending }));
+/** The browser remembers each playlist's view, but not the words that filter it. */
+export const saveView = (playlist: string, { sort, descending, inLibrary }: View): void =>
+  store(keyOf(playlist), JSON.stringify({ sort, descending, inLibrary }));
 
 export const savedView = (playlist: string): View => storedJson<View>(keyOf(playlist)) ?? {};

@@ -21,6 +21,7 @@ import { saveSongsAsPlaylist } from '../../state/playlists/save-as-playlist.ts';
 import './mix.css';
 import { iconOf, nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
+import { headingClass } from '../../components/names.ts';
 
 const Basis = ({ mix, described }: MixJson) => (
   <section class="basis">
@@ -58,7 +59,9 @@ export function Mix() {
         <ArchedWindow covers={mix.covers} name={name} icon={iconOf(mix)} />
         <div>
           <p class="soft">{words.madeFor(hasName.value ? profile.value : null)}</p>
-          <h1 dir="auto">{name}</h1>
+          <h1 class={headingClass(name)} dir="auto">
+            {name}
+          </h1>
           <p class="soft">
             {common.songs(mix.songs)}, {common.length(mix.durationMs)}
           </p>

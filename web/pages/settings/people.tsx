@@ -62,7 +62,7 @@ function Other({ user, isManager }: { readonly user: UserJson; readonly isManage
         <Person name={name} isBig />
         <span class="setting-text">
           <span>
-            <b dir="auto">{name}</b> <span class="soft">{rankOf(user)}</span>
+            <b dir="auto">{name}</b> <span class="soft">· {rankOf(user)}</span>
           </span>
           <span class="soft small">{words.apps(apps.length)}</span>
           {wanted !== undefined && <span class="soft small">{words.wanted(wanted)}</span>}

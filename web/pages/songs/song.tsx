@@ -4,7 +4,7 @@ import { useRoute } from 'preact-iso';
 import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
-import { titleOf } from '../../components/names.ts';
+import { headingClass, titleOf } from '../../components/names.ts';
 import { common, songs as words } from '../../locales/texts.ts';
 import '../../widgets/playlists/playlist.css';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
@@ -25,7 +25,9 @@ export function Song(): VNode | undefined {
       <section class="playlist-head">
         <Cover id={song.cover} name={song.album || name} pixels={800} />
         <div>
-          <h1 dir="auto">{name}</h1>
+          <h1 class={headingClass(name)} dir="auto">
+            {name}
+          </h1>
           <p class="soft">
             <AlbumLink song={song} />
           </p>

@@ -143,11 +143,22 @@ const Filters = () => {
           }}
         />
       </label>
+      <select
+        class="button slim"
+        aria-label={words.show}
+        onChange={({ currentTarget }) => (only.value = FILTERS[currentTarget.selectedIndex]?.[0] ?? null)}
+      >
+        {FILTERS.map(([value, name]) => (
+          <option key={name} selected={only.value === value}>
+            {name}
+          </option>
+        ))}
+      </select>
       {FILTERS.map(([value, name]) => (
         <button
           key={name}
           type="button"
-          class="chip"
+          class="chip wide"
           aria-pressed={only.value === value}
           onClick={() => (only.value = value)}
         >

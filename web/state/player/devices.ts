@@ -2,7 +2,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { DeviceJson } from '../../../lib/api/playback.ts';
 import { api, type BodyOf } from '../../api/client.ts';
-import { changes, reconnections } from '../../api/live.ts';
+import { afterPlayingChanges, changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isGuest, hasAccess } from '../../api/session.ts';
 import { device as here, latencyMs } from '../../api/this-device.ts';
@@ -120,7 +120,10 @@ const follow = oneAtATime(async () => {
 
 effect(() => {
   void [changes.playing.value, changes.members.value, reconnections.value];
-  if (!hasAccess.value) return;
-  refreshDevices();
-  follow();
+  if (hasAccess.value) follow();
+});
+
+effect(() => {
+  void [afterPlayingChanges.value, changes.members.value, reconnections.value];
+  if (hasAccess.value) refreshDevices();
 });

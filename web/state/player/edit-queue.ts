@@ -6,9 +6,11 @@ import { showToast, showError } from '../../components/toast.tsx';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { begin, current, heard, isPlaying, queue, queueSync } from './now.ts';
 import { next, playSongs } from './player.ts';
-import { currentOf, EMPTY, entriesOf, type Entry, type Queue } from './queue.ts';
+import { currentOf, entriesOf, type Entry, type Queue } from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { shown } from './shared-queue.ts';
+import { batch } from '@preact/signals';
+import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
 
 const songsAhead = ({ entries, index }: edits.EntryList<Entry>): readonly SongJson[] =>
   entries.slice(index + 1).map(({ song }) => song);
@@ -63,27 +65,39 @@ export function removeWithUndo(some: readonly Entry[], message: string): void {
 /** @param to the index that the entry should have afterwards. It stays after the current song. */
 export function moveEntry(id: edits.EntryId, to: number): void {
   const list = queue.peek();
-  const others = list.entries.filter((entry) => entry.id !== id);
-  const after = others[Math.min(Math.max(to, list.index + 1), others.length) - 1]?.id;
-  if (after !== undefined && id !== currentOf(list)?.id)
-    edit(edits.moved(list, id, after), { move: { entry: id, after } });
+  const entry = list.entries[edits.indexOfEntry(list.entries, id)];
+  const others = list.entries.filter((other) => other !== entry);
+  const at = Math.min(Math.max(to, list.index + 1), others.length);
+  const after = others[at - 1]?.id;
+  if (after === undefined || entry === undefined || entry === currentOf(list)) return;
+  const boundary = list.index + 1 + edits.nextInQueue({ ...list, entries: others }).length;
+  const isAdded = at === boundary ? entry.isAdded : at < boundary;
+  if (isAdded === entry.isAdded) return void edit(edits.moved(list, id, after), { move: { entry: id, after } });
+  // A song that is dragged into the other part of the queue belongs to that part from then on.
+  const where = { place: 'next', after } as const;
+  const insert = { ...where, songs: [entry.song.id], firstEntry: id, isAdded };
+  batch(() => removeEntries([id]) && edit(edits.inserted(queue.peek(), [{ ...entry, isAdded }], where), { insert }));
 }
 
+/** All of "Next in queue", which may be longer than the part of the queue that this page has. */
+async function allAdded(): Promise<readonly (edits.Listed & { readonly song: SongJson | null })[]> {
+  const list = queue.peek();
+  const known = edits.nextInQueue(list);
+  if (list.after === 0 || known.at(-1) !== list.entries.at(-1)) return known;
+  const all = [];
+  for (let offset = list.before + list.index + 1; ; offset += HTTP_PAGE_SONGS_MAX) {
+    const query = { offset, limit: HTTP_PAGE_SONGS_MAX };
+    const { entries = [], index } = await api('GET /api/queues/:person/:id/entries', { params: shown.peek(), query });
+    all.push(...edits.nextInQueue({ entries, index: Math.max(-1, index - offset) }));
+    if (entries.length < HTTP_PAGE_SONGS_MAX || all.at(-1) !== entries.at(-1)) return all;
+  }
+}
+
+/** Empties "Next in queue". The album or playlist plays on. */
 export async function clearQueue(message: string): Promise<void> {
-  const { entries, index, source, after } = queue.peek();
-  const ahead = entries.slice(index + 1);
-  // Undo needs the songs that this page doesn't have.
-  const whole = after > 0 ? await api('GET /api/queues/:person/:id', { params: shown.peek() }) : undefined;
-  const idsOf = (isAdded: boolean): string[] =>
-    ahead.filter((one) => one.isAdded === isAdded).map(({ song }) => song.id);
-  const listed = [...idsOf(false), ...(whole?.songs.slice(-after) ?? [])];
-  const { name, href, radio, isLibrary } = source;
-  const undo = (): void => {
-    void queueSync.update({ insert: { songs: idsOf(true), place: 'next' } });
-    void queueSync.update({
-      insert: { songs: listed, place: 'end', isAdded: false },
-      source: { name, href, isLibrary, ...(radio && { radio: radio.from }) },
-    });
-  };
-  if (edit({ ...EMPTY, ...edits.cleared(queue.peek()) }, { clear: true })) showToast(message, undo);
+  const added = await allAdded();
+  const songs = added.flatMap(({ song }) => song?.id ?? []);
+  const undo = (): Promise<void> =>
+    queueSync.update({ insert: { songs, firstEntry: edits.newEntryId(), place: 'next' } });
+  if (removeEntries(added.map(({ id }) => id))) showToast(message, undo);
 }

@@ -3,7 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { PartyJson } from '../../../lib/api/party.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
-import { changes, reconnections } from '../../api/live.ts';
+import { afterPlayingChanges, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isGuest, hasAccess, profile } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
@@ -24,8 +24,13 @@ const NONE: PartyJson = {
 };
 export const party = signal<PartyJson>(NONE);
 
+/** An open network needs no key, so its invitations end in this instead. */
+export const OPEN_INVITATION = 'guest';
+/** Whether the page was opened with such an invitation. It then shows only the party. */
+export const isInvited = location.pathname === '/party' && location.hash === `#${OPEN_INVITATION}`;
+
 /** True if this person may begin a party, end it, and take songs out. */
-export const mayChange = computed(() => hasAccess.value && !isGuest.value);
+export const mayChange = computed(() => hasAccess.value && !isGuest.value && !isInvited);
 
 export const refreshParty = oneAtATime(async () => {
   const before = party.peek().queue;
@@ -36,7 +41,7 @@ export const refreshParty = oneAtATime(async () => {
 });
 
 effect(() => {
-  void [changes.playing.value, reconnections.value, profile.value];
+  void [afterPlayingChanges.value, reconnections.value, profile.value];
   if (hasAccess.value) refreshParty();
 });
 

@@ -1,7 +1,14 @@
 // The player's commands. Its state is in now.ts.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { type EntryId, indexOfEntry, newEntryId, started } from '../../../lib/music/queue-edits.ts';
+import {
+  type EntryId,
+  indexOfEntry,
+  jumpedWithAdded,
+  newEntryId,
+  nextInQueue,
+  started,
+} from '../../../lib/music/queue-edits.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError } from '../../components/toast.tsx';
 import { resumeSeconds } from './bookmarks.ts';
@@ -27,11 +34,13 @@ import { onlineDevices, isMine, shown, activeDevices } from './shared-queue.ts';
 import { unlessInUse } from './takeover.ts';
 
 function jumpTo(index: number | undefined): void {
-  if (index === undefined) return;
-  queue.value = { ...queue.value, index };
+  const target = queue.value.entries[index ?? -1];
+  if (index === undefined || target === undefined) return;
+  const keepAdded = nextInQueue(queue.value).length > 0 && index !== queue.value.index + 1;
+  queue.value = { ...queue.value, ...(keepAdded ? jumpedWithAdded(queue.value, index) : { index }) };
   heard.begin(current.value, true);
   begin(current.value && resumeSeconds(current.value));
-  keep({ isJump: true });
+  keep({ isJump: true }, keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined);
 }
 
 /** Music that somebody begins sounds where the player says so. If nothing is on there, that is here. */

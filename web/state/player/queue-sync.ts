@@ -1,7 +1,7 @@
 // Keeps this page's player in sync with a queue on the peers: sends what the listener does here, and passes on to the
 // player what others did. The rules that speakers follow too are in lib/playback.
 import { batch, computed, effect } from '@preact/signals';
-import type { QueueJson, QueuePageJson } from '../../../lib/api/playback.ts';
+import type { QueueJson } from '../../../lib/api/playback.ts';
 import { anchorAt, correctionOf, secondsAt, targetSeconds, type Timeline } from '../../../lib/playback/follower.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
@@ -9,7 +9,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, hasName, profile } from '../../api/session.ts';
 import { device, isPlayerTab, latencyMs, playerTabChosen } from '../../api/this-device.ts';
 import { applyTimeSample, isTimed, learnTime, networkNow } from '../../api/time.ts';
-import type { Entry } from './queue.ts';
+import type { Entry, QueuePage } from './queue.ts';
 import { QueueUpdates, type Update } from './queue-updates.ts';
 import {
   activeDevices,
@@ -39,7 +39,7 @@ export interface PlayerPosition {
 }
 
 export interface RemoteQueue {
-  readonly page: Required<QueuePageJson>;
+  readonly page: QueuePage;
   readonly seconds: number;
   /** The position that this page was heading for, if it goes on playing the same song. */
   readonly expectedSeconds: number | undefined;
@@ -70,7 +70,7 @@ export class QueueSync {
   readonly #player: Player;
   #timeline: Timeline | undefined;
   /** The last response, and the state in it that the player was given. A local change clears the state. */
-  #fetched: { readonly page: Required<QueuePageJson>; readonly state?: string } | undefined;
+  #fetched: { readonly page: QueuePage; readonly state?: string } | undefined;
   #handoff: { readonly devices: readonly string[]; readonly timer: ReturnType<typeof setTimeout> } | undefined;
   /** True if someone else sent the shown queue to this device. */
   #wasSentHere = false;
@@ -226,7 +226,7 @@ export class QueueSync {
     this.#fetched &&= { page: this.#fetched.page };
   }
 
-  #apply(page: Required<QueuePageJson>): void {
+  #apply(page: QueuePage): void {
     const [before, now] = [this.#timeline, networkNow()];
     const continues =
       playsHere.peek() &&

@@ -2,7 +2,7 @@
 import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import type { EntryId, EntryList, Listed } from '../../../lib/music/queue-edits.ts';
+import { countAdded, type EntryId, type EntryList, type Listed } from '../../../lib/music/queue-edits.ts';
 
 export interface Entry extends Listed {
   readonly song: SongJson;
@@ -19,7 +19,11 @@ export interface Queue extends EntryList<Entry> {
   /** Numbers of songs before and after `entries`. */
   readonly before: number;
   readonly after: number;
+  /** How many of those were added by hand. */
+  readonly added?: QueuePageJson['added'];
 }
+
+export type QueuePage = QueuePageJson & Required<Pick<QueuePageJson, 'entries'>>;
 
 export const EMPTY: Queue = {
   entries: [],
@@ -36,7 +40,7 @@ export const entriesOf = (songs: readonly SongJson[], first: EntryId, isAdded: b
 
 /** Leaves out songs that are no longer in the library.
  *  @param shown its songs are reused, so that the player sees no change where there is none */
-export function queueOf(page: Required<QueuePageJson>, shown: Queue): Queue {
+export function queueOf(page: QueuePage, shown: Queue): Queue {
   const { entries: listed, next, offset, length, source } = page;
   const known = new Map(shown.entries.map(({ id, song }) => [id, song]));
   // On repeat, the first song of a long queue follows the last one.
@@ -46,7 +50,7 @@ export function queueOf(page: Required<QueuePageJson>, shown: Queue): Queue {
   );
   const played = listed.slice(0, page.index - offset).filter(({ song }) => song !== null).length;
   const index = Math.max(0, Math.min(played, entries.length - 1));
-  return { entries, index, source, before: offset, after: length - offset - listed.length };
+  return { entries, index, source, added: page.added, before: offset, after: length - offset - listed.length };
 }
 
 /** Index of the song after the current one; undefined at the end.
@@ -65,3 +69,12 @@ export function indexAfter(
 /** The upcoming songs that autoplay has chosen. */
 export const autoplayed = ({ entries, index, source }: Queue): readonly Entry[] =>
   source.radio ? [] : entries.slice(index + 1).filter(({ reason }) => reason !== undefined);
+
+/** The current song's number in its album or playlist, and their length. Songs that were added by hand don't count. */
+export function placeInSource({ entries, index, before, after, added }: Queue): { at: number; of: number } {
+  const earlier = before - (added?.before ?? 0);
+  return {
+    at: earlier + index + 1 - countAdded(entries.slice(0, index)),
+    of: earlier + entries.length - countAdded(entries) + after - (added?.after ?? 0),
+  };
+}

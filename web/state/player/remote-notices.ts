@@ -12,7 +12,7 @@ import { devices as words } from '../../locales/texts.ts';
 /** A party has a queue of its own, but it carries on the music of the person who started it. */
 async function reportTakeover(other: QueueJson, devices: string): Promise<void> {
   const { queue, startedBy } = await api('GET /api/party');
-  const isOwnParty = queue !== null && isSame(queue, other) && isSameName(startedBy ?? '', profile.peek());
+  const isOwnParty = queue !== null && isSame(queue, other) && isSameName(startedBy?.name ?? '', profile.peek());
   if (!isOwnParty) showToast(words.taken(other.person, devices));
 }
 

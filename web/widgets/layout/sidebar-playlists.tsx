@@ -1,4 +1,4 @@
-// The playlists in the sidebar, the listener's own first.
+// The playlists in the sidebar.
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
@@ -10,7 +10,10 @@ import { isGuest, profile } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { FilterField } from '../../components/filter-field.tsx';
-import { containsWords } from '../../components/search-matches.ts';
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import { Icon } from '../../components/icon.tsx';
+import { arranged, placementOf } from '../../state/playlists/your-library.ts';
+import { Folder } from '../playlists/folder.tsx';
 import { common, frame as words } from '../../locales/texts.ts';
 
 const UNFILTERED_MAX = 8;
@@ -25,9 +28,26 @@ export function SidebarPlaylists({ path }: { readonly path: string }): VNode {
   const lists = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
   const [filter, setFilter] = useState('');
   const hasFilter = filter !== '' || (lists?.length ?? 0) > UNFILTERED_MAX;
-  const shown = lists
-    ?.filter(({ name, owner }) => containsWords(`${name} ${owner}`, filter))
-    .sort((a, b) => Number(b.owner === profile.value) - Number(a.owner === profile.value));
+  const { pinned, folders, loose } = arranged(lists ?? [], filter);
+  const link = ({ id, name, owner, cover, covers }: PlaylistJson): VNode => (
+    <a
+      class="side-playlist"
+      key={id}
+      href={`/playlists/${id}`}
+      aria-current={path === `/playlists/${id}` ? 'page' : undefined}
+    >
+      <Cover id={cover ?? covers?.[0]} name={name} pixels={96} />
+      <span class="cut" dir="auto">
+        {name}
+      </span>
+      {placementOf(id).isPinned && (
+        <span role="img" aria-label={words.pinned}>
+          <Icon name="pin" />
+        </span>
+      )}
+      {owner !== profile.value && <Person name={owner} />}
+    </a>
+  );
   return (
     <nav class="side-lists" aria-label={common.playlistsPage}>
       <h2>
@@ -36,15 +56,13 @@ export function SidebarPlaylists({ path }: { readonly path: string }): VNode {
       </h2>
       {lists?.length === 0 && <p class="soft small">{words.noPlaylists}</p>}
       {hasFilter && <FilterField label={words.filterPlaylists} value={filter} onInput={setFilter} />}
-      {shown?.map(({ id, name, owner, cover, covers }) => (
-        <a key={id} href={`/playlists/${id}`} aria-current={path === `/playlists/${id}` ? 'page' : undefined}>
-          <Cover id={cover ?? covers?.[0]} name={name} pixels={96} />
-          <span class="cut" dir="auto">
-            {name}
-          </span>
-          {owner !== profile.value && <Person name={owner} />}
-        </a>
+      {pinned.map(link)}
+      {folders.map(({ name, playlists }) => (
+        <Folder key={name} name={name} count={playlists.length} isFiltered={filter !== ''}>
+          {playlists.map(link)}
+        </Folder>
       ))}
+      {loose.map(link)}
     </nav>
   );
 }

@@ -10,7 +10,11 @@ import { log as words } from '../../locales/later-texts.ts';
 const SHOWN = 5;
 /** Many events may make one line. */
 const ASKED = 60;
-const QUERY: QueryOf<'GET /api/log'> = { names: true, kinds: kindsOf(), last: ASKED };
+const QUERY: QueryOf<'GET /api/log'> = {
+  names: true,
+  kinds: ['playlists', 'listening', 'loved', 'corrections', 'settings'].map(kindsOf).join(),
+  last: ASKED,
+};
 
 export function LatestEvents() {
   const { value } = useQuery('GET /api/log', { query: QUERY }, ['userData', 'members']).value;

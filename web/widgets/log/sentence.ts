@@ -2,6 +2,7 @@
 import type { EventJson } from '../../../lib/api/log.ts';
 import { log as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { PARTY_PROFILE } from '../../../lib/typed-names.ts';
 
 /** A text with places in braces, and what stands there. */
 export interface Sentence {
@@ -43,7 +44,7 @@ export const somebodyAt = ({ name }: EventJson): Part =>
 
 export function who(event: EventJson): Part {
   const name = personOf(event);
-  return name === undefined ? somebodyAt(event) : { name };
+  return name === undefined ? somebodyAt(event) : { name: name === PARTY_PROFILE ? common.theParty : name };
 }
 
 /** Name in a field of an event. */

@@ -70,7 +70,6 @@ export function PlayerBar() {
   const isLarge = path === '/playing';
   return (
     <footer class="player night" aria-label={words.player}>
-      <SeekBar />
       {isEmpty ? <Nothing /> : <Playing song={song} />}
       <SourceAnnouncement />
       <IconButton
@@ -80,7 +79,10 @@ export function PlayerBar() {
         aria-pressed={elsewhere.value !== undefined}
         onClick={openDevices}
       />
-      <Controls />
+      <div class="player-centre">
+        <Controls />
+        <SeekBar />
+      </div>
       <div class="player-more wide">
         {!isEmpty && <Source />}
         <IconButton

@@ -1,14 +1,12 @@
 // Play, back, next, shuffle and repeat.
 import { IconButton, RoundButton } from '../../components/controls.tsx';
 import { common, player as words } from '../../locales/texts.ts';
-import { clock } from '../../locales/format.ts';
 import { isAtParty } from '../../state/player/party.ts';
 import { hasMusic, pressPlay } from '../../state/player/any-music.ts';
 import './player-controls.css';
 import { current, isPlaying, queue, repeat, state } from '../../state/player/now.ts';
 import { next, previous, setRepeat, setShuffled } from '../../state/player/player.ts';
 import type { Repeat } from '../../state/player/queue.ts';
-import { Elapsed } from './seek-bar.tsx';
 
 const REPEATS: Readonly<Record<Repeat, { readonly next: Repeat; readonly label: string }>> = {
   off: { next: 'all', label: words.repeatOff },
@@ -23,7 +21,6 @@ export function Controls() {
   const isComing = state.value === 'loading' || state.value === 'waiting';
   return (
     <div class="player-controls">
-      <span class="number soft small wide">{!isEmpty && <Elapsed />}</span>
       <IconButton
         icon="shuffle"
         class="more-control"
@@ -48,7 +45,6 @@ export function Controls() {
         disabled={isEmpty}
         onClick={() => setRepeat(REPEATS[repeat.value].next)}
       />
-      <span class="number soft small wide">{isEmpty ? '' : clock(song.durationMs / 1000)}</span>
     </div>
   );
 }

@@ -19,6 +19,7 @@ import { autoplayed, currentOf, type Entry } from '../../state/player/queue.ts';
 import './queue-list.css';
 import { isMine, shown } from '../../state/player/shared-queue.ts';
 import { player as words } from '../../locales/texts.ts';
+import { nextInQueue } from '../../../lib/music/queue-edits.ts';
 
 /** Upcoming songs that are listed. The rest are only counted. */
 const SHOWN = 100;
@@ -47,13 +48,16 @@ async function saveAsPlaylist(): Promise<void> {
 }
 
 function UpNext(): VNode {
-  const { entries, index, after } = queue.value;
+  const { entries, index, after, source } = queue.value;
   const upcoming = entries.slice(index + 1, index + 1 + SHOWN);
   const more = Math.max(0, entries.length - index - 1 - SHOWN) + after;
   const [firstAutoplayed] = autoplayed(queue.value);
+  const added = nextInQueue(queue.value).length;
+  const nextFrom =
+    source.name === '' || upcoming[added] === firstAutoplayed ? words.comesNext : words.nextFrom(source.name);
   const list: List<Entry> = {
     ...listOf(upcoming, words.comesNext),
-    heading: (entry) => (entry === firstAutoplayed ? words.autoplayed : undefined),
+    heading: (entry, i) => (entry === firstAutoplayed ? words.autoplayed : i > 0 && i === added ? nextFrom : undefined),
     more: (entry) => (
       <IconButton icon="close" label={words.takeOut(titleOf(entry.song))} onClick={() => remove([entry])} />
     ),
@@ -65,8 +69,8 @@ function UpNext(): VNode {
   return (
     <>
       <div class="heading">
-        <h3>{words.comesNext}</h3>
-        {upcoming.length > 0 && !isAtParty.value && (
+        <h3>{added > 0 ? words.nextInQueue : nextFrom}</h3>
+        {added > 0 && !isAtParty.value && (
           <button
             type="button"
             class="link small push"

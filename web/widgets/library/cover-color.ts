@@ -1,6 +1,5 @@
 // Finds a cover's average colour, for the glow behind it.
 import { signal } from '@preact/signals';
-import type { SongJson } from '../../../lib/api/songs.ts';
 import { urlOf } from '../../api/client.ts';
 import { fetchWithFailover } from '../../api/machines.ts';
 import { hueOf } from '../../components/hue.ts';
@@ -19,9 +18,9 @@ async function look(cover: string): Promise<void> {
   lights.value = new Map([...lights.value, [cover, `rgb(${red} ${green} ${blue})`]]);
 }
 
-/** Colour of the song's cover. Until it is known, and without a cover, that of the drawn one. */
-export function coverColor({ cover, album, title }: SongJson): string {
+/** Colour of a cover. Until it is known, and without a cover, that of the drawn one. */
+export function coverColor(cover: string | null | undefined, name: string): string {
   const known = cover == null ? undefined : lights.value.get(cover);
   if (cover != null && known === undefined) look(cover).catch(console.warn);
-  return known ?? `hsl(${hueOf(album || title)} 32% 40%)`;
+  return known ?? `hsl(${hueOf(name)} 32% 40%)`;
 }

@@ -1,0 +1,39 @@
+// The playlists, albums, artists and mixes that the listener has started lately.
+import type { VNode } from 'preact';
+import type { RecentJson, RecentSourceJson } from '../../../lib/api/plays.ts';
+import { Tile } from '../../components/lists/tile.tsx';
+import { common, home as words } from '../../locales/texts.ts';
+import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
+import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+
+export const nameOfSource = ({ kind, name, mix }: RecentSourceJson): string =>
+  mix ? nameOf(mix) : kind === 'liked' ? common.likedPage : name;
+
+/** Music apps only report songs, so the albums of recent songs follow. */
+export function withAlbums({ sources = [], albums }: RecentJson): readonly RecentSourceJson[] {
+  const others = albums.filter(({ id }) => !sources.some(({ album }) => album?.id === id));
+  return [
+    ...sources,
+    ...others.map((album) => ({
+      kind: 'album' as const,
+      href: `/albums/${album.id}`,
+      name: album.name,
+      cover: album.cover,
+      album,
+    })),
+  ];
+}
+
+export function SourceTile({ source }: { readonly source: RecentSourceJson }): VNode {
+  const { kind, href, cover, album } = source;
+  if (album) return <AlbumTile album={album} />;
+  return (
+    <Tile
+      href={href}
+      name={nameOfSource(source)}
+      detail={words.kinds[kind]}
+      cover={cover}
+      isPerson={kind === 'artist'}
+    />
+  );
+}

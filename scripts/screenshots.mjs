@@ -2,7 +2,7 @@
 //
 //   npm run build && node scripts/screenshots.mjs [folder]       default folder: docs
 //
-// The demo runs in namespaces of its own (Linux), where it meets no other machines.
+// The demo runs in namespaces of its own (Linux), where it meets no other machines. Its songs need a Japanese font.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';

@@ -72,7 +72,9 @@ const mix = {
   covers: array(id),
 };
 
-export const MixSummarySchema = object(mix);
+export const MixSummarySchema = object(mix, {
+  key: { ...text, description: 'Can be used instead of `id`, and still means this mix after the mixes have changed' },
+});
 
 const MixesSchema = object({
   day: { ...text, description: 'Date of the mixes, such as 2026-12-24. Mixes change daily.' },
@@ -118,7 +120,7 @@ export const recommendationRoutes = {
     response: SuggestionsSchema,
   },
   'GET /api/artists/:id/top': {
-    summary: "List an artist's most played songs, without private listening",
+    summary: "List an artist's most played songs, without other people's private listening",
     audience: 'listener',
     params: ArtistParamsSchema,
     query: input({}, listOptions),

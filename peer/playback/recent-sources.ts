@@ -74,7 +74,7 @@ async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<Recen
       );
     }
     case 'mixes': {
-      const mix = (await lookup.mixes()).find((one) => one.id === id);
+      const mix = (await lookup.mixes()).find((one) => one.key === id);
       return mix && { kind: 'mix', href, name: mix.title, cover: mix.covers[0] ?? null, mix };
     }
     default:

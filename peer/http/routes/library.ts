@@ -24,7 +24,10 @@ interface Ranked {
 export async function rankedSongs(core: Core, artist: string, listener: Profile | undefined): Promise<Ranked[]> {
   const { library, catalog } = await core.session();
   const { songs = [] } = (await library.songsOfArtist(artist, { offset: 0, limit: Infinity })) ?? {};
-  const histories = await core.people(({ plays }) => [...plays.shared().values()]);
+  const histories = await core.people(({ plays }) => {
+    const own = listener ? [[listener, plays.timesByRecording(listener)] as const] : [];
+    return [...new Map([...plays.shared(), ...own]).values()];
+  });
   const hidden = listener && (await songsHiddenBy(core, listener));
   const ranked = new Map<SongId, Ranked>();
   for (const song of songs) {

@@ -1,7 +1,7 @@
 // Routes for suggestions: similar songs, radio, mixes and charts.
 import type { MixesJson, MixJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { PlaylistId } from '../../../lib/ids.ts';
+import { contentId, type PlaylistId } from '../../../lib/ids.ts';
 import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
 import { visibleReason, reasonText } from '../../recommendations/words.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
@@ -40,10 +40,12 @@ async function screened(caller: Caller, suggestions: readonly SuggestionJson[]):
 const seesMix = (viewer: Viewer, { kind, name }: MixJson['mix']): boolean =>
   kind !== 'together' || viewer.seesListeningOf(name);
 
+const withKey = (mix: MixJson['mix']): MixJson['mix'] => ({ ...mix, key: contentId('mix', `${mix.kind} ${mix.name}`) });
+
 export async function visibleMixes(caller: Caller, profile: Profile): Promise<MixesJson> {
   const { day, mixes } = await (await caller.core.session()).suggestions.mixes(profile);
   const viewer = await viewerOf(caller);
-  return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)) };
+  return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)).map(withKey) };
 }
 
 export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
@@ -86,10 +88,12 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
   'GET /api/mixes/:id': async (call) => {
     const { params, query, core } = call;
     const { suggestions } = await core.session();
-    const found = await suggestions.mix(await readableProfile(call, query.profile), params.id);
+    const profile = await readableProfile(call, query.profile);
+    const mix = (await visibleMixes(call, profile)).mixes.find(({ id, key }) => [id, key].includes(params.id));
+    const found = mix && (await suggestions.mix(profile, mix.id));
     if (found === undefined || !seesMix(await viewerOf(call), found.mix))
       throw new PeerError('NOT_FOUND', 'there is no such mix today');
-    return { ...found, suggestions: await screened(call, found.suggestions) };
+    return { ...found, mix: withKey(found.mix), suggestions: await screened(call, found.suggestions) };
   },
 
   'GET /api/charts': async (call) => {

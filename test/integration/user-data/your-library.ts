@@ -3,8 +3,9 @@ import t from 'tap';
 import type { RouteName } from '../../../lib/api/request.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { ANNAS_PHONE, Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { SONGS_MIN } from '../../../peer/recommendations/mixes.ts';
 
-const { as, songs, secret } = await privateHouse(t);
+const { as, songs, secret } = await privateHouse(t, { moreSongs: SONGS_MIN, roles: ['users'] });
 const profile = 'Anna';
 const queue = { person: profile, id: ANNAS_PHONE };
 const act = async (route: RouteName, body: object = {}, id?: string) =>
@@ -47,7 +48,7 @@ t.test('clearing the history forgets earlier choices, but not later ones or pins
 });
 
 t.test("nobody reads another person's folders, or finds her private playlist by a typo", async (t) => {
-  t.equal((await placements(as.Nora)).error.code, 'FORBIDDEN');
+  t.equal((await placements(as.Nora)).error?.code, 'FORBIDDEN');
   const body = { profile: 'Ben', playlists: [secret], isPinned: true };
   t.equal((await as.Ben.ask('POST /api/playlists/placements', { body })).status, 404);
   const found = async (caller: Caller) =>
@@ -86,4 +87,17 @@ t.test('only its guests are told that a party has ended', async (t) => {
   t.equal(await hasEnded(as.partyGuest), false);
   await as.Nora.ask('POST /api/party/end');
   t.strictSame([await hasEnded(as.partyGuest), await hasEnded(as.nobody)], [true, false]);
+});
+
+t.test('a mix is remembered by what it is, and never by its place on the shelf', async (t) => {
+  for (const song of songs.slice(0, 4))
+    await act('POST /api/plays', { song, listenedMs: 1_000, at: Date.now() - 86_400_000 });
+  const [mix] = (await as.Anna.ask('GET /api/mixes', { query: { profile } })).json.mixes;
+  await act('POST /api/history/forget');
+  for (const id of [mix.key, mix.id]) await start(`/mixes/${id}?today`);
+  t.strictSame(await recent(), [mix.title]);
+  t.equal(
+    (await as.Anna.ask('GET /api/mixes/:id', { params: { id: mix.key }, query: { profile } })).json.mix.id,
+    mix.id,
+  );
 });

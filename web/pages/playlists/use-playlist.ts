@@ -276,6 +276,8 @@ export function usePlaylist(id: string): OpenPlaylist {
   const playlist = useMemo(() => openPlaylist(id), [id]);
   const version = changesOfPlaylist(id).value + changes.catalog.value + playlist.saved.value;
   useEffect(() => {
+    // A page stays on screen while the next one loads, and its playlist may just have been deleted.
+    if (!location.pathname.includes(id)) return;
     void playlist.refresh(topRow()).then((rows) => {
       // The list has its new height by then.
       if (rows !== 0) requestAnimationFrame(() => scrollBy({ top: rows * ROW_PIXELS, behavior: 'instant' }));

@@ -48,7 +48,7 @@ export function Mix() {
   const { mix, day, suggestions } = page;
   const name = nameOf(mix);
   const songs = suggestions.map(({ song }) => song);
-  const source = { name, href: `/mixes/${id}?${day}` };
+  const source = { name, href: `/mixes/${mix.key ?? id}?${day}` };
   const menu = [
     { icon: 'playNext', text: songMenu.playNext, act: () => playNext(withoutHidden(songs)) },
     { icon: 'plus', text: songMenu.addToQueue, act: () => addToQueue(withoutHidden(songs)) },

@@ -35,6 +35,7 @@ export const mayChange = computed(() => hasAccess.value && !isGuest.value && !is
 export const refreshParty = oneAtATime(async () => {
   const before = party.peek().queue;
   party.value = await api('GET /api/party');
+  if (party.value.queue === null && hasJoined.peek() && !isInvited) showToast(words.ended);
   if (party.value.queue === null) hasJoined.value = false;
   // Songs that somebody adds after the end belong to their own queue, and begin no party.
   if (before && party.value.queue === null && isSame(before, shown.peek())) queueSync.showOwn();

@@ -90,10 +90,13 @@ t.test('only its guests are told that a party has ended', async (t) => {
 });
 
 t.test('a mix is remembered by what it is, and never by its place on the shelf', async (t) => {
-  for (const song of songs.slice(0, 4))
-    await act('POST /api/plays', { song, listenedMs: 1_000, at: Date.now() - 86_400_000 });
-  const [mix] = (await as.Anna.ask('GET /api/mixes', { query: { profile } })).json.mixes;
   await act('POST /api/history/forget');
+  for (const name of ['Anna', 'Ben'] as const)
+    for (const song of songs)
+      await as[name].ask('POST /api/plays', {
+        body: { profile: name, song, listenedMs: 1_000, at: Date.now() - 86_400_000 },
+      });
+  const [mix] = (await as.Anna.ask('GET /api/mixes', { query: { profile } })).json.mixes;
   for (const id of [mix.key, mix.id]) await start(`/mixes/${id}?today`);
   t.strictSame(await recent(), [mix.title]);
   t.equal(

@@ -61,12 +61,20 @@ export function noticeFor(folder) {
   const { name, version, license } = manifest;
   const failure = `Can't bundle ${name} ${version}`;
   const advice = 'Add it to scripts/external.mjs, or use another package.';
-  if (!PERMISSIVE.includes(license))
+  if (
+    !String(license)
+      .split(' AND ')
+      .every((each) => PERMISSIVE.includes(each))
+  )
     throw new Error(`${failure}: ${license} isn't a known permissive licence. ${advice}`);
   const text = licenceText(folder, manifest);
   if (text === '') throw new Error(`${failure}: it has no licence text. ${advice}`);
   // The Apache licence requires passing on a NOTICE file too.
-  const parts = [`${name} ${version} (${license})`, text, readMatching(folder, /^notice(\.|$)/i)];
+  const parts = [
+    `${name} ${version} (${license})`,
+    text,
+    readMatching(folder, /^(notice|third_party_licenses)(\.|$)/i),
+  ];
   return `${parts.join('\n\n').trim()}\n`;
 }
 

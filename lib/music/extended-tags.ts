@@ -31,6 +31,8 @@ export interface ExtendedTags {
   readonly discTitle: string;
   /** 'Deluxe Edition', '2011 Remaster'. */
   readonly albumVersion: string;
+  /** 'Instrumental', 'Radio Edit'. The title includes it too, so that older releases and music apps show it. */
+  readonly trackVersion: string;
   /** 'YYYY[-MM[-DD]]' of this edition. Also empty when it would only repeat `Tags.year`. */
   readonly releaseDate: string;
   /** 'YYYY[-MM[-DD]]' of the first edition. */
@@ -55,6 +57,7 @@ export const NO_EXTENDED_TAGS: ExtendedTags = {
   albumArtistSorts: [],
   discTitle: '',
   albumVersion: '',
+  trackVersion: '',
   releaseDate: '',
   originalReleaseDate: '',
   releaseTypes: [],
@@ -74,7 +77,13 @@ export const NO_EXTENDED_TAGS: ExtendedTags = {
 export function encodeExtendedTags(tags: ExtendedTags): unknown[][] {
   return [
     [tags.artistSorts, tags.albumArtistSorts],
-    [tags.discTitle, tags.albumVersion, tags.releaseDate, tags.originalReleaseDate],
+    [
+      tags.discTitle,
+      tags.albumVersion,
+      tags.releaseDate,
+      tags.originalReleaseDate,
+      ...(tags.trackVersion === '' ? [] : [tags.trackVersion]),
+    ],
     [tags.releaseTypes, tags.recordLabels],
     [tags.bpm, EXPLICIT_STATUSES.indexOf(tags.explicit), tags.isrcs, tags.moods, tags.groupings],
     [tags.works, tags.movements.map(({ name, number, count }) => [name, number, count])],
@@ -104,7 +113,7 @@ function decodeContributor(value: unknown): Contributor {
 export function decodeExtendedTags(groups: readonly unknown[]): ExtendedTags {
   if (groups.length === 0) return NO_EXTENDED_TAGS;
   const [artistSorts, albumArtistSorts] = list(groups[0]);
-  const [discTitle, albumVersion, releaseDate, originalReleaseDate] = list(groups[1]);
+  const [discTitle, albumVersion, releaseDate, originalReleaseDate, trackVersion] = list(groups[1]);
   const [releaseTypes, recordLabels] = list(groups[2]);
   const [bpm, explicit, isrcs, moods, groupings] = list(groups[3]);
   const [works, movements] = list(groups[4]);
@@ -113,6 +122,7 @@ export function decodeExtendedTags(groups: readonly unknown[]): ExtendedTags {
     albumArtistSorts: texts(albumArtistSorts),
     discTitle: text(discTitle),
     albumVersion: text(albumVersion),
+    trackVersion: text(trackVersion),
     releaseDate: date(releaseDate),
     originalReleaseDate: date(originalReleaseDate),
     releaseTypes: texts(releaseTypes),

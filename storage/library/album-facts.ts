@@ -14,6 +14,7 @@ import { mostUsed, tally } from './most-used.ts';
 import { type AlbumId, albumIdOf, editionIdOf, OTHER_SONGS, splitDisc, VARIOUS_ARTISTS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 import { NAMED } from './table/named-rows.ts';
+import { isInMergedAlbum, versionMarksOf } from './grouping/versions.ts';
 
 /** Fills an album's row. */
 export function describeAlbum(album: Album): void {
@@ -72,7 +73,9 @@ function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
   let last: LibrarySong | undefined;
   for (const song of songs) {
     const [first] = albumArtistsOf(song);
-    if (first) artistsByName.set(first.text, first.of);
+    const namesake = first && artistsByName.get(first.text);
+    if (first && namesake !== first.of && (!namesake || first.of.id < namesake.id))
+      artistsByName.set(first.text, first.of);
     tally(artists, first?.text ?? '');
     // The best encoding is not always the best tagged one.
     const encodings = withVersions(song);
@@ -113,7 +116,10 @@ function formerIdsOf(id: AlbumId, songs: readonly LibrarySong[]): readonly Album
     if (artists.size === 0) base = albumIdOf(albumCredit.text, name);
     artists.add(albumCredit.text);
     names.add(name).add(albumTags.name);
-    marks.add(editionMarkOf(song));
+    for (const version of versionMarksOf(song)) marks.add(editionMarkOf(song) + version);
+    // Editions with the same mark are named after their first songs.
+    if ((id !== base || isInMergedAlbum(song)) && song.cell(COLUMN.track) === 1)
+      for (const detail of [song.id, song.titleHash]) marks.add(`${editionMarkOf(song)} ${detail}`);
     const [own = ''] = credit.names;
     if (!song.namesAlbumArtist && own !== '' && own !== albumCredit.text) artists.add(own).add(VARIOUS_ARTISTS);
   }

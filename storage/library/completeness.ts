@@ -17,7 +17,11 @@ export function compareCompleteness(a: FileDescription, b: FileDescription): num
   const [filledA, filledB] = [filledIn(a), filledIn(b)];
   const [guessedA, guessedB] = [guessedIn(a, filledA), guessedIn(b, filledB)];
   const difference =
-    filledB - guessedB - (filledA - guessedA) || guessedB - guessedA || b.details.changedMs - a.details.changedMs;
+    filledB - guessedB - (filledA - guessedA) ||
+    guessedB - guessedA ||
+    // Releases before 0.4 describe the same file without its version.
+    Math.sign(b.details.trackVersion.length) - Math.sign(a.details.trackVersion.length) ||
+    b.details.changedMs - a.details.changedMs;
   if (difference !== 0) return difference;
   const [textA, textB] = [a, b].map(({ file, tags }) => file + JSON.stringify(tags)) as [string, string];
   return textA < textB ? -1 : textA > textB ? 1 : 0;

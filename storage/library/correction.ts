@@ -1,14 +1,16 @@
 // Tag corrections, which apply to the whole network. The library shows the corrected tags, and files aren't modified.
 import type { SongId } from '../../lib/ids.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
-import { albumsOfTags } from './names.ts';
+import { albumsOfTags, titleWithVersion } from './names.ts';
+import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
 
-export type Correction = Partial<
-  Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & {
-    /** Id of a picture. */ readonly cover: string;
-    /** Replaces all genres; empty for none. */ readonly genre: string;
-  }
->;
+export type Correction = ManualGrouping &
+  Partial<
+    Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & {
+      /** Id of a picture. */ readonly cover: string;
+      /** Replaces all genres; empty for none. */ readonly genre: string;
+    }
+  >;
 
 /** When and for which album a correction was made. */
 export interface CorrectionOrigin {
@@ -33,11 +35,13 @@ export interface Corrections {
   settled?(): Promise<void>;
 }
 
-export function corrected(file: FileDescription, correction: Correction | undefined): FileDescription {
+export function corrected(file: FileDescription, correction: Correction | undefined): FileDescription & ManualGrouping {
   if (correction === undefined) return file;
-  const { cover, genre, ...fields } = correction;
+  const { cover, genre, recording, edition, ...fields } = correction;
   const { tags: before, details } = file;
-  const tags = { ...before, ...fields };
+  const [albumArtist = '', album] = mergeKeyOf(edition).split('\n');
+  const tags = { ...before, ...(album && { album, albumArtist }), ...fields };
+  tags.title = titleWithVersion(tags.title, labelOf(recording));
   if (genre !== undefined) tags.genre = genre === '' ? [] : [genre];
   // The album artist was the same as the song's artist, so it changes too.
   if (fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
@@ -45,6 +49,8 @@ export function corrected(file: FileDescription, correction: Correction | undefi
     tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
   return {
     ...file,
+    recording,
+    edition,
     tags,
     details: {
       ...details,
@@ -57,6 +63,12 @@ export function corrected(file: FileDescription, correction: Correction | undefi
         albumArtistSorts: [],
         musicBrainz: { ...details.musicBrainz, artists: [], albumArtists: [] },
       }),
+      ...(album &&
+        albumArtist !== before.albumArtist && {
+          albumArtists: [],
+          albumArtistSorts: [],
+          musicBrainz: { ...details.musicBrainz, albumArtists: [] },
+        }),
       guessed: details.guessed.filter((field) => !(field in fields)),
       sort: {
         ...details.sort,

@@ -3,7 +3,7 @@
 import type { Artist, Credited } from './album-artist-genre.ts';
 import { mostUsed, tally } from './most-used.ts';
 import type { NamedTable } from './named-table.ts';
-import { artistIdOf } from './names.ts';
+import { artistIdOf, isVarious, namesakeIdOf } from './names.ts';
 import type { Archive } from './snapshot/archive.ts';
 import { Links } from './table/links.ts';
 import type { Description } from './table/named-rows.ts';
@@ -11,6 +11,7 @@ import { NumberColumn } from './table/number-column.ts';
 import type { PackedValues } from './table/packed-values.ts';
 import { Recent } from './table/recent.ts';
 import type { Credit } from './table/shared-tags.ts';
+import { type Mention, type Move, Namesakes } from './namesakes.ts';
 
 /** Decodes the name only on demand, as a pass over many songs seldom needs it. */
 class CreditedArtist implements Credited {
@@ -37,19 +38,47 @@ export class Credits {
   readonly #artists: NamedTable<Artist>;
   /** From a credit to its artists, each with the position of their first mention, counted from 1. */
   readonly #links = new Links();
+  readonly #namesakes: Namesakes;
   readonly #recent = new Recent<readonly Credited[]>();
 
   constructor(values: PackedValues<Credit>, artists: NamedTable<Artist>) {
     this.#values = values;
     this.#artists = artists;
+    this.#namesakes = new Namesakes(artists.rows);
   }
 
   /** Links a credit to its artists, unless that was done before. */
   link(credit: number): void {
     if (credit === 0 || this.artistsOf(credit).length > 0) return;
-    const rows = this.#values.at(credit).names.map((name) => this.#artists.rows.rowOf(artistIdOf(name)));
+    const { names, ids = [] } = this.#values.at(credit);
+    const rows = names.map((name) => this.#artists.rows.rowOf(artistIdOf(name)));
     for (const row of new Set(rows)) this.#links.add({ from: credit, to: row }, rows.indexOf(row) + 1);
+    for (const [i, id] of ids.entries())
+      if (id !== '' && !isVarious(names[i] ?? '')) this.#namesakes.note(rows[i] as number, id);
     this.#recent.delete(credit);
+  }
+
+  /** The links that have to change because these artists have gained or lost a namesake. */
+  movesFor(artists: Iterable<Artist>): Move[] {
+    const names = new Set([...artists].flatMap(({ row }) => this.#namesakes.nameOf(row) ?? []));
+    return [...names].flatMap((name) => this.#namesakes.movesFor(name, (artist) => this.#mentionsOf(artist)));
+  }
+
+  /** No track with this credit may be listed meanwhile. */
+  move({ credit, position, artist, to }: Move): void {
+    this.#links.add({ from: credit, to: artist }, -position);
+    this.#links.add({ from: credit, to }, position);
+    this.#recent.delete(credit);
+  }
+
+  #mentionsOf(artist: number): Mention[] {
+    return this.#links.to(artist).map(({ row: credit, value: position }) => ({
+      credit,
+      position,
+      artist,
+      musicBrainzId: this.#values.at(credit).ids?.[position - 1],
+      songs: this.songs.get(credit) + this.albumSongs.get(credit),
+    }));
   }
 
   artistsOf(credit: number): readonly Credited[] {
@@ -68,11 +97,15 @@ export class Credits {
   describe(artist: Artist): Description {
     const [names, sorts, ids] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
     const formerIds = new Set<string>();
+    const name = this.#namesakes.nameOf(artist.row) ?? artist.row;
+    if (name !== artist.row && !artist.isEmpty) formerIds.add(this.#artists.rows.idOf(name));
     for (const { row, value: position } of this.#links.to(artist.row)) {
       const [credit, songs] = [this.#values.at(row), this.songs.get(row)];
       tally(names, credit.names[position - 1], songs + this.albumSongs.get(row));
       tally(sorts, credit.sorts?.[position - 1], songs + this.albumSongs.get(row));
       if (credit.ids && credit.ids.length === this.artistsOf(row).length) tally(ids, credit.ids[position - 1], songs);
+      const own = songs + this.albumSongs.get(row) > 0 && credit.ids?.[position - 1];
+      if (own && name === artist.row) formerIds.add(namesakeIdOf(artist.id, own));
       // The id that a song had before its credit changed goes to its main artist.
       if (position === 1 && songs > 0) for (const id of credit.former ?? []) formerIds.add(`ar-${id}`);
     }
@@ -85,6 +118,6 @@ export class Credits {
   }
 
   persist(archive: Archive): void {
-    for (const part of [this.songs, this.albumSongs, this.#links]) part.persist(archive);
+    for (const part of [this.songs, this.albumSongs, this.#links, this.#namesakes]) part.persist(archive);
   }
 }

@@ -87,6 +87,15 @@ function isReprise(file: SongFile, first: SongFile): boolean {
   return areNumbered && areTogether && positionOf(file) !== positionOf(first);
 }
 
+const versionOf = ({ description: { details } }: SongFile): string[] => [
+  details.explicit,
+  plainName(details.albumVersion),
+];
+
+/** A song without any strong language may have the same audio on the clean and the explicit album. */
+const isOtherVersion = (file: SongFile, first: SongFile): boolean =>
+  versionOf(file).some((value, i) => value !== '' && ![value, ''].includes(versionOf(first)[i] as string));
+
 /** One draft for each album, the original release first. Files that name no album count as copies of that one. */
 function byAlbum(files: readonly SongFile[], state: EntryState): Draft[] {
   const sorted = fullestFirst(files);
@@ -95,7 +104,12 @@ function byAlbum(files: readonly SongFile[], state: EntryState): Draft[] {
   for (const file of sorted) {
     const album = albumOf(file);
     const first = drafts.get(album);
-    const key = first && isReprise(file, first.shown) ? `${album} ${positionOf(file)}` : album;
+    const key =
+      first && isReprise(file, first.shown)
+        ? `${album} ${positionOf(file)}`
+        : first && isOtherVersion(file, first.shown)
+          ? `${album} ${versionOf(file).join()}`
+          : album;
     const draft = drafts.get(key);
     if (draft) draft.others.push(file.description);
     else if (namesAlbum(file) && drafts.size < ALBUMS_MAX) drafts.set(key, { state, shown: file, others: [] });
@@ -111,7 +125,7 @@ function originalFirst(a: Draft, b: Draft): number {
   const keyOf = ({ shown }: Draft): string => {
     const { tags, details } = shown.description;
     const year = String(tags.year || 9999).padStart(4, '0');
-    return `${Number(details.compilation)} ${year} ${albumOf(shown)} ${positionOf(shown).padStart(9, '0')}`;
+    return `${Number(details.compilation)} ${year} ${albumOf(shown)} ${positionOf(shown).padStart(9, '0')} ${versionOf(shown).join()}`;
   };
   return keyOf(a) < keyOf(b) ? -1 : 1;
 }

@@ -4,6 +4,7 @@ import { mostUsed } from './most-used.ts';
 import { type GenreId, genreIdOf, sortText } from './names.ts';
 import type { Archive } from './snapshot/archive.ts';
 import type { SharedValues } from './table/shared-values.ts';
+import { compareSortTexts } from './collation.ts';
 
 interface GenreSpelling {
   readonly of: Genre;
@@ -12,7 +13,7 @@ interface GenreSpelling {
 
 export type GenreList = readonly GenreSpelling[];
 
-const byName = (a: Genre, b: Genre): number => ((a.sort === b.sort ? a.id < b.id : a.sort < b.sort) ? -1 : 1);
+const byName = (a: Genre, b: Genre): number => compareSortTexts(a.sort, b.sort) || (a.id < b.id ? -1 : 1);
 
 export class Genre {
   readonly id: GenreId;

@@ -8,6 +8,8 @@ import { CANDIDATES_MAX, haveSameFileTags, haveSameId } from './grouping/same-re
 import { bestFirst } from './quality.ts';
 import { COLUMN } from './table/columns.ts';
 import type { SongTable } from './table/song-table.ts';
+import { areMergedSongs, areOtherVersions, areTaggedAsOtherVersions, versionKeys } from './grouping/versions.ts';
+import { plainName } from './names.ts';
 
 export interface MissingSong {
   readonly title: string;
@@ -18,6 +20,12 @@ export interface MissingSong {
 
 /** Following the links takes quadratic time, so recordings with this many entries are remembered. */
 const LARGE_RECORDING = 5;
+
+/** Bounds the search for versions in a pile of files with one album name. */
+const ALBUM_ENTRIES_MAX = 512;
+
+const withoutAdvisory = (title: string): string =>
+  plainName(title.replace(/ [([](?:clean|edited|explicit)(?: version)?[)\]]$/i, ''));
 
 const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
@@ -95,8 +103,37 @@ export class Recordings {
     if (!own) return [id];
     const encodings = new Map<SongId, SongId>();
     for (const song of [own, ...this.#track(own), ...this.#recording(id)])
-      if (song.exists && !encodings.has(song.storedId)) encodings.set(song.storedId, song.id);
+      if (song.exists && !encodings.has(song.storedId) && !areOtherVersions(own, song))
+        encodings.set(song.storedId, song.id);
     return [...encodings.values()];
+  }
+
+  /** The tracks that are other versions of this one: those with its artist, album, position and title, apart from a version. */
+  variantsOf(id: SongId): readonly SongId[] {
+    return this.#variants(id).map((song) => song.id);
+  }
+
+  cleanVersionOf(id: SongId): SongId | undefined {
+    const own = this.playable(id);
+    const isClean = (song: LibrarySong): boolean =>
+      !song.isExplicit && this.#track(song).some(({ albumTags }) => albumTags.explicit === 'clean');
+    return this.#variants(id).find(
+      (song) => own && isClean(song) && withoutAdvisory(song.title) === withoutAdvisory(own.title),
+    )?.id;
+  }
+
+  #variants(id: SongId): LibrarySong[] {
+    const own = this.playable(id);
+    if (!own) return [];
+    const nameOf = ({ title }: LibrarySong): string => plainName(title.replace(/ [([][^()[\]]*[)\]]$/, ''));
+    const related = this.#recording(id).flatMap((song) => [
+      ...this.#candidates('match', song),
+      ...this.#table
+        .having('albumKey', song.cell(COLUMN.albumKey), ALBUM_ENTRIES_MAX)
+        .filter((other) => other.place === song.place && nameOf(other) === nameOf(song)),
+    ]);
+    const tracks = distinct(related.map((song) => this.#table.leaderOf(song)));
+    return tracks.filter((song) => song.exists && song !== this.#table.leaderOf(own)).sort(bestFirst);
   }
 
   /** The last known tags of a recording of which no file is left. */
@@ -116,7 +153,9 @@ export class Recordings {
   /** The other entries whose files have the same tags. They share corrections, which would otherwise separate them. */
   twinsOf(song: LibrarySong): LibrarySong[] {
     const album = song.cell(COLUMN.fileAlbum);
-    return this.#alike(song).filter((other) => other.cell(COLUMN.fileAlbum) === album);
+    return this.#alike(song).filter(
+      (other) => other.cell(COLUMN.fileAlbum) === album && !areTaggedAsOtherVersions(song, other),
+    );
   }
 
   /** The id to store a correction under. Releases before 0.3 only read the audio's id, so that is used if unambiguous. */
@@ -165,6 +204,13 @@ export class Recordings {
 
   #alike(song: LibrarySong): LibrarySong[] {
     return this.#candidates('match', song).filter((other) => haveSameFileTags(song, other));
+  }
+
+  #ofSameVersion(column: 'match' | 'recording', song: LibrarySong): LibrarySong[] {
+    const others = this.#candidates(column, song);
+    if (others.length === 0) return others;
+    const [own, ...keys] = versionKeys([song, ...others].map((each) => this.#track(each)));
+    return others.filter((other, i) => keys[i] === own || areMergedSongs(song, other));
   }
 
   #candidates(column: 'match' | 'recording', song: LibrarySong): LibrarySong[] {
@@ -221,9 +267,11 @@ export class Recordings {
       const linked = [
         ...this.#track(song),
         ...(isNewAudio ? this.#withSameAudio(song) : []),
-        ...this.#candidates('recording', song).filter((other) => haveSameId(song, other)),
+        ...this.#ofSameVersion('recording', song).filter((other) => haveSameId(song, other)),
         // Within one album, grouping has already decided. This links editions, and albums whose album artists differ.
-        ...this.#alike(song).filter((other) => other.cell(COLUMN.albumKey) !== song.cell(COLUMN.albumKey)),
+        ...this.#ofSameVersion('match', song).filter(
+          (other) => haveSameFileTags(song, other) && other.cell(COLUMN.albumKey) !== song.cell(COLUMN.albumKey),
+        ),
       ];
       for (const other of linked) songs.add(other);
     }

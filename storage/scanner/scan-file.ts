@@ -29,6 +29,7 @@ import { DISC } from './tags/path-words.ts';
 import { silenceOf } from './tags/silence.ts';
 import { lyricsInTags } from './tags/tag-lyrics.ts';
 import { saySomething, tagsOf, TagTexts } from './tags/tags.ts';
+import { dolbyChannels } from './formats/layout-mp4.ts';
 
 export interface ScannedFile {
   readonly description: FileDescription;
@@ -139,6 +140,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
       details: {
         guessed,
         ...detailsOf(parsed, { texts, silence: silenceOf(file, parsed), shown: tags, beside, hasLyrics: lyricsInTags(parsed, id3v2) !== undefined }),
+        ...(layout.container === 'mp4' && /^[ae]c-3$/.test(codec) && { channels: dolbyChannels(source) ?? 0 }),
         addedMs: cameMs(before),
         folder: albumFolderId(path),
         formerAlbums: [],

@@ -14,6 +14,7 @@ import type { Call } from './endpoint.ts';
 import { artistShown } from './to-subsonic.ts';
 import type { Content } from './response.ts';
 import { xmlElementOf } from './format/xml.ts';
+import { headingOf } from '../../../storage/library/collation.ts';
 
 /** A few milliseconds of work. */
 const WRITTEN_PER_STEP = 256;
@@ -29,10 +30,7 @@ export function unknownArtistIn(library: Library): ArtistJson {
   return { id: NO_ARTIST, name: '', albums, songs: 0, cover: null };
 }
 
-function letterOf({ sort = '' }: ArtistJson): string {
-  const [first = ''] = sort;
-  return /\p{L}/u.test(first) ? first.toUpperCase() : '#';
-}
+const letterOf = ({ sort = '' }: ArtistJson): string => headingOf(sort);
 
 /** The cells of an entry. Pages count from 1, so that 0 means "not written". */
 const CELL = { page: 0, start: 1, end: 2, letter: 3 } as const;

@@ -7,6 +7,7 @@ import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { sortText } from '../../../storage/library/names.ts';
 import type { CalledSong } from './playlist-records.ts';
 import { remembering } from './smart/remembering.ts';
+import { compareSortTexts } from '../../../storage/library/collation.ts';
 
 export interface View {
   readonly sort?: PlaylistSort | undefined;
@@ -69,7 +70,8 @@ function sorted(rows: readonly Row[], keys: readonly Key[], descending: boolean)
   keyed.sort((a, b) => {
     for (let i = 0; i < keys.length; i += 1) {
       const [x = 0, y = 0] = [a.values[i], b.values[i]];
-      if (x !== y) return (x < y ? -1 : 1) * (descending && i === 0 ? -1 : 1);
+      const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
+      if (order !== 0) return order * (descending && i === 0 ? -1 : 1);
     }
     return 0;
   });

@@ -4,6 +4,7 @@
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
 import { fitSamePosition } from './same-recording.ts';
+import { isInMergedAlbum } from './versions.ts';
 
 /** One contradiction is a typo or a bonus track. */
 const CONTRADICTIONS_MIN = 2;
@@ -84,8 +85,12 @@ export function editionsOf<T extends Row>(entries: readonly T[]): (readonly T[])
   const sorted = entries.toSorted((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1));
   if (sorted.length > 0 && sorted.every((song) => areOnePart(song, sorted[0] as T))) return [sorted];
   const exists = ({ songs }: Edition<T>): number => Number(songs[0]?.exists);
-  const parts = partsBy(sorted, (song) => `${song.exists} ${editionMarkOf(song)}`)
-    .flatMap((part) => (part.contradictsItself ? partsBy(part.songs, (song) => song.cell(COLUMN.folder)) : [part]))
+  const parts = partsBy(sorted, (song) => `${song.exists} ${isInMergedAlbum(song) || editionMarkOf(song)}`)
+    .flatMap((part) =>
+      part.contradictsItself && !part.songs.some(isInMergedAlbum)
+        ? partsBy(part.songs, (song) => song.cell(COLUMN.folder))
+        : [part],
+    )
     // Deleted files come last, so that they never change how the existing ones are grouped.
     .sort((a, b) => exists(b) - exists(a) || b.positions.size - a.positions.size);
   const editions: Edition<T>[] = [];

@@ -41,7 +41,7 @@ type Group<T> = readonly [artists: string, songs: readonly T[]];
 export function ownAlbumCredit(song: Row): Credit {
   if (song.namesAlbumArtist) return song.columns.credits.at(song.cell(COLUMN.taggedAlbumCredit));
   const [name] = song.credit.names;
-  return name === undefined ? NO_CREDIT : { text: name, names: [name] };
+  return name === undefined ? NO_CREDIT : { text: name, names: [name], ids: song.credit.ids?.slice(0, 1) };
 }
 
 /** The album artist of each song in a folder. Deleted files keep theirs, but have no say about the remaining ones. */
@@ -185,5 +185,8 @@ function nameOf(songs: readonly FolderSong[]): Credit {
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   const [text = '', ...names] = mostUsed(counts).split('\0');
-  return { text, names };
+  const [ids] = songs
+    .flatMap(({ credit }) => (credit.text === text && credit.ids?.length === names.length ? credit.ids.join() : []))
+    .sort();
+  return { text, names, ids: ids?.split(',') };
 }

@@ -7,6 +7,7 @@ import type { SongTable } from '../table/song-table.ts';
 import { editionMarkOf, editionsOf } from './editions.ts';
 import { albumCreditsIn, ownAlbumCredit } from './folder-album.ts';
 import { tracksOf } from './tracks.ts';
+import { versionsOf } from './versions.ts';
 
 export class Grouping {
   readonly #table: SongTable;
@@ -46,7 +47,7 @@ export class Grouping {
     for (const key of drain(this.#albums)) {
       const songs = this.#table.having('albumKey', key);
       const base = albumIdOfKey(this.#table.columns.texts.at(key));
-      for (const [id, edition] of withAlbumIds(base, editionsOf(songs))) this.#groupTracks(edition, id);
+      for (const [id, edition] of withAlbumIds(base, songs)) this.#groupTracks(edition, id);
       yield songs.length;
     }
     for (const match of drain(this.#singles)) {
@@ -92,15 +93,17 @@ function* drain(keys: Set<number>): Generator<number> {
 }
 
 /** An album keeps the id of its artist and name unless it has to share it. Editions of deleted files don't count. */
-function withAlbumIds<T extends readonly LibrarySong[]>(base: AlbumId, editions: readonly T[]): [AlbumId, T][] {
-  const firsts = editions.map(([first]) => first as LibrarySong);
-  const existing = firsts.filter((first) => first.exists);
-  return firsts.map((first, i) => {
-    const mark = editionMarkOf(first);
-    const rivals = existing.filter((other) => other !== first);
-    const namesakes = rivals.filter((other) => editionMarkOf(other) === mark);
-    const detail = namesakes.some(({ titleHash }) => titleHash === first.titleHash) ? first.id : first.titleHash;
-    const id = rivals.length === 0 ? base : editionIdOf(base, namesakes.length === 0 ? mark : `${mark} ${detail}`);
-    return [id, editions[i] as T];
+function withAlbumIds(base: AlbumId, all: readonly LibrarySong[]): [AlbumId, readonly LibrarySong[]][] {
+  const editions = versionsOf(all).flatMap(([version, some]) =>
+    editionsOf(some).map((songs) => {
+      const first = songs[0] as LibrarySong;
+      return { songs, first, mark: editionMarkOf(first) + version };
+    }),
+  );
+  return editions.map(({ songs, first, mark }) => {
+    const rivals = editions.filter((other) => other.first.exists && other.first !== first);
+    const namesakes = rivals.filter((other) => other.mark === mark);
+    const detail = namesakes.some((other) => other.first.titleHash === first.titleHash) ? first.id : first.titleHash;
+    return [rivals.length === 0 ? base : editionIdOf(base, namesakes.length === 0 ? mark : `${mark} ${detail}`), songs];
   });
 }

@@ -2,6 +2,7 @@
 // nuisance, but a wrong merge hides a song.
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
+import { areMergedSongs, isInMergedAlbum } from './versions.ts';
 
 /** Encoders add silence, and rippers place the gap between tracks differently. */
 const LENGTH_TOLERANCE_MS = 2_000;
@@ -21,15 +22,20 @@ const haveEqual = (a: Row, b: Row, column: typeof COLUMN.match | typeof COLUMN.r
 
 export const hasRecordingId = (song: Row): boolean => song.cell(COLUMN.recording) !== 0;
 
+/** A merge by hand replaces the id, or overrules it. */
+const isMerged = (song: Row): boolean => isInMergedAlbum(song) || areMergedSongs(song, song);
+
 export const haveDifferentIds = (a: Row, b: Row): boolean =>
-  hasRecordingId(a) && hasRecordingId(b) && !haveEqual(a, b, COLUMN.recording);
+  hasRecordingId(a) && hasRecordingId(b) && !haveEqual(a, b, COLUMN.recording) && !isMerged(a) && !isMerged(b);
 
 /** Whether MusicBrainz ids say so. An id that was pasted onto all tracks of an album does not count. */
 export function haveSameId(a: Row, b: Row): boolean {
+  if (!haveEqual(a, b, COLUMN.recording)) return false;
+  if (areMergedSongs(a, b)) return true;
   const albumKey = a.cell(COLUMN.albumKey);
   const areNeighbours = albumKey !== 0 && albumKey === b.cell(COLUMN.albumKey) && a.place !== b.place;
-  if (areNeighbours && a.titleHash !== b.titleHash) return false;
-  return haveEqual(a, b, COLUMN.recording) && lengthsAgree(a, b, IDENTIFIED_TOLERANCE_MS);
+  if ((areNeighbours || a.is('versioned') || b.is('versioned')) && a.titleHash !== b.titleHash) return false;
+  return lengthsAgree(a, b, IDENTIFIED_TOLERANCE_MS);
 }
 
 function soundAlike(a: Row, b: Row): boolean {
@@ -40,9 +46,12 @@ function soundAlike(a: Row, b: Row): boolean {
 /** Whether the files' own tags, before any correction, name the same artist, title, album and position. */
 export const haveSameFileTags = (a: Row, b: Row): boolean => haveEqual(a, b, COLUMN.match) && soundAlike(a, b);
 
+export const areAtOtherPlaces = (a: Row, b: Row): boolean =>
+  a.place > 0 && b.place > 0 && a.place !== b.place && !areMergedSongs(a, b);
+
 /** Whether two entries of one album are encodings of the same track. */
 export function areSameTrack(a: Row, b: Row): boolean {
-  if (a.place > 0 && b.place > 0 && a.place !== b.place) return false;
+  if (areAtOtherPlaces(a, b)) return false;
   if (haveSameId(a, b)) return true;
   const haveSameNames = a.titleHash === b.titleHash && a.cell(COLUMN.artistHash) === b.cell(COLUMN.artistHash);
   return haveSameNames && !a.is('vague') && !b.is('vague') && soundAlike(a, b);

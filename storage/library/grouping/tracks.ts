@@ -2,13 +2,22 @@
 import { bestFirst } from '../quality.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
-import { areSameTrack, CANDIDATES_MAX, haveDifferentIds, hasRecordingId, haveSameId } from './same-recording.ts';
+import {
+  areAtOtherPlaces,
+  areSameTrack,
+  CANDIDATES_MAX,
+  haveDifferentIds,
+  hasRecordingId,
+  haveSameId,
+} from './same-recording.ts';
+import { areMergedSongs, areOtherVersions } from './versions.ts';
 
 /** The clearest entries found the tracks, so that a vague or deleted one cannot join two of them together. */
 const clearestFirst = (a: Row, b: Row): number =>
   Number(b.exists) - Number(a.exists) ||
   Number(b.place > 0) - Number(a.place > 0) ||
   Number(hasRecordingId(b)) - Number(hasRecordingId(a)) ||
+  Number(b.albumTags.explicit !== undefined) - Number(a.albumTags.explicit !== undefined) ||
   a.durationMs - b.durationMs ||
   (a.id < b.id ? -1 : 1);
 
@@ -27,7 +36,8 @@ export function tracksOf<T extends Row>(entries: readonly T[]): T[][] {
     const names = [`t${entry.titleHash}`, ...(hasRecordingId(entry) ? [`r${entry.cell(COLUMN.recording)}`] : [])];
     const placed = names.map((name) => `${name} ${entry.place}`);
     // An entry without a number may belong to a track at any position; one with a number, to one that has none.
-    const sought = entry.place === 0 ? names : [...placed, ...names.map((name) => `${name} 0`)];
+    const sought =
+      entry.place === 0 || areMergedSongs(entry, entry) ? names : [...placed, ...names.map((name) => `${name} 0`)];
     const candidates = sought.flatMap((key) => {
       const some = byKey.get(key);
       return some && some.size <= CANDIDATES_MAX ? [...some] : [];
@@ -43,7 +53,7 @@ export function tracksOf<T extends Row>(entries: readonly T[]): T[][] {
 /** An entry has to match the first of a track, or lengths could drift apart from one encoding to the next. */
 function belongsTo(entry: Row, track: readonly Row[]): boolean {
   const conflicts = (other: Row): boolean =>
-    haveDifferentIds(entry, other) || (entry.place > 0 && other.place > 0 && entry.place !== other.place);
+    haveDifferentIds(entry, other) || areAtOtherPlaces(entry, other) || areOtherVersions(entry, other);
   if (track.length > CANDIDATES_MAX || track.some(conflicts)) return false;
   const [first] = track as [Row];
   return track.some((other) => areSameTrack(entry, other) && (other === first || haveSameId(first, other)));

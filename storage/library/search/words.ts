@@ -11,6 +11,7 @@
 // - Signs standing alone ("÷", "I ♥ NY") are words; punctuation only where a text has nothing else ("!!!").
 import { TAG_CHARACTERS_MAX, WORD_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { fold } from './fold.ts';
+import { simplified } from './chinese.ts';
 
 export interface Words {
   readonly words: readonly string[];
@@ -126,7 +127,7 @@ function cutChunk(chunk: string, words: string[], joined: Joined[]): void {
 export function wordsOf(text: string): Words {
   const words: string[] = [];
   const joined: Joined[] = [];
-  const folded = fold(text.slice(0, TAG_CHARACTERS_MAX));
+  const folded = simplified(fold(text.slice(0, TAG_CHARACTERS_MAX)));
   const chunks: string[] = [];
   let start = 0;
   let plain = true;

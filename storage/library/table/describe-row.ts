@@ -11,6 +11,7 @@ import { COLUMN, type Columns, DESCRIBED_CELLS, FLAG } from './columns.ts';
 import { areEqual } from './last-values.ts';
 import { NO_BYTES } from './row-bytes.ts';
 import { albumCreditOf, albumTagsOf, creditOf, formatOf, keywordsOf } from './shared-tags.ts';
+import { type ManualGrouping, mergeKeyOf } from '../manual-grouping.ts';
 
 const CELL_MAX = 2 ** 32 - 1;
 
@@ -55,7 +56,12 @@ function matchOf(description: FileDescription): string {
 
 /** @param shown the entry's description with people's corrections applied
  *  @param isOwn whether this machine has a file with the entry's audio */
-export function describeRow(columns: Columns, entry: Entry, shown: FileDescription, isOwn: boolean): DescribedRow {
+export function describeRow(
+  columns: Columns,
+  entry: Entry,
+  shown: FileDescription & ManualGrouping,
+  isOwn: boolean,
+): DescribedRow {
   const { description: original, owners } = entry.shown;
   const { tags, details, excerpt } = shown;
   const { album, disc } = splitDisc(tags.album);
@@ -63,7 +69,7 @@ export function describeRow(columns: Columns, entry: Entry, shown: FileDescripti
   cells.fill(0);
   writeId(COLUMN.id, entry.id);
   writeId(COLUMN.audio, shown.song);
-  writeId(COLUMN.recording, details.musicBrainz.recording, 2);
+  writeId(COLUMN.recording, mergeKeyOf(shown.recording) || details.musicBrainz.recording, 2);
   const isOriginalVague = isVague(original);
   if (!isOriginalVague) writeId(COLUMN.match, matchOf(original), 2);
   const sizeBytes = excerpt ? Math.round((shown.bitrate * shown.durationMs) / 8_000) : sizeOf(shown);
@@ -73,6 +79,7 @@ export function describeRow(columns: Columns, entry: Entry, shown: FileDescripti
     (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
     (excerpt ? FLAG.cueTrack : entry.id === shown.song ? 0 : FLAG.reissue) |
     (isOwn ? FLAG.own : 0) |
+    (details.trackVersion === '' ? 0 : FLAG.versioned) |
     ((shown === original ? isOriginalVague : isVague(shown)) ? FLAG.vague : 0);
   cells[COLUMN.titleHash] = hashOf(plainName(tags.title));
   cells[COLUMN.artistHash] = hashOf(leadArtist(tags.artist));

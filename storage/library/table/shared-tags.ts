@@ -1,7 +1,8 @@
 // The parts of a description that many songs share. Optional fields are left out when the tags have nothing, which
 // keeps the values of a large library small.
 import type { FileDescription } from '../../../lib/music/song.ts';
-import { creditedArtists, isVarious, VARIOUS_ARTISTS } from '../names.ts';
+import { creditedArtists, isVarious, latinSpelling, VARIOUS_ARTISTS } from '../names.ts';
+import type { ManualGrouping } from '../manual-grouping.ts';
 
 export interface Credit {
   /** The artists as one text, as lists show them. */
@@ -15,7 +16,7 @@ export interface Credit {
   readonly former?: readonly string[] | undefined;
 }
 
-export interface AlbumTags {
+export interface AlbumTags extends ManualGrouping {
   /** As tagged, including any "(Disc 2)". */
   readonly name: string;
   /** As tagged; empty if the song names none. */
@@ -84,7 +85,7 @@ export function albumCreditOf({ tags: { albumArtist }, details }: FileDescriptio
   return credit(text, names, sorts, details.musicBrainz.albumArtists);
 }
 
-export const albumTagsOf = ({ tags, details }: FileDescription): AlbumTags => ({
+export const albumTagsOf = ({ tags, details, recording, edition }: FileDescription & ManualGrouping): AlbumTags => ({
   name: tags.album,
   artist: tags.albumArtist,
   sort: ifAny(details.sort.album),
@@ -100,6 +101,8 @@ export const albumTagsOf = ({ tags, details }: FileDescription): AlbumTags => ({
   recordLabels: ifAny(details.recordLabels),
   moods: ifAny(details.moods),
   explicit: ifAny(details.explicit),
+  recording,
+  edition,
 });
 
 /** Texts that also find a song, after the songs that have the words in their title, artist or album.
@@ -108,6 +111,9 @@ export function keywordsOf({ tags, details }: FileDescription, others: readonly 
   const shown = [tags.title, tags.artist, tags.album, tags.albumArtist];
   const texts: string[] = [];
   for (const { tags: other } of others) texts.push(other.title, other.artist, other.album, other.albumArtist);
+  for (const field of ['title', 'artist', 'album', 'albumArtist'] as const)
+    texts.push(latinSpelling(tags[field], details.sort[field]));
+  texts.push(latinSpelling(tags.artist, details.artistSorts.join(' ')), details.albumVersion);
   texts.push(...details.composers, ...details.works);
   for (const { role, name } of details.contributors) if (role === 'conductor' || role === 'performer') texts.push(name);
   texts.push(...tags.genre, tags.year > 0 ? String(tags.year) : '');

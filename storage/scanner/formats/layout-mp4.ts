@@ -46,10 +46,29 @@ const bodiesAt = (source: ByteSource, range: Range, [name, ...rest]: readonly st
     ? [range]
     : [...boxesIn(source, range)].flatMap((box) => (box?.name === name ? bodiesAt(source, box.body, rest) : []));
 
+const sampleDescriptions = (source: ByteSource): Range[] =>
+  bodiesAt(source, { start: 0, end: source.size }, ['moov', 'trak', 'mdia', 'minf', 'stbl', 'stsd']);
+
 export function isProtectedMp4(source: ByteSource): boolean {
-  const path = ['moov', 'trak', 'mdia', 'minf', 'stbl', 'stsd'];
   // The first sample format follows the version, the number of entries and the entry's size.
-  return bodiesAt(source, { start: 0, end: source.size }, path).some(({ start }) =>
+  return sampleDescriptions(source).some(({ start }) =>
     PROTECTED_FORMATS.includes(source.read(start + 12, 4).toString('latin1')),
   );
+}
+
+/** The main channels of each audio coding mode (ETSI TS 102 366). */
+const DOLBY_CHANNELS = [2, 1, 2, 3, 3, 4, 4, 5];
+const SAMPLE_ENTRY_BYTES = 44;
+
+/** The sample entry of Dolby Digital always says 2 channels. A box inside it has the mode and the bass channel. */
+export function dolbyChannels(source: ByteSource): number | undefined {
+  for (const { start, end } of sampleDescriptions(source)) {
+    for (const box of boxesIn(source, { start: start + SAMPLE_ENTRY_BYTES, end })) {
+      if (box?.name !== 'dac3' && box?.name !== 'dec3') continue;
+      const [, second = 0, , fourth = 0] = source.read(box.body.start, 4);
+      const bits = box.name === 'dac3' ? second >> 2 : fourth;
+      return (DOLBY_CHANNELS[(bits >> 1) & 7] as number) + (bits & 1);
+    }
+  }
+  return undefined;
 }

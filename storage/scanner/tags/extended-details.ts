@@ -25,6 +25,7 @@ const NAMES = {
   movementCount: tagNames('MOVEMENTTOTAL ©mvc'),
   performer: tagNames('PERFORMER'),
   releaseType: tagNames('RELEASETYPE MUSICBRAINZ_ALBUMTYPE'),
+  trackVersion: tagNames('SUBTITLE VERSION TIT3 TT3 WM/SubTitle'),
   work: tagNames('WORK ©wrk WM/Work'),
 };
 
@@ -106,6 +107,12 @@ const parseComment = (text: string): string | undefined => (MACHINE_COMMENT.test
 
 const ISRC = /\b[A-Z]{2}-?[A-Z0-9]{3}-?\d\d-?\d{5}\b/g;
 
+/** Podcasts keep a description in the same tag, and some encoders their own version number. */
+const VERSION = /^(?!v?\d+\.[\d.]+$).{1,60}$/u;
+
+export const trackVersionOf = (tags: NativeTags): string =>
+  tags.parse(NAMES.trackVersion, (text) => VERSION.exec(text)?.[0]) ?? '';
+
 export function extendedTagsOf(tags: NativeTags): Omit<ExtendedTags, 'artistSorts' | 'albumArtistSorts'> {
   const list = (names: TagNames, separator = /;/): string[] =>
     distinct(tags.find(names).texts.flatMap((text) => text.split(separator)));
@@ -119,6 +126,7 @@ export function extendedTagsOf(tags: NativeTags): Omit<ExtendedTags, 'artistSort
   return {
     discTitle: tags.first(NAMES.discTitle),
     albumVersion: tags.first(NAMES.albumVersion),
+    trackVersion: trackVersionOf(tags),
     releaseDate,
     originalReleaseDate,
     releaseTypes: list(NAMES.releaseType, /[;,/]/),

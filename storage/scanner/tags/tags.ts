@@ -11,6 +11,8 @@ import type { ParsedTags } from './parse-tags.ts';
 import { isBy, isSame, isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM, VARIOUS_ARTISTS } from './path-words.ts';
 import { datesOf } from './tag-dates.ts';
 import { type FileNames, positionInPath, positionInTags } from './track-numbers.ts';
+import { titleWithVersion } from '../../library/names.ts';
+import { trackVersionOf } from './extended-details.ts';
 
 /** Reads a text again that was taken for Latin-1. */
 export type DecodeLatin1 = (bytes: Uint8Array) => string;
@@ -152,7 +154,7 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     year: said.year || guess.year,
   };
   return {
-    tags: { ...shown, genre: genresOfFile(parsed, names) },
+    tags: { ...shown, title: cleanText(titleWithVersion(shown.title, trackVersionOf(texts.native))), genre: genresOfFile(parsed, names) },
     guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field]),
   };
 }

@@ -58,6 +58,7 @@ const details: fc.Arbitrary<FileDetails> = record({
   albumArtistSorts: texts,
   discTitle: text,
   albumVersion: text,
+  trackVersion: text,
   releaseDate: date,
   originalReleaseDate: date,
   releaseTypes: texts,

@@ -4,7 +4,12 @@ import type { Playable } from './types.ts';
 /** No browser decodes these. */
 const NEVER_PLAYED = ['ape', 'wavpack', 'musepack', 'wma', 'dsd', 'dsf', 'speex'];
 /** Only some browsers decode these. */
-const TYPES: Readonly<Partial<Record<string, string>>> = { alac: 'audio/mp4; codecs="alac"', aiff: 'audio/aiff' };
+const TYPES: Readonly<Partial<Record<string, string>>> = {
+  alac: 'audio/mp4; codecs="alac"',
+  aiff: 'audio/aiff',
+  'ac-3': 'audio/mp4; codecs="ac-3"',
+  'ec-3': 'audio/mp4; codecs="ec-3"',
+};
 
 export function isUnsupported({ codec }: Playable): boolean {
   const type = TYPES[codec];

@@ -26,6 +26,10 @@ const tags = fc.record({
   sort: fc.constantFrom('', '', '', 'Zed', 'Abe').map((artist) => ({ ...NO_DETAILS.sort, artist })),
   genre: fc.subarray(['Folk', 'FOLK', 'Jazz']),
   track: fc.nat(2),
+  explicit: fc.constantFrom('', 'clean', 'explicit'),
+  musicBrainz: fc
+    .constantFrom([], [id('a')], [id('b')])
+    .map((ids) => ({ ...NO_DETAILS.musicBrainz, artists: ids, albumArtists: ids })),
   year: fc.constantFrom(0, 1979, 1999),
   addedMs: fc.constantFrom(0, 1_000, 2_000),
   folder: fc.constantFrom('', 'x', 'y'),

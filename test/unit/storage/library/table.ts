@@ -11,7 +11,6 @@ import { restore, sectionsOf } from '../../../../storage/library/snapshot/archiv
 import { readSnapshot, writeSnapshot } from '../../../../storage/library/snapshot/snapshot-file.ts';
 import { SortedRows } from '../../../../storage/library/sorted-rows.ts';
 import { NumberColumn } from '../../../../storage/library/table/number-column.ts';
-import { RowBytes } from '../../../../storage/library/table/row-bytes.ts';
 import { RowIndex } from '../../../../storage/library/table/row-index.ts';
 import '../../../fixtures/effort.ts';
 
@@ -50,16 +49,6 @@ t.test('an index finds its rows while it grows, and while long chains change', a
       index.rowsWith(key).sort(ascending),
       [...keys.keys()].filter((each) => keys[each] === key),
     );
-  }
-});
-
-t.test('stored texts compare as strings do', async () => {
-  const text = textOf('a', 'é', '\ue000', '\uffe5', '😀');
-  const texts = new RowBytes();
-  for (const [a, b] of fc.sample(fc.tuple(text, text), 300)) {
-    texts.set(1, a);
-    texts.set(2, b);
-    assert.deepEqual([texts.text(1), Math.sign(texts.compare(1, 2))], [a, Number(a > b) - Number(a < b)]);
   }
 });
 

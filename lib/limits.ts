@@ -220,6 +220,8 @@ export const PROFILE_CHARACTERS_MAX = 32;
 /** Names that one person can take by renaming. Each stays reserved, and is checked whenever the person is shown. */
 export const PROFILE_NAMES_MAX = 100;
 export const PLAYLIST_NAME_CHARACTERS_MAX = 128;
+/** The name of a version, such as "Radio Edit", which becomes part of a title. */
+export const VERSION_CHARACTERS_MAX = 60;
 /** A few paragraphs. At three bytes each, the characters stay within VALUE_BYTES_MAX. */
 export const PLAYLIST_COMMENT_CHARACTERS_MAX = 2_000;
 /** Music apps send the comment as a parameter, so it can be as long as any other. */

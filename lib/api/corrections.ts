@@ -1,8 +1,8 @@
 // Corrected tags and covers.
 import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX, TAG_CHARACTERS_MAX } from '../limits.ts';
-import { acknowledged, count, id, paging, profile, songIds, text, time, WrittenSchema } from './fields.ts';
+import { acknowledged, count, id, paging, profile, songId, songIds, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, type Infer, input, integer, object, type Schema, string } from './schema.ts';
+import { array, flag, type Infer, input, integer, object, type Schema, string } from './schema.ts';
 import { song } from './songs.ts';
 
 const tagValue: Schema<string | number> = { type: ['string', 'integer'] };
@@ -25,7 +25,40 @@ const some = { ...songIds, minItems: 1 };
 
 const UndoneSchema = object({ undone: count, acknowledged });
 
+const songOrAlbum = string({ pattern: '^(al-)?[0-9a-f]{32}$', description: 'ID of a song or an album' });
+const VersionParamsSchema = input({ id: songOrAlbum });
+
 export const correctionRoutes = {
+  'GET /api/versions/:id': {
+    summary: 'List the parts that a song or album could be split into',
+    audience: 'listener',
+    params: VersionParamsSchema,
+    response: object({
+      parts: array(object({ songId: id, song, songs: count }), { description: 'Each with its first song' }),
+      isEdited: { ...flag, description: 'Whether someone has split it off or merged it' },
+    }),
+  },
+  'POST /api/versions/:id/split': {
+    summary: 'List one part of a song or album as a version of its own, for everyone',
+    audience: 'member',
+    params: VersionParamsSchema,
+    body: input({ profile, part: songId, name: { ...tag, description: 'Name of the version, such as "Mono"' } }),
+    response: WrittenSchema,
+  },
+  'POST /api/versions/:id/merge': {
+    summary: 'Merge another song or album into this one, for everyone',
+    audience: 'member',
+    params: VersionParamsSchema,
+    body: input({ profile, other: songOrAlbum }),
+    response: WrittenSchema,
+  },
+  'POST /api/versions/:id/undo': {
+    summary: 'Undo the split or merge that made this song or album, so that its tags decide again',
+    audience: 'member',
+    params: VersionParamsSchema,
+    body: input({ profile }),
+    response: WrittenSchema,
+  },
   'GET /api/corrections': {
     summary: 'List edited songs with their new tags',
     audience: 'listener',

@@ -81,10 +81,13 @@ export type TrackJson = Infer<typeof TrackSchema>;
 const TracksSchema = object({ total: count, songs: array(TrackSchema) });
 export type TracksJson = Infer<typeof TracksSchema>;
 
-const AlbumPageSchema = object({
-  album: AlbumSchema,
-  tracks: array(TrackSchema, { description: 'Songs, sorted by disc and track' }),
-});
+const AlbumPageSchema = object(
+  {
+    album: AlbumSchema,
+    tracks: array(TrackSchema, { description: 'Songs, sorted by disc and track' }),
+  },
+  { otherVersions: array(AlbumSchema, { description: 'Absent if the artist has no other album of this name' }) },
+);
 export type AlbumPageJson = Infer<typeof AlbumPageSchema>;
 
 const ArtistPageSchema = object({

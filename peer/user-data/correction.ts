@@ -19,8 +19,10 @@ import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
 import { checkProfile, type NamedProfile, type Profile } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
+import { GROUPING_FIELDS, type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
+import type { Change } from '../replication/transaction.ts';
 
-const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre'] as const;
+const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre', ...GROUPING_FIELDS] as const;
 export type Field = (typeof FIELDS)[number];
 const NUMBERS: readonly Field[] = ['track', 'year'];
 const NUMBER_MAX = 9_999;
@@ -113,6 +115,7 @@ class CorrectionsOfPeople {
   byTrack(): ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>> {
     const tracks = new Map<SongId, (Corrected & Stamped)[]>();
     for (const record of [...this.#shown().keys()].flatMap((song) => this.#under(song))) {
+      if (isGroupingField(record.field)) continue;
       const track = this.#writer.recordings.correctedTrack(record.song, record);
       tracks.set(track, [...(tracks.get(track) ?? []), record]);
     }
@@ -129,7 +132,7 @@ class CorrectionsOfPeople {
   async correct(
     who: NamedProfile,
     songs: readonly SongId[],
-    { picture, ...fields }: Omit<Correction, 'cover'> & { readonly picture?: Uint8Array | undefined },
+    { picture, ...fields }: Omit<Correction, 'cover' | GroupingField> & { readonly picture?: Uint8Array | undefined },
   ): Promise<Acknowledgement> {
     const words = Object.entries(fields).map(([field, value]) => ({
       field: field as Field,
@@ -158,6 +161,33 @@ class CorrectionsOfPeople {
     });
   }
 
+  /** Splits or merges exactly these encodings. Without a value, it undoes that, whoever did it. */
+  group(
+    who: NamedProfile,
+    field: GroupingField,
+    songs: readonly (readonly [SongId, value: string | undefined])[],
+  ): Promise<Acknowledgement> {
+    if (songs.some(([, value = '']) => value.length > TAG_CHARACTERS_MAX))
+      throw new PeerError('TOO_LARGE', 'the names are too long to merge; shorten them first');
+    return this.#writer.inTurn('corrections', async () => {
+      const recordings = await this.#writer.settledRecordings();
+      const record = { by: who.profile, at: this.#writer.wall(), rest: [] };
+      const changes = songs.flatMap(([song, value]): Change[] => {
+        const { id, madeFor = id } = recordings.correctionTarget(song);
+        if (value !== undefined)
+          return [{ key: correctionKey({ song: id, field }), value: encodeCorrection({ ...record, value, madeFor }) }];
+        const stored = this.#within(recordings.correctionScope(song)).filter((one) => one.field === field);
+        return stored
+          .filter((one) => recordings.correctedTrack(one.song, one) === recordings.trackOf(song))
+          .map((one) => ({ key: correctionKey(one), value: null }));
+      });
+      return this.#writer.write([
+        ...this.#writer.introduce(who),
+        ...new Map(changes.map((one) => [one.key, one])).values(),
+      ]);
+    });
+  }
+
   /** Takes back this person's corrections of some tracks, in all their encodings. Other people's corrections stay.
    *  @returns how many there were
    *  @throws PeerError NOT_FOUND when there was none */
@@ -167,7 +197,9 @@ class CorrectionsOfPeople {
   ): Promise<{ readonly undone: number; readonly acknowledged: Acknowledgement }> {
     return this.#writer.inTurn('corrections', async () => {
       const recordings = await this.#writer.settledRecordings();
-      const records = songs.flatMap((song) => this.#within(recordings.correctionScope(song)));
+      const records = songs
+        .flatMap((song) => this.#within(recordings.correctionScope(song)))
+        .filter(({ field }) => !isGroupingField(field));
       const all = [...new Map(records.map((record) => [correctionKey(record), record])).values()];
       const changes = all
         .filter(({ by }) => by === profile)

@@ -1,7 +1,7 @@
 // Tag corrections, which apply to the whole network. The library shows the corrected tags, and files aren't modified.
 import type { SongId } from '../../lib/ids.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
-import { albumsOfTags, titleWithVersion } from './names.ts';
+import { albumsOfTags, splitDisc, titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
 
 export type Correction = ManualGrouping &
@@ -39,12 +39,18 @@ export function corrected(file: FileDescription, correction: Correction | undefi
   if (correction === undefined) return file;
   const { cover, genre, recording, edition, ...fields } = correction;
   const { tags: before, details } = file;
-  const [albumArtist = '', album] = mergeKeyOf(edition).split('\n');
-  const tags = { ...before, ...(album && { album, albumArtist }), ...fields };
+  const [albumArtist = '', merged, editedBefore] = mergeKeyOf(edition).split('\n');
+  // An edit of the album's name overrules a merge, unless it is older.
+  const album = merged && (fields.album === editedBefore ? merged : (fields.album ?? merged));
+  const tags = {
+    ...before,
+    ...fields,
+    ...(album && { album, albumArtist, disc: splitDisc(before.album).disc || before.disc }),
+  };
   tags.title = titleWithVersion(tags.title, labelOf(recording));
   if (genre !== undefined) tags.genre = genre === '' ? [] : [genre];
   // The album artist was the same as the song's artist, so it changes too.
-  if (fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
+  if (!album && fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
   const isMoved =
     tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
   return {

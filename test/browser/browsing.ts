@@ -5,6 +5,7 @@ import './app-parts/liked-and-history.ts';
 import './app-parts/recordings.ts';
 import './app-parts/playlist-editing.ts';
 import './app-parts/playlist-details.ts';
+import './app-parts/versions.ts';
 import './app-parts/touch.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';

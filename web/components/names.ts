@@ -3,6 +3,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { NOBODY } from '../api/session.ts';
 import { common } from '../locales/texts.ts';
 import { PARTY_PROFILE } from '../../lib/typed-names.ts';
+import type { AlbumJson } from '../../lib/api/library.ts';
 
 export const titleOf = ({ title }: SongJson): string => title || common.unknownTitle;
 export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;
@@ -13,3 +14,7 @@ export const displayName = (name: string): string =>
 
 /** The class that keeps a long name from filling the screen as a page's heading. */
 export const headingClass = (name: string): string => (name.length > 28 ? 'long-name' : '');
+
+/** What tells an album from its other versions, followed by more details. */
+export const withVersion = ({ version, explicitStatus }: AlbumJson, details = ''): string =>
+  [version, explicitStatus && common.advisory[explicitStatus], details].filter(Boolean).join(' · ');

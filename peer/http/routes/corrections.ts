@@ -1,15 +1,45 @@
 // Routes for corrections: tags and covers that people put right for the whole house.
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
-import { CHOSEN_COVER_BYTES_MAX } from '../../../lib/limits.ts';
+import { CHOSEN_COVER_BYTES_MAX, VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { pictureDecoder } from '../../library/picture-decoder.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, withSongs, written } from '../shared.ts';
+import type { WrittenJson } from '../../../lib/api/fields.ts';
+import { typedName } from '../../../lib/typed-names.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { Core } from '../../core/core.ts';
+import { type Grouped, groupOf, merged, partsOf, split } from '../../library/versions.ts';
+import type { NamedProfile } from '../../user-data/base/profile.ts';
 
 /** Side lengths to try for a chosen cover. The first is enough for a screen. A smaller one follows if the picture still
  *  takes too many bytes, since every machine keeps it. */
 const COVER_PIXELS = [1_000, 700, 500];
 
+async function regroup(core: Core, who: NamedProfile, plan: (library: Library) => Grouped): Promise<WrittenJson> {
+  const { field, songs, correctionOf } = plan(await (await core.session()).catalog.library());
+  const values = songs.map((song) => [song.id, correctionOf?.(song)] as const);
+  return written(core.people(({ corrections }) => corrections.group(who, field, values)));
+}
+
 export const correctionHandlers: Handlers<typeof correctionRoutes> = {
+  'GET /api/versions/:id': async ({ params, core }) => {
+    const whole = groupOf(await (await core.session()).catalog.library(), params.id);
+    const isEdited = whole.songs.some(({ albumTags }) => albumTags[whole.field] !== undefined);
+    const parts = partsOf(whole).map((songs) => ({ songId: songs[0].id, songs: songs.length }));
+    return { isEdited, parts: await withSongs(core, parts) };
+  },
+
+  'POST /api/versions/:id/split': ({ params, body, who, core }) => {
+    const name = typedName(body.name, { what: 'the name of a version', charactersMax: VERSION_CHARACTERS_MAX });
+    return regroup(core, who, (library) => split(groupOf(library, params.id), { part: body.part, name }));
+  },
+
+  'POST /api/versions/:id/merge': ({ params: { id }, body: { other }, who, core }) =>
+    regroup(core, who, (library) => merged(library, { id, other })),
+
+  'POST /api/versions/:id/undo': ({ params, who, core }) =>
+    regroup(core, who, (library) => groupOf(library, params.id)),
+
   'GET /api/corrections': async ({ query, core }) => {
     const all = await songData(core, ({ corrections }) => [...corrections.byTrack()]);
     const nameOf = await core.people(({ profiles }) => profiles.currentName);

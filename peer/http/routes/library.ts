@@ -8,6 +8,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { songsHiddenBy } from './hidden.ts';
+import { toAlbumJson } from '../../library/album-json.ts';
 
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;
@@ -46,8 +47,12 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   },
 
   'GET /api/albums/:id': async ({ params, core }) => {
-    const { library } = await core.session();
-    return found(await library.album(params.id), 'album');
+    const session = await core.session();
+    const page = found(await session.library.album(params.id), 'album');
+    const library = await session.catalog.library();
+    const album = library.album(params.id);
+    const otherVersions = album ? library.otherVersionsOf(album).map(toAlbumJson) : [];
+    return otherVersions.length > 0 ? { ...page, otherVersions } : page;
   },
 
   'GET /api/artists': async ({ query, core }) => (await core.session()).library.artists(wordsOf(query), pageOf(query)),

@@ -163,6 +163,10 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/corrections': ['guest'],
   'POST /api/corrections': ['member', DRY],
   'POST /api/corrections/undo': ['member', DRY],
+  'GET /api/versions/:id': ['guest', ofSong],
+  'POST /api/versions/:id/split': ['member', DRY],
+  'POST /api/versions/:id/merge': ['member', DRY],
+  'POST /api/versions/:id/undo': ['member', DRY],
 
   // Playlists.
   'GET /api/playlists': ['guest', { query: { profile: 'Anna', song } }],

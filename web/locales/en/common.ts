@@ -46,4 +46,5 @@ export const common = {
   didNotCome: 'Couldn’t load this page',
   nobodyAnswered: 'Can’t reach any of your computers. Check that this device is on your home Wi-Fi.',
   theParty: 'The party',
+  advisory: { clean: 'Clean', explicit: 'Explicit' },
 };

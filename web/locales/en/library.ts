@@ -54,6 +54,16 @@ export const albumPage = {
   added: 'Added',
   addedFrom: (day: string, computer: string): string => `${day}, from ${computer}`,
   sound: 'Format',
+  otherVersions: 'Other versions',
+  splitOrMerge: 'Split or merge',
+  splitOrMergeMore: 'This changes the library for everyone, but no files. You can undo it here.',
+  splitOff: 'Split off a version',
+  versionName: 'Name of the version, such as Mono',
+  split: 'Split',
+  mergeWith: 'Merge with',
+  merge: 'Merge',
+  undoGrouping: 'Undo split or merge',
+  regrouped: 'Library updated',
 };
 
 export const artistPage = {

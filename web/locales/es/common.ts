@@ -45,4 +45,5 @@ export const common: Texts['common'] = {
   nobodyAnswered:
     'No se puede conectar con ningún ordenador. Comprueba que este dispositivo está conectado al wifi de casa.',
   theParty: 'La fiesta',
+  advisory: { clean: 'Censurado', explicit: 'Explícito' },
 };

@@ -52,6 +52,16 @@ export const albumPage: Texts['albumPage'] = {
   added: 'Añadido',
   addedFrom: (day, computer) => `${day}, desde ${computer}`,
   sound: 'Formato',
+  otherVersions: 'Otras versiones',
+  splitOrMerge: 'Separar o unir',
+  splitOrMergeMore: 'Esto cambia la biblioteca para todos, pero ningún archivo. Puedes deshacerlo aquí.',
+  splitOff: 'Separar una versión',
+  versionName: 'Nombre de la versión, como Mono',
+  split: 'Separar',
+  mergeWith: 'Unir con',
+  merge: 'Unir',
+  undoGrouping: 'Deshacer la separación o unión',
+  regrouped: 'Biblioteca actualizada',
 };
 
 export const artistPage: Texts['artistPage'] = {

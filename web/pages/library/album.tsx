@@ -25,10 +25,12 @@ import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { addToPlaylist, addToQueue } from '../../widgets/song-list/song-menu.ts';
 import { usePinItems } from '../../state/library/pins.ts';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
-import { headingClass } from '../../components/names.ts';
+import { headingClass, withVersion } from '../../components/names.ts';
+import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 
 function Actions({ album, tracks }: AlbumPageJson) {
   const pinItems = usePinItems({ kind: 'album', id: album.id });
+  const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
   const source = sourceOf(album);
   const play = (isShuffled: boolean): void => {
     const songs = withoutHidden(tracks);
@@ -56,7 +58,13 @@ function Actions({ album, tracks }: AlbumPageJson) {
         icon="more"
         label={songMenu.moreAbout(album.name)}
         aria-haspopup="menu"
-        onClick={(event) => openMenu(event, album.name, [...albumMenuOf(album, tracks), ...pinItems])}
+        onClick={(event) =>
+          openMenu(event, album.name, [
+            ...albumMenuOf(album, tracks),
+            ...(isGuest.value ? [] : [versions]),
+            ...pinItems,
+          ])
+        }
       />
     </div>
   );
@@ -99,7 +107,9 @@ const By = ({ album }: { readonly album: AlbumJson }) => (
     ))}
     {' · '}
     <span class="soft">
-      {[album.year || undefined, common.songs(album.songs), common.length(album.durationMs)].filter(Boolean).join(', ')}
+      {[withVersion(album), album.year || undefined, common.songs(album.songs), common.length(album.durationMs)]
+        .filter(Boolean)
+        .join(', ')}
     </span>
   </p>
 );
@@ -107,13 +117,13 @@ const By = ({ album }: { readonly album: AlbumJson }) => (
 /** Other albums to show: two rows on most screens. */
 const OTHERS = 12;
 
-function OtherAlbums({ album }: { readonly album: AlbumJson }) {
+function OtherAlbums({ album, otherVersions = [] }: AlbumPageJson) {
   const [artist] = album.artists;
   const others =
     useQuery(
       'GET /api/albums',
       artist === undefined ? null : { query: { artist: artist.id, order: 'year', limit: OTHERS + 1 } },
-    ).value.value?.albums.filter(({ id }) => id !== album.id) ?? [];
+    ).value.value?.albums.filter(({ id }) => ![album, ...otherVersions].some((one) => one.id === id)) ?? [];
   if (artist === undefined || others.length === 0) return null;
   return (
     <section>
@@ -200,7 +210,19 @@ export function Album() {
           <Songs album={album} tracks={tracks} />
         </div>
       </section>
-      <OtherAlbums album={album} />
+      {page.otherVersions && (
+        <section>
+          <div class="heading">
+            <h2>{words.otherVersions}</h2>
+          </div>
+          <Tiles>
+            {page.otherVersions.map((other) => (
+              <AlbumTile key={other.id} album={other} detail={String(other.year || common.songs(other.songs))} />
+            ))}
+          </Tiles>
+        </section>
+      )}
+      <OtherAlbums {...page} />
     </>
   );
 }

@@ -20,6 +20,7 @@ import { isFirstWanted, readAddress, searched } from '../../widgets/layout/searc
 import './search.css';
 import { EmptySearch } from './empty-search.tsx';
 import { rememberSearch } from './recent-searches.ts';
+import { withVersion } from '../../components/names.ts';
 
 const SONGS = 8;
 const ALBUMS = 6;
@@ -154,19 +155,22 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
         <section class="found-albums">
           <h2>{common.albumsPage}</h2>
           <ul>
-            {albums.slice(0, ALBUMS).map(({ id, name, artist, cover }) => (
-              <li key={id}>
-                <a href={`/albums/${id}`}>
-                  <Cover id={cover} name={name} />
-                  <b dir="auto">
-                    <Highlighted text={name} words={query} />
-                  </b>
-                  <span class="soft small cut" dir="auto">
-                    {artist}
-                  </span>
-                </a>
-              </li>
-            ))}
+            {albums
+              .slice(0, ALBUMS)
+              .map((album) => ({ ...album, artist: withVersion(album, album.artist) }))
+              .map(({ id, name, artist, cover }) => (
+                <li key={id}>
+                  <a href={`/albums/${id}`}>
+                    <Cover id={cover} name={name} />
+                    <b dir="auto">
+                      <Highlighted text={name} words={query} />
+                    </b>
+                    <span class="soft small cut" dir="auto">
+                      {artist}
+                    </span>
+                  </a>
+                </li>
+              ))}
           </ul>
         </section>
       )}

@@ -10,7 +10,8 @@ import { artistOf, titleOf } from '../../components/names.ts';
 import './details-sheet.css';
 import { Formats } from './formats.tsx';
 import { Rating } from './rating.tsx';
-import { songDetails as words } from '../../locales/later-texts.ts';
+import { albumPage, songDetails as words } from '../../locales/later-texts.ts';
+import { openVersions } from './versions-sheet.tsx';
 
 export const songDetailsSheet = (song: SongJson): VNode => <SongDetailsSheet key={song.id} listed={song} />;
 
@@ -82,6 +83,11 @@ function SongDetailsSheet({ listed }: { readonly listed: SongJson }) {
         <section>
           <h3>{words.formats}</h3>
           <Formats song={song} />
+          {!isGuest.value && (
+            <button type="button" class="link" onClick={() => openVersions({ id: song.id, name: song.title })}>
+              {albumPage.splitOrMerge}
+            </button>
+          )}
         </section>
         <Facts title={words.credits} facts={creditsOf(song)} />
         <Facts title={words.about} facts={tagsOf(song)} />

@@ -1,0 +1,59 @@
+// Works out which files a split or a merge by hand is about.
+import { PeerError } from '../../lib/errors.ts';
+import { contentId, isId, type SongId } from '../../lib/ids.ts';
+import { type LibrarySong, withVersions } from '../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { type GroupingField, labelOf, mergedAs, splitAs } from '../../storage/library/manual-grouping.ts';
+import { plainName } from '../../storage/library/names.ts';
+import { COLUMN } from '../../storage/library/table/columns.ts';
+
+/** A song or an album, with all its encodings. */
+export interface Grouped {
+  readonly field: GroupingField;
+  readonly songs: readonly LibrarySong[];
+  /** The correction that each of them is to get. */
+  readonly correctionOf?: (song: LibrarySong) => string;
+}
+
+/** @throws PeerError NOT_FOUND */
+export function groupOf(library: Library, id: string): Grouped {
+  const songs = isId(id)
+    ? library.recordings.tracksOf(id as SongId).flatMap((track) => library.song(track) ?? [])
+    : [...(library.album(id)?.songs ?? [])].sort((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1));
+  if (songs.length === 0) throw new PeerError('NOT_FOUND', 'there is no such song or album');
+  return { field: isId(id) ? 'recording' : 'edition', songs: songs.flatMap(withVersions) };
+}
+
+/** What can be split off: each audio of a song, or each folder and format of an album. */
+export function partsOf({ field, songs }: Grouped): [LibrarySong, ...LibrarySong[]][] {
+  const parts = new Map<string, [LibrarySong, ...LibrarySong[]]>();
+  for (const song of songs) {
+    const key = field === 'recording' ? song.storedId : `${song.cell(COLUMN.folder)} ${song.format.codec}`;
+    if (!parts.get(key)?.push(song)) parts.set(key, [song]);
+  }
+  return [...parts.values()];
+}
+
+/** @param part any song of the part that is split off @throws PeerError BAD_USAGE */
+export function split(whole: Grouped, { part, name }: { readonly part: SongId; readonly name: string }): Grouped {
+  const { field } = whole;
+  const songs = partsOf(whole).find((some) => some.some(({ id }) => id === part));
+  if (!songs || songs.length === whole.songs.length)
+    throw new PeerError('BAD_USAGE', 'choose one of several parts to split off');
+  if (plainName(labelOf(songs[0].albumTags[field])) === plainName(name))
+    throw new PeerError('BAD_USAGE', 'the new version needs another name');
+  return { field, songs, correctionOf: () => splitAs(name) };
+}
+
+/** An album keeps the name and artist of `id`. @throws PeerError BAD_USAGE, NOT_FOUND */
+export function merged(library: Library, { id, other }: { readonly id: string; readonly other: string }): Grouped {
+  const [one, two] = [groupOf(library, id), groupOf(library, other)];
+  const first = one.songs[0] as LibrarySong;
+  if (one.field !== two.field || two.songs.includes(first))
+    throw new PeerError('BAD_USAGE', 'choose two different songs, or two different albums');
+  const keyOf = (song: LibrarySong): string =>
+    one.field === 'recording'
+      ? contentId('merged', first.id)
+      : `${first.albumCredit.text}\n${first.album?.of.name}\n${library.correctionOf(song.id)?.album ?? ''}`;
+  return { field: one.field, songs: [...one.songs, ...two.songs], correctionOf: (song) => mergedAs(keyOf(song)) };
+}

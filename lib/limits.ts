@@ -382,6 +382,8 @@ export const GONE_PAGE_LIFE_MS = 24 * 3_600_000;
 export const HTTP_PORT_TRIES = 32;
 /** Files that cannot be shared, as listed for a person. */
 export const FILE_PROBLEMS_MAX = 10_000;
+/** An ignore file is only read to see whether it has more than comments. */
+export const IGNORE_FILE_BYTES_MAX = 4_096;
 
 // --- music files (a file is as untrusted as a datagram: anybody can drop one into a folder)
 

@@ -20,7 +20,7 @@ export interface Change {
   readonly plan: (before: KnownFile | undefined) => Plan | Promise<Plan>;
 }
 
-type Planned = Plan & Pick<Change, 'paths'>;
+export type Planned = Plan & Pick<Change, 'paths'>;
 
 export interface ChangeBatchesOptions {
   readonly store: FileStore;
@@ -58,6 +58,14 @@ export class ChangeBatches {
     void this.#queue.run(() => {
       if (this.#open === batch) this.#open = undefined;
       return this.#apply(batch.changes);
+    });
+  }
+
+  /** Stores batches that are planned after all earlier changes have been stored, and before any later one is. */
+  addBatches(batches: AsyncIterable<readonly Planned[]>): Promise<void> {
+    this.#open = undefined;
+    return this.#queue.run(async () => {
+      for await (const planned of batches) await this.#commit(planned);
     });
   }
 

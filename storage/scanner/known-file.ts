@@ -1,5 +1,5 @@
 // The record of one file in a music folder, and the store that keeps these records.
-import type { PayloadId } from '../../lib/ids.ts';
+import type { PayloadId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 
@@ -37,6 +37,8 @@ export interface FileStore {
   all(): AsyncIterable<KnownFile>;
   get(path: string): Promise<KnownFile | undefined>;
   getMany(paths: readonly string[]): Promise<(KnownFile | undefined)[]>;
+  /** The paths that have this audio, whatever their tags. Some may be out of date. */
+  pathsOfSong(song: SongId): Promise<string[]>;
   /** Stores all of the writes or none. Each is for a different path. */
   write(writes: readonly FileWrite[]): Promise<void>;
   manifestOf(payload: PayloadId): Promise<Uint8Array | null>;

@@ -6,13 +6,14 @@ import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { isOriginal } from '../verify-original.ts';
-import { ChangeBatches, type Plan } from './change-batches.ts';
+import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
 import { recordToKeep } from './damage.ts';
 import { FileIndex, isAlike, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { formerIdsOf } from './former-ids.ts';
+import { heirsOf, withHistoryOfHeir } from './heirs.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
 import type { ScannedFile } from './scan-file.ts';
 
@@ -23,13 +24,18 @@ export interface Acceptance {
   readonly isAccepted?: boolean;
 }
 
+export interface LossCause {
+  /** The file was not deleted, but a rule now leaves it out. */
+  readonly isLeftOut?: boolean;
+}
+
 export interface FileListener {
   /** Called for a new song, after it has been stored. Not called for files that the store had at startup. */
   onFound(file: KnownFile, manifest: Uint8Array): void | Promise<void>;
   /** Called when a file's tags, audio, cue tracks or path change. `manifest` is null if the audio wasn't reread. */
   onChanged(before: KnownFile, after: KnownFile, manifest: Uint8Array | null): void | Promise<void>;
   /** Called when a file is deleted or is no longer a song, after the store has been updated. */
-  onLost(file: KnownFile): void | Promise<void>;
+  onLost(file: KnownFile, cause?: LossCause): void | Promise<void>;
 }
 
 export interface KnownFilesOptions {
@@ -143,8 +149,32 @@ export class KnownFiles {
     this.#changes.add({ paths: [file.path], plan });
   }
 
+  /** Gives the history of files that are about to be forgotten to the copies that remain. */
+  passOnHistory(paths: readonly string[]): void {
+    // If the store can't be read, forgetting the files fails too, and reports it.
+    this.#changes.addBatches(this.#inheritances(paths)).catch(() => undefined);
+  }
+
+  async *#inheritances(paths: readonly string[]): AsyncGenerator<Planned[]> {
+    for await (const album of heirsOf(paths, this.#options.store)) {
+      yield album.flatMap(({ deleted, heir }): Planned | [] => {
+        const { path, description, cue } = heir;
+        const tracks = cue?.tracks.map((track, i) =>
+          withHistoryOfHeir(deleted.cue?.tracks[i] ?? deleted.description, track),
+        );
+        const file = withHistory(
+          heir,
+          withHistoryOfHeir(deleted.description, description),
+          cue && tracks && { ...cue, tracks },
+        );
+        if (isDescribedAlike(heir, file)) return [];
+        return { paths: [path], writes: [{ path, file }], announce: () => this.#announce(heir, file, null) };
+      });
+    }
+  }
+
   /** Removes a file that was deleted or is unreadable. @param problem why it couldn't be read */
-  forget(path: string, problem?: string): void {
+  forget(path: string, problem?: string, cause?: LossCause): void {
     this.index.delete(path);
     this.#cueProblems.delete(path);
     if (problem === undefined) this.problems.delete(path);
@@ -152,7 +182,7 @@ export class KnownFiles {
     const announce = async (before: KnownFile): Promise<void> => {
       if (!before.description) return;
       this.#lost.set(before.description.song, before.description);
-      await this.#options.listener.onLost(before);
+      await this.#options.listener.onLost(before, cause);
     };
     this.#changes.add({
       paths: [path],

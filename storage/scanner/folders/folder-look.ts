@@ -4,10 +4,11 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
 import { type FileIndex, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
-import { deviceOf, identityOf, reasonOf } from './folder.ts';
+import { deviceOf, identityOf, isSkippedName, reasonOf } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
 import { FolderLister } from './folder-lister.ts';
+import type { LeftOut } from './left-out.ts';
 
 export type { Problem } from './folder.ts';
 
@@ -23,10 +24,13 @@ export interface Look {
   readonly rootProblems: readonly Problem[];
   /** Links that dangle, other folders that may not be listed. */
   readonly problems: readonly Problem[];
+  /** Everything that is left out, also in folders that this look did not list. */
+  readonly leftOut: readonly LeftOut[];
 }
 
 export interface FolderLookOptions {
   readonly roots: readonly string[];
+  readonly nested?: readonly string[];
   readonly index: FileIndex;
   readonly folders: KnownFolders;
   readonly stat: StatOf;
@@ -59,6 +63,16 @@ function isWithin(path: string, folders: ReadonlySet<string>): boolean {
 function diskOf(folder: SeenFolder, parent: Place): string {
   if (deviceOf(folder.identity) === deviceOf(parent.identity)) return parent.disk;
   return folder.link ? folder.path + sep : folder.path;
+}
+
+const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): boolean =>
+  files.length + folders.length + deadLinks.length + unreadable.length + leftOut.length === 0;
+
+/** The listing of a folder that is left out. One without audio or subfolders is not worth a mention. */
+function withoutContent(path: string, listing: Listing): Listing {
+  const { exclusion } = listing;
+  const leftOut: LeftOut[] = exclusion === undefined || isEmpty(listing) ? [] : [{ kind: 'folder', path, reason: exclusion }];
+  return { files: [], folders: [], loneSheets: [], deadLinks: [], unreadable: [], leftOut, exclusion };
 }
 
 const ROOT_AWAY = 'is empty; its songs are kept in case its disk is not mounted';
@@ -100,7 +114,8 @@ export class FolderLook {
     const wasMissing = [...this.#folders.missing.keys()];
     try {
       for (const root of roots) await this.#visitRoot(root, this.#isFull);
-      for (const folder of asked) await this.#visitAsked(folder);
+      // Parents come first, because they decide whether their subfolders are left out.
+      for (const folder of [...asked].sort()) await this.#visitAsked(folder);
     } finally {
       await this.#lister.close();
     }
@@ -109,7 +124,8 @@ export class FolderLook {
     this.#keepMissing();
     const files = this.#compareFiles();
     const foldersGone = this.#forgetFolders(wasMissing);
-    return { ...files, foldersGone, rootProblems: [...this.#missing].map(([path, reason]) => ({ path, reason })), problems: this.#problems };
+    const rootProblems = [...this.#missing].map(([path, reason]) => ({ path, reason }));
+    return { ...files, foldersGone, rootProblems, problems: this.#problems, leftOut: this.#folders.leftOut() };
   }
 
   // --- what is there
@@ -127,7 +143,7 @@ export class FolderLook {
   /** Visits the folder, or the nearest one around it that is what it was: that one tells what became of the folder. */
   async #visitAsked(folder: string): Promise<void> {
     const root = this.#options.roots.find((each) => each === folder || isBelow(folder, each));
-    if (root === undefined || isWithin(folder, this.#unreadable)) return;
+    if (root === undefined || isWithin(folder, this.#unreadable) || isWithin(folder, this.#lost)) return;
     let path = folder;
     while (path !== root && !(await this.#folders.isUnchanged(path))) path = dirname(path);
     const known = this.#folders.get(path);
@@ -143,17 +159,43 @@ export class FolderLook {
     if (!(isNew || isAsked) || this.#listed.has(path) || depth > FOLDER_DEPTH_MAX) return;
     this.#listed.add(path);
     if (isNew) this.#options.onFolder({ path, isTreeTop });
-    const listing = await this.#list(place);
-    if (listing === undefined) return;
-    this.#folders.add(place);
+    const whole = await this.#list(place);
+    if (whole === undefined) return;
+    const isExcluded = this.#isExcluded(path, whole);
+    const hasSwitched = isExcluded !== this.#folders.isExcluded(path);
+    const listing = await this.#withWaysToNested(path, isExcluded ? withoutContent(path, whole) : whole);
+    this.#folders.add(place, { isExcluded, leftOut: listing.leftOut });
     this.#takeIn(path, listing);
     this.#problems.push(...listing.loneSheets);
-    const below = { depth: depth + 1, isParentNew: isNew, isAsked: this.#isFull };
+    const below = { depth: depth + 1, isParentNew: isNew || hasSwitched, isAsked: this.#isFull };
     for (const folder of listing.folders) {
       if (await this.#isElsewhere(folder)) continue;
       const disk = diskOf(folder, place);
       await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isTreeTop: folder.link || disk !== place.disk });
     }
+  }
+
+  #isExcluded(path: string, { exclusion }: Listing): boolean {
+    const { roots, nested = [] } = this.#options;
+    if (roots.includes(path) || nested.includes(path)) return false;
+    return exclusion !== undefined || (nested.length > 0 && (this.#folders.isExcluded(dirname(path)) || isSkippedName(path)));
+  }
+
+  /** Adds the subfolders that lead to a folder that is shared by name. */
+  async #withWaysToNested(folder: string, listing: Listing): Promise<Listing> {
+    const { nested = [], stat } = this.#options;
+    const ways = nested.filter((path) => isBelow(path, folder)).map((path) => join(folder, relative(folder, path).split(sep)[0] as string));
+    if (ways.length === 0) return listing;
+    const [folders, unreadable] = [[...listing.folders], [...listing.unreadable]];
+    for (const path of ways) {
+      if ([...folders, ...unreadable].some((listed) => listed.path === path)) continue;
+      try {
+        folders.push({ path, identity: identityOf(await stat(path)), link: false });
+      } catch (error) {
+        if (codeOf(error) !== 'ENOENT') unreadable.push({ path, reason: reasonOf(error) });
+      }
+    }
+    return { ...listing, folders, unreadable };
   }
 
   /** @returns undefined when what the folder holds cannot be known now */
@@ -162,8 +204,7 @@ export class FolderLook {
     const isRoot = this.#options.roots.includes(path);
     try {
       const listing = await this.#lister.list(place);
-      const isEmpty = listing.files.length + listing.folders.length + listing.deadLinks.length + listing.unreadable.length === 0;
-      if (!isEmpty || !this.#options.index.isPopulated(path)) return listing;
+      if (!isEmpty(listing) || !this.#options.index.isPopulated(path)) return listing;
       if (!(isRoot ? this.#isRootAway(place) : await this.#isUnmounted(place))) return listing;
       this.#fail({ path, reason: isRoot ? ROOT_AWAY : DISK_AWAY });
     } catch (error) {
@@ -193,7 +234,8 @@ export class FolderLook {
     return deviceOf(identityOf(around)) === deviceOf(identity);
   }
 
-  #takeIn(path: string, { files, folders, deadLinks, unreadable }: Listing): void {
+  #takeIn(path: string, { files, folders, deadLinks, unreadable, leftOut }: Listing): void {
+    for (const file of leftOut) if (file.kind === 'stub') this.#unreadable.add(file.path);
     for (const file of files) {
       if (file.isPlaceholder && this.#options.skipsPlaceholders) this.#skipPlaceholder(file);
       else if (this.#files.size < FILES_MAX) this.#files.set(file.path, file);

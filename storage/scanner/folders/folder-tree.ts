@@ -11,6 +11,8 @@ import { KnownFolders } from './known-folders.ts';
 
 export interface FolderTreeOptions {
   readonly roots: readonly string[];
+  /** Music folders inside the roots. They are shared even where a rule would leave them out. */
+  readonly nested?: readonly string[];
   readonly index: FileIndex;
   readonly stat?: StatOf;
   /** Skips files that seem to be stored only in the cloud. */
@@ -81,8 +83,8 @@ export class FolderTree {
   }
 }
 
-/** Resolves folders to absolute real paths, and drops those inside another one. */
-export async function rootsOf(folders: readonly string[]): Promise<string[]> {
+/** Resolves folders to absolute real paths, and sets apart those inside another one. */
+export async function rootsOf(folders: readonly string[]): Promise<{ roots: string[]; nested: string[] }> {
   const paths = new Set<string>();
   for (const folder of folders)
     paths.add(
@@ -92,5 +94,7 @@ export async function rootsOf(folders: readonly string[]): Promise<string[]> {
         ),
       ),
     );
-  return [...paths].filter((path) => ![...paths].some((other) => isBelow(path, other)));
+  const all = [...paths];
+  const nested = all.filter((path) => all.some((other) => isBelow(path, other)));
+  return { roots: all.filter((path) => !nested.includes(path)), nested };
 }

@@ -10,6 +10,7 @@ import { isSheetName, stampSheets } from '../cue/sheet-stamp.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { SIGNATURE_BYTES, unsupportedFormatOf } from '../formats/unsupported.ts';
 import { DISC } from '../tags/path-words.ts';
+import { exclusionOf, filesLeftOut, type LeftOut, stubbedNameOf } from './left-out.ts';
 
 /**
  * Folders in which systems keep deleted files, old versions and indexes. Each name is exactly what the system writes, because
@@ -83,6 +84,10 @@ export interface Listing {
   readonly deadLinks: readonly Problem[];
   /** What is there and cannot be looked at, because its disk or server fails. */
   readonly unreadable: readonly Problem[];
+  /** Conflict copies and stubs, which are not among `files`. */
+  readonly leftOut: readonly LeftOut[];
+  /** Why the whole folder is left out, unless it is shared by name. */
+  readonly exclusion: string | undefined;
 }
 
 export interface DiskStats extends Stats {
@@ -172,9 +177,30 @@ export async function entriesOf(folder: string): Promise<Entry[]> {
 
 export const isMusic = (entry: Entry): boolean => !isHidden(entry.name) && (entry.isFile() ? isAudioName(entry.name) : !SYSTEM_FOLDERS.has(entry.name));
 
+export const isSkippedName = (folder: string): boolean => isHidden(basename(folder)) || SYSTEM_FOLDERS.has(basename(folder));
+
+/** Whether sharing `root` shares this folder too. Both are real paths. */
+export async function isSharedWith(folder: string, { root }: { readonly root: string }): Promise<boolean> {
+  const way: string[] = [];
+  for (let at = folder; at !== root; at = dirname(at)) {
+    if (at === dirname(at) || isSkippedName(at)) return false;
+    way.push(at);
+  }
+  for (const at of way) if (await exclusionOf(at, await entriesOf(at).catch(() => []))) return false;
+  return true;
+}
+
+/** The audio files that have a stub. "._.song.mp3.icloud" only holds a stub's attributes. */
+const stubbedIn = (entries: readonly Entry[]): string[] =>
+  entries
+    .filter(({ name }) => name.startsWith('.'))
+    .flatMap(({ name }) => stubbedNameOf(name) ?? [])
+    .filter((name) => !isHidden(name) && !name.startsWith('_.') && isAudioExtension(extname(name).slice(1)));
+
 /** @returns whether a folder holds nothing that may be music @throws the operating system's error when it cannot be listed */
 export async function isEmptyOfMusic(folder: string): Promise<boolean> {
-  return !(await entriesOf(folder)).some(isMusic);
+  const entries = await entriesOf(folder);
+  return !entries.some(isMusic) && stubbedIn(entries).length === 0;
 }
 
 export async function listFolder({ path: folder, disk }: Place, entries: readonly Entry[], statOf: StatOf): Promise<Listing> {
@@ -211,10 +237,13 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
     const sheetStamp = await stampSheets(folder, { sheets, audio: files.map(({ path }) => basename(path)) }, statOf);
     for (const [i, file] of files.entries()) files[i] = { ...file, sheetStamp };
   }
-  const loneSheets = files.length > 0 ? [] : sheets.map((name) => ({ path: join(folder, name), reason: LONE_SHEET }));
+  const leftOut = filesLeftOut(folder, stubbedIn(entries), files);
+  const loneSheets = files.length + leftOut.length > 0 ? [] : sheets.map((name) => ({ path: join(folder, name), reason: LONE_SHEET }));
   // Real folders first, so that what is also linked to is found under its own name.
   folders.sort((a, b) => Number(a.link) - Number(b.link) || (a.path < b.path ? -1 : 1));
-  return { files, folders, loneSheets, deadLinks, unreadable };
+  const skipped = new Set(leftOut.map(({ path }) => path));
+  const shared = skipped.size === 0 ? files : files.filter(({ path }) => !skipped.has(path));
+  return { files: shared, folders, loneSheets, deadLinks, unreadable, leftOut, exclusion: await exclusionOf(folder, entries) };
 }
 
 /** The lyrics and pictures that a folder's songs may use: also those in a folder of scans, and those of a box set. */

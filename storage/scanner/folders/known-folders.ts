@@ -2,6 +2,7 @@
 import { dirname } from 'node:path';
 import { identityOf, type Place, type StatOf } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
+import type { LeftOut } from './left-out.ts';
 
 export class KnownFolders {
   readonly #places = new FolderMap<Place>();
@@ -9,6 +10,10 @@ export class KnownFolders {
   readonly #owners = new Map<string, string>();
   /** Folders that the last scan couldn't read, with the reason. Their previous state is kept. */
   missing: ReadonlyMap<string, string> = new Map();
+  /** Folders that are watched although their files are not shared. */
+  readonly #excluded = new Set<string>();
+  /** What was left out, by the folder whose listing showed it. */
+  readonly #leftOut = new Map<string, readonly LeftOut[]>();
   readonly #stat: StatOf;
 
   constructor(stat: StatOf) {
@@ -19,10 +24,24 @@ export class KnownFolders {
     return this.#places.get(path);
   }
 
-  add(place: Place): void {
+  add(
+    place: Place,
+    { isExcluded, leftOut }: { readonly isExcluded: boolean; readonly leftOut: readonly LeftOut[] },
+  ): void {
     this.#disown(place.path);
     this.#places.set(place.path, place);
-    this.#owners.set(place.identity, place.path);
+    if (leftOut.length > 0) this.#leftOut.set(place.path, leftOut);
+    // Another path to an excluded folder may be shared.
+    if (isExcluded) this.#excluded.add(place.path);
+    else this.#owners.set(place.identity, place.path);
+  }
+
+  isExcluded(path: string): boolean {
+    return this.#excluded.has(path);
+  }
+
+  leftOut(): LeftOut[] {
+    return [...this.#leftOut.values()].flat();
   }
 
   delete(path: string): void {
@@ -31,6 +50,8 @@ export class KnownFolders {
   }
 
   #disown(path: string): void {
+    this.#excluded.delete(path);
+    this.#leftOut.delete(path);
     const identity = this.#places.get(path)?.identity;
     if (identity !== undefined && this.#owners.get(identity) === path) this.#owners.delete(identity);
   }

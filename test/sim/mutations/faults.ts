@@ -80,6 +80,24 @@ const RECOVERY: readonly Mutation[] = [
     trace: { file: 'storage/scanner/during-a-batch', claim: 'no song is gone if the disk is unplugged' },
   },
   {
+    name: 'stub-deletes-song',
+    why: 'A song that iCloud has replaced with a stub counts as deleted.',
+    patches: [{ file: 'storage/scanner/folders/folder-look.js', find: "file.kind === 'stub'", replace: 'false' }],
+    trace: { file: 'storage/scanner/left-out', claim: 'a music folder with only stubs is not missing' },
+  },
+  {
+    name: 'named-folder-shares-parents',
+    why: 'Sharing one folder inside an ignored one also shares the recordings on the way to it.',
+    patches: [
+      {
+        file: 'storage/scanner/folders/folder-look.js',
+        find: 'this.#folders.isExcluded(dirname(path))',
+        replace: 'false',
+      },
+    ],
+    trace: { file: 'storage/scanner/left-out', claim: 'an ignore file applies when it comes and goes' },
+  },
+  {
     name: 'part-replaces-whole-copy',
     why: 'Moving the storage replaces a complete copy with a newer part of it.',
     patches: [{ file: 'storage/cache/move-caches.js', find: 'surplus !== 0', replace: 'false' }],

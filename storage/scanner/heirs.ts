@@ -1,0 +1,65 @@
+// Finds the files that take over from deleted ones. Taggers such as beets write a corrected copy of an album, and the
+// old files are deleted later. The copy then inherits their history, as if they had been retagged in place.
+import { dirname } from 'node:path';
+import type { FileDescription } from '../../lib/music/song.ts';
+import { isOriginal, type Original } from '../verify-original.ts';
+import type { FileStore } from './known-file.ts';
+
+export interface Inheritance {
+  readonly deleted: Original;
+  readonly heir: Original;
+}
+
+function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(item);
+  }
+  return [...groups.values()];
+}
+
+const albumOf = ({ path, description }: Original): string => description.tags.album || path;
+
+function hasSamePlace({ deleted, heir }: Inheritance): boolean {
+  const [before, after] = [deleted.description.tags, heir.description.tags];
+  return before.track === 0 || before.track === after.track || before.album === after.album;
+}
+
+/** A compilation that shares a few songs with the deleted album is not a copy of it. */
+function isCopy(pairs: readonly Inheritance[], deletedFiles: number): boolean {
+  const copied = new Set(pairs.map(({ deleted }) => deleted)).size;
+  return 2 * copied > deletedFiles && (copied > 1 || pairs.every(hasSamePlace));
+}
+
+/** Yields the heirs of one album at a time, each of them once. @param paths deleted files that are still in the store */
+export async function* heirsOf(paths: readonly string[], store: FileStore): AsyncGenerator<Inheritance[]> {
+  const gone = new Set(paths);
+  for (const folder of groupsOf(paths, dirname)) {
+    for (const album of groupsOf((await store.getMany(folder)).filter(isOriginal), albumOf)) {
+      const pairs: Inheritance[] = [];
+      const bySong = new Map(album.map((file) => [file.description.song, file]));
+      for (const [song, deleted] of bySong) {
+        const others = (await store.pathsOfSong(song)).filter((path) => !gone.has(path));
+        for (const heir of others.length > 0 ? await store.getMany(others) : [])
+          if (isOriginal(heir) && heir.description.song === song) pairs.push({ deleted, heir });
+      }
+      yield* groupsOf(pairs, ({ heir }) => albumOf(heir)).filter((copy) => isCopy(copy, bySong.size));
+    }
+  }
+}
+
+/** A deleted file's description, with the history that its heir has already. */
+export function withHistoryOfHeir(deleted: FileDescription, { details: own }: FileDescription): FileDescription {
+  const { details } = deleted;
+  return {
+    ...deleted,
+    details: {
+      ...details,
+      addedMs: Math.min(details.addedMs, own.addedMs || Infinity),
+      formerAlbums: [...own.formerAlbums, ...details.formerAlbums],
+      formerArtists: [...own.formerArtists, ...details.formerArtists],
+    },
+  };
+}

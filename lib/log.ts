@@ -27,6 +27,7 @@ export type LogEvent =
   | 'copy-failed'
   | 'shortfall'
   | 'mass-deletion'
+  | 'left-out'
   | 'disk-recovered'
   | 'coordinator'
   | 'handover'

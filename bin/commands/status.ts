@@ -1,5 +1,6 @@
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { SHARE_LEFT_OUT } from '../output/left-out.ts';
 import { statusText } from '../output/status.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
@@ -12,8 +13,12 @@ export interface StatusOptions extends DataOptions {
 export async function status({ files, json, ...options }: StatusOptions): Promise<void> {
   const folder = dataFolder(options);
   if (files) {
-    const problems = await (await Client.local(folder)).api('GET /api/files');
+    const client = await Client.local(folder);
+    const problems = await client.api('GET /api/files');
     const lines = json ? [JSON.stringify(problems)] : problems.map(({ path, reason }) => printable(`${path}: ${reason}`));
+    // Older releases have no list of folders.
+    const folders = json ? [] : await client.api('GET /api/folders').catch(() => []);
+    if (folders.some(({ leftOut }) => leftOut?.length)) lines.push('', SHARE_LEFT_OUT);
     process.stdout.write(lines.length > 0 ? `${lines.join('\n')}\n` : 'All music files on this computer can be shared\n');
     return;
   }

@@ -13,6 +13,7 @@ import { exposureNotices } from './exposure.ts';
 import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
+import { leftOutSongsText } from './left-out.ts';
 import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText, wipedTagsText } from './recovery.ts';
 import { verificationLines } from './verification.ts';
 
@@ -168,11 +169,12 @@ const databaseNotice = (status: StatusJson, { width, colors }: Printed): string[
 
 function trashLines({ trash, trashAtRisk }: StatusJson, colors: Colors): string[] {
   if (!trash?.songs) return [];
-  const { songs, wipedTags = 0, massDeletion } = trash;
+  const { songs, wipedTags = 0, massDeletion, leftOut } = trash;
   return [
     ...(songs > wipedTags ? [plural(songs - wipedTags, 'recently deleted song')] : []),
     ...(wipedTags > 0 ? [colors.yellow(wipedTagsText(wipedTags))] : []),
     ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : []),
+    ...(leftOut ? [leftOutSongsText(leftOut.songs)] : []),
     ...(trashAtRisk ? [colors.yellow(trashAtRiskText(trashAtRisk))] : []),
   ];
 }

@@ -8,11 +8,18 @@ const path = { ...text, description: 'Full path, to be passed back to other rout
 const label = { ...text, description: 'The path as readable text' };
 
 const FoldersSchema = array(
-  object({
-    path,
-    label,
-    problem: { ...nullable(text), description: 'Why the folder cannot be read at the moment; null if it can' },
-  }),
+  object(
+    {
+      path,
+      label,
+      problem: { ...nullable(text), description: 'Why the folder cannot be read at the moment; null if it can' },
+    },
+    {
+      leftOut: array(object({ path, label, reason: text }), {
+        description: 'Folders inside it that are left out. Adding one shares it.',
+      }),
+    },
+  ),
 );
 export type FolderJson = Infer<typeof FoldersSchema>[number];
 

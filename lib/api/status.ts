@@ -318,15 +318,23 @@ const StatusSchema = object(
       ),
       description: 'Result of the last count of copies; null until the first count is complete',
     },
-    trash: object({
-      songs: { ...count, description: 'Songs that were deleted in the last 30 days' },
-      onlyHere: { ...count, description: 'Those of them whose only copy is on this computer' },
-      wipedTags: { ...count, description: 'Those of them that are still in the library, and only lost their tags' },
-      massDeletion: {
-        ...nullable(object({ songs: count, atMs: count })),
-        description: 'The last time in the past week that many songs left the library at once',
+    trash: object(
+      {
+        songs: { ...count, description: 'Songs that were deleted in the last 30 days' },
+        onlyHere: { ...count, description: 'Those of them whose only copy is on this computer' },
+        wipedTags: { ...count, description: 'Those of them that are still in the library, and only lost their tags' },
+        massDeletion: {
+          ...nullable(object({ songs: count, atMs: count })),
+          description: 'The last time in the past week that many songs left the library at once',
+        },
       },
-    }),
+      {
+        leftOut: {
+          ...object({ songs: count, atMs: count }),
+          description: 'Songs that were left out of a music folder in the past week, rather than deleted',
+        },
+      },
+    ),
     trashAtRisk: {
       ...count,
       description:

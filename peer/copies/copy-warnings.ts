@@ -5,7 +5,7 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
 import type { CopiesApi } from './copies-api.ts';
-import { massDeletionIn, type Trash } from './trash.ts';
+import type { Trash } from './trash.ts';
 
 /** Gives a moved folder time to reappear, and a deletion time to finish. */
 const DELAY_MS: Millis = 5_000;
@@ -14,7 +14,7 @@ const REPEAT_MS: Millis = 86_400_000;
 export interface CopyWarningsOptions {
   readonly clock: Clock;
   readonly log: Log;
-  readonly trash: Pick<Trash, 'songs'>;
+  readonly trash: Pick<Trash, 'massDeletion' | 'settled'>;
   readonly copies: Pick<CopiesApi, 'shortfall'>;
   /** Called when the shortfall has changed. */
   readonly onChange: () => void;
@@ -48,7 +48,8 @@ export class CopyWarnings {
 
   async #check(): Promise<void> {
     const { clock, log, trash, copies, onChange } = this.#options;
-    const deletion = massDeletionIn(trash.songs, clock.wall());
+    await trash.settled();
+    const deletion = trash.massDeletion;
     if (deletion && deletion.atMs > this.#reportedMs) {
       this.#reportedMs = deletion.atMs;
       log('mass-deletion', { ...deletion });

@@ -9,6 +9,7 @@ import type { Millis, WallClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import type { Holding } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import type { DeletionTime, SeenDeletions } from '../../storage/seen-deletions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -24,6 +25,8 @@ export interface DeletedSong {
   readonly copiers: readonly PeerId[];
   /** The number of songs that left the library: 0 if another encoding remains, several for a cue sheet's image. */
   readonly vanished: number;
+  /** Its last file was not deleted, but is now left out of its music folder. */
+  readonly isLeftOut?: boolean;
   /** The previous tags, if the song is still in the library and only they were wiped. */
   readonly wipedTags?: FileDescription['tags'] | undefined;
 }
@@ -52,6 +55,8 @@ const MASS_DELETION_SONGS = 5;
 /** Deletions that are less far apart count as one. */
 const MASS_DELETION_GAP_MS: Millis = 600_000;
 const MASS_DELETION_SHOWN_MS: Millis = 7 * 86_400_000;
+/** Release 0.3 may add a record of its own when it sees a file go, which never says that the file was left out. */
+const SAME_DELETION_MS: Millis = 86_400_000;
 /** Songs that are reviewed before the event loop gets its turn. */
 const SONGS_PER_TURN = 512;
 const REGISTERS_PER_WRITE = 32;
@@ -76,15 +81,31 @@ function describe(library: Library, id: SongId, files: readonly HeldFile[], dele
 export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): MassDeletion | undefined {
   let group: MassDeletion = { songs: 0, atMs: 0 };
   let previousMs = Infinity;
-  for (const { vanished, deletedAtMs } of songs) {
+  for (const { vanished, deletedAtMs, isLeftOut } of songs) {
     if (now - deletedAtMs > MASS_DELETION_SHOWN_MS) break;
-    if (vanished === 0) continue;
+    if (vanished === 0 || isLeftOut) continue;
     const isSeparate = previousMs - deletedAtMs > MASS_DELETION_GAP_MS;
     if (isSeparate && group.songs >= MASS_DELETION_SONGS) break;
     group = isSeparate ? { songs: vanished, atMs: deletedAtMs } : { ...group, songs: group.songs + vanished };
     previousMs = deletedAtMs;
   }
   return group.songs >= MASS_DELETION_SONGS ? group : undefined;
+}
+
+/** The songs that were recently left out of their music folders. @param songs the latest deletion first */
+export function leftOutIn(songs: readonly DeletedSong[], now: WallClock): MassDeletion | undefined {
+  const recent = songs.filter(
+    (song) => song.isLeftOut && song.vanished > 0 && now - song.deletedAtMs <= MASS_DELETION_SHOWN_MS,
+  );
+  return recent[0] && { songs: recent.reduce((sum, { vanished }) => sum + vanished, 0), atMs: recent[0].deletedAtMs };
+}
+
+/** Whether the last of a song's files to go was left out. */
+function wasLeftOut(holdings: readonly Holding[]): boolean {
+  const files = holdings.map(({ description }) => description).filter(({ excerpt }) => !excerpt);
+  const [last] = files.sort((a, b) => (b.goneAtMs ?? 0) - (a.goneAtMs ?? 0));
+  const sinceMs = (last?.goneAtMs ?? 0) - SAME_DELETION_MS;
+  return files.some(({ file, isLeftOut, goneAtMs = 0 }) => isLeftOut && file === last?.file && goneAtMs >= sinceMs);
 }
 
 export class Trash {
@@ -99,6 +120,10 @@ export class Trash {
   readonly #withdrawn = new Map<SongId, Set<FileId>>();
   /** The records of the files that had each song's wiped tags. */
   readonly #wiped = new Map<SongId, readonly FileDescription[]>();
+  readonly #leftOut = new Set<SongId>();
+  /** Reviews that are running or waiting. */
+  #reviews = 0;
+  #massDeletion: MassDeletion | undefined;
   readonly #queue = new SerialQueue();
 
   constructor(options: TrashOptions) {
@@ -115,6 +140,12 @@ export class Trash {
     return this.#listed.songs;
   }
 
+  /** It doesn't change during a review, because new songs in the trash may turn out to have been left out. */
+  get massDeletion(): MassDeletion | undefined {
+    if (this.#reviews === 0) this.#massDeletion = massDeletionIn(this.songs, this.#options.clock.wall());
+    return this.#massDeletion;
+  }
+
   #list(library: Library): DeletedSong[] {
     return [...library.holders.deletedAudios()]
       .flatMap((id) => {
@@ -123,6 +154,7 @@ export class Trash {
         const times = files.filter((file) => this.isRestorable(file)).map((file) => this.#timeOf(file).atMs);
         if (times.length === 0) return [];
         const song = describe(library, id, files, Math.max(...times));
+        if (this.#leftOut.has(id)) return { ...song, isLeftOut: true };
         return wiped.length > 0 ? { ...song, wipedTags: this.#wiped.get(id)?.[0]?.tags } : song;
       })
       .sort((a, b) => b.deletedAtMs - a.deletedAtMs || (a.id < b.id ? -1 : 1));
@@ -177,6 +209,7 @@ export class Trash {
     this.#emptyings = new Emptyings(this.#options);
     this.#withdrawn.clear();
     this.#wiped.clear();
+    this.#leftOut.clear();
     this.load();
   }
 
@@ -207,8 +240,9 @@ export class Trash {
   }
 
   #schedule(): void {
-    if (this.#isAllStale || this.#stale.size > 0)
-      this.#queue.run(() => this.#reviewStale()).catch(this.#options.onError);
+    if (!this.#isAllStale && this.#stale.size === 0) return;
+    this.#reviews += 1;
+    this.#queue.run(() => this.#reviewStale().finally(() => (this.#reviews -= 1))).catch(this.#options.onError);
   }
 
   async #reviewStale(): Promise<void> {
@@ -253,8 +287,10 @@ export class Trash {
     for (const payload of new Set(records.map((record) => record.payload)))
       if (cache.has(payload) && this.#isEmptied(payload)) await cache.delete(payload);
     const exists = library.entry(song)?.exists === true;
-    const mayBeWiped = exists && records.some((record) => this.isRestorable(record));
-    const wiped = mayBeWiped ? wipedFilesIn(await catalog.holdingsOf(song)) : [];
+    const holdings = records.some((record) => this.isRestorable(record)) ? await catalog.holdingsOf(song) : [];
+    if (!exists && wasLeftOut(holdings)) this.#leftOut.add(song);
+    else this.#leftOut.delete(song);
+    const wiped = exists ? wipedFilesIn(holdings) : [];
     const wasWiped = this.#wiped.delete(song);
     if (wiped.length > 0) this.#wiped.set(song, wiped);
     return wasWiped || wiped.length > 0 || (records.length > 0 && !exists);

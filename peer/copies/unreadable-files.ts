@@ -1,4 +1,4 @@
-// Tells the network which of this computer's files can't be read, because their folder is away or they are damaged.
+// Tells the network which of this computer's files can't be read, because they are damaged, in a missing folder or in iCloud.
 // Their songs stay in the library, but no computer counts on these files until they are back.
 import { basename, dirname } from 'node:path';
 import type { FileId, SongId } from '../../lib/ids.ts';
@@ -25,6 +25,7 @@ import type { Originals } from '../verification/originals.ts';
 
 /** Registers in one write: some 100 kB for a disk with 200,000 songs. */
 const CHANGES_MAX = 256;
+const FILES_PER_READ = 512;
 /** A scan reports each file, and an update takes longer the more files are unreadable. So it rests between updates. */
 const REST_MS_PER_FILE: Millis = 0.05;
 /** The pause after a failure, such as a full disk. */
@@ -34,10 +35,12 @@ export interface UnreadableFilesOptions {
   readonly clock: Clock;
   readonly replica: Pick<Replica, 'listen' | 'self' | 'write'>;
   readonly store: Pick<OperationStore, 'registers'>;
-  readonly files: Pick<FileStore, 'all' | 'pathsOfFile'>;
+  readonly files: Pick<FileStore, 'all' | 'getMany' | 'pathsOfFile'>;
   readonly originals: Pick<Originals, 'damaged' | 'onChange'>;
   /** The paths of the folders that can't be read; undefined before the first look. */
   readonly folders: () => readonly string[] | undefined;
+  /** The paths of the files that iCloud has replaced with stubs. */
+  readonly stubs: () => ReadonlySet<string>;
   readonly shutdown: Shutdown;
   readonly trouble: Trouble;
 }
@@ -49,8 +52,10 @@ function isInside(path: string, folders: ReadonlySet<string>): boolean {
 
 export class UnreadableFiles {
   readonly #options: UnreadableFilesOptions;
-  /** The files that have no path outside the unreadable folders, and the folders that this was worked out for. */
+  /** The files that have only stubs and paths in unreadable folders, and the folders that this was worked out for. */
   #away = { folders: '[]', files: new Map<FileId, SongId>() };
+  /** The stubs that it was worked out for. */
+  #stubs: ReadonlySet<string> = new Set();
   /** Files that have gained or lost a path since. */
   #moved = new Map<FileId, SongId>();
   /** This computer's registers; undefined until they have been read. */
@@ -131,17 +136,33 @@ export class UnreadableFiles {
     const moved = this.#moved;
     this.#moved = new Map();
     const key = JSON.stringify([...folders].sort());
-    if (key !== this.#away.folders) this.#away = { folders: key, files: await this.#filesOnlyIn(folders) };
-    for (const [file, song] of folders.size > 0 ? moved : []) {
-      if (await isEvery(file, (path) => isInside(path, folders))) this.#away.files.set(file, song);
+    if (key !== this.#away.folders) {
+      this.#away = { folders: key, files: await this.#filesOnlyIn(folders) };
+      this.#stubs = new Set();
+    }
+    for await (const { file, song } of this.#updateStubs()) moved.set(file, song);
+    const isAway = (path: string): boolean => this.#stubs.has(path) || isInside(path, folders);
+    for (const [file, song] of folders.size + this.#stubs.size + this.#away.files.size > 0 ? moved : []) {
+      if (this.#stopped) break;
+      if (await isEvery(file, isAway)) this.#away.files.set(file, song);
       else this.#away.files.delete(file);
     }
     const found = new Map(this.#away.files);
     const damaged = (await originals.damaged(Infinity)).files;
     const damagedPaths = new Set(damaged.map(({ path }) => path));
     for (const { file, song } of damaged.map(({ description }) => description))
-      if (await isEvery(file, (path) => damagedPaths.has(path) || isInside(path, folders))) found.set(file, song);
+      if (await isEvery(file, (path) => damagedPaths.has(path) || isAway(path))) found.set(file, song);
     return found;
+  }
+
+  /** Yields the files that have become stubs or stopped being stubs. */
+  async *#updateStubs(): AsyncGenerator<FileIds> {
+    const [before, now] = [this.#stubs, this.#options.stubs()];
+    this.#stubs = now;
+    const paths = before === now ? [] : [...before, ...now].filter((path) => before.has(path) !== now.has(path));
+    while (paths.length > 0 && !this.#stopped)
+      for (const file of await this.#options.files.getMany(paths.splice(-FILES_PER_READ)))
+        if (file?.description) yield file.description;
   }
 
   async #filesOnlyIn(folders: ReadonlySet<string>): Promise<Map<FileId, SongId>> {

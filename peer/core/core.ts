@@ -44,7 +44,7 @@ import type { Log } from '../../lib/log.ts';
 import { writeFailureOf } from '../../storage/database.ts';
 import { countCopyOnly, isLastCopier } from '../copies/copy-only.ts';
 import { Uploads } from '../../storage/uploads.ts';
-import { massDeletionIn } from '../copies/trash.ts';
+import { leftOutIn } from '../copies/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
 import { repairOriginal } from '../recovery/repair.ts';
 import { Restore } from '../recovery/restore.ts';
@@ -370,6 +370,7 @@ export class Core {
     });
     const counted = await session.copiesApi.counted({ counting: copies });
     const deleted = session.trash.songs;
+    const leftOut = leftOutIn(deleted, clock.wall());
     const database = await machine.health.toJson();
     const failure = writeFailureOf(machine.database);
     return statusOf(session, {
@@ -384,7 +385,8 @@ export class Core {
         songs: deleted.length,
         onlyHere: deleted.filter(({ copiers }) => isLastCopier(this.id, copiers, session.catalog)).length,
         wipedTags: deleted.filter(({ wipedTags }) => wipedTags).length,
-        massDeletion: massDeletionIn(deleted, clock.wall()) ?? null,
+        massDeletion: session.trash.massDeletion ?? null,
+        ...(leftOut && { leftOut }),
       },
       copyOnly: {
         ...countCopyOnly(session.catalog, this.id),

@@ -47,7 +47,8 @@ export class PlaylistFiles {
         else if (PLAYLIST.test(entry.name)) found.push(path);
       }
     }
-    return found.sort();
+    // A music folder may be inside another one.
+    return [...new Set(found)].sort();
   }
 
   /** Content of one of these files. Throws NOT_FOUND for any other file. */

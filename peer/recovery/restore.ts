@@ -14,7 +14,7 @@ import { missingFolderHint } from './missing-folder.ts';
 import { RestoreJob } from './restore-job.ts';
 import { type Plan, planForComputer, planForCopies, planForDeleted, type Readers } from './restore-plan.ts';
 import { type StoredFile, storedSource } from './stored-files.ts';
-import { isWithin, writableFolder } from './writable-folder.ts';
+import { isSharedIn, writableFolder } from './writable-folder.ts';
 
 export interface RestoreRequest {
   readonly to: string;
@@ -59,7 +59,7 @@ export class Restore {
     const { session, musicFolders, nameOf, rescan } = this.#options;
     const plan = await this.#plan(request);
     const to = await writableFolder(request.to);
-    const isShared = await isWithin(to, musicFolders());
+    const isShared = await isSharedIn(to, musicFolders());
     const running = this.latest;
     if (running?.state === 'running')
       throw new PeerError(

@@ -4,6 +4,7 @@ import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import { makeFolder } from '../../storage/database.ts';
+import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
@@ -28,11 +29,19 @@ export async function writableFolder(typed: string): Promise<string> {
   }
 }
 
+const realPathsOf = (paths: readonly string[]): Promise<string[]> =>
+  Promise.all(paths.map((path) => realpath(path).catch(() => path)));
+
+/** Whether a folder is in a music folder, and is not left out. */
+export async function isSharedIn(folder: string, musicFolders: readonly string[]): Promise<boolean> {
+  const [path = folder, ...roots] = await realPathsOf([folder, ...musicFolders]);
+  for (const root of roots) if (await isSharedWith(path, { root })) return true;
+  return false;
+}
+
 /** Whether a folder is one of the others, or inside one. */
 export async function isWithin(folder: string, others: readonly string[]): Promise<boolean> {
-  const [path = folder, ...parents] = await Promise.all(
-    [folder, ...others].map((each) => realpath(each).catch(() => each)),
-  );
+  const [path = folder, ...parents] = await realPathsOf([folder, ...others]);
   return parents
     .map((parent) => relative(parent, path))
     .some((rest) => rest.split(sep)[0] !== '..' && !isAbsolute(rest));

@@ -12,11 +12,19 @@ export const DELETED = Symbol('deleted');
 
 export type Update = Value | null | typeof DELETED;
 
+interface Context {
+  readonly store: OperationStore;
+  readonly self: PeerId;
+  readonly wallMs: number;
+  /** The keys of the files that were left out rather than deleted. */
+  readonly leftOut: ReadonlySet<string>;
+}
+
 /** The record for a description that is deleted at `wallMs`. */
-export function recordOf(key: string, value: Value, wallMs: number): Value | undefined {
+export function recordOf(key: string, value: Value, wallMs: number, { isLeftOut = false } = {}): Value | undefined {
   const ids = parseDescriptionKey(key);
   try {
-    return ids && encodeHolding({ ...decodeHolding(ids, value), goneAtMs: Math.round(wallMs) });
+    return ids && encodeHolding({ ...decodeHolding(ids, value), goneAtMs: Math.round(wallMs), isLeftOut });
   } catch (error) {
     // A description that cannot be decoded must still be withdrawn.
     if (error instanceof PeerError) return undefined;
@@ -27,7 +35,7 @@ export function recordOf(key: string, value: Value, wallMs: number): Value | und
 /** Turns updates into one batch of changes that also writes and removes the records they affect. */
 export async function withDeletionRecords(
   updates: ReadonlyMap<string, Update>,
-  { store, self, wallMs }: { readonly store: OperationStore; readonly self: PeerId; readonly wallMs: number },
+  { store, self, wallMs, leftOut }: Context,
 ): Promise<Change[]> {
   const changes: Change[] = [...updates].map(([key, update]) => ({ key, value: update === DELETED ? null : update }));
   const described = [...updates].filter(([key]) => parseDescriptionKey(key) !== undefined && !isGoneKey(key));
@@ -38,7 +46,7 @@ export async function withDeletionRecords(
   for (const [i, [key, update]] of described.entries()) {
     const before = held[i]?.value;
     if (!before || updates.has(key + GONE_SUFFIX)) continue;
-    const value = update === DELETED ? recordOf(key, before, wallMs) : null;
+    const value = update === DELETED ? recordOf(key, before, wallMs, { isLeftOut: leftOut.has(key) }) : null;
     if (value !== undefined) changes.push({ key: key + GONE_SUFFIX, value });
   }
   return changes;

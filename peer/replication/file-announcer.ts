@@ -3,13 +3,13 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { mostComplete, hasTitleTag } from '../../storage/library/completeness.ts';
-import type { KnownFile } from '../../storage/scanner/known-files.ts';
+import type { KnownFile, LossCause } from '../../storage/scanner/known-files.ts';
 import type { OwnRegisters } from './own-registers.ts';
 import { RecentLosses } from './recent-losses.ts';
 import { fullerTracks } from './stored-descriptions.ts';
 
 /** What a path held before and after a change. The file store already reflects it. */
-export interface ScanChange {
+export interface ScanChange extends LossCause {
   readonly before?: KnownFile;
   readonly after?: KnownFile;
 }
@@ -34,7 +34,7 @@ export class FileAnnouncer {
     this.#losses.setScanning(isScanning);
   }
 
-  async announce({ before, after }: ScanChange, registers: OwnRegisters): Promise<void> {
+  async announce({ before, after, ...cause }: ScanChange, registers: OwnRegisters): Promise<void> {
     const [old, current] = [before?.description, after?.description];
     const shared = current ? await this.#sharedOf(current) : undefined;
     const remaining = old && old.file !== current?.file ? await this.#sharedOf(old) : shared;
@@ -54,7 +54,7 @@ export class FileAnnouncer {
       registers.replaced(announced, shared.tracks.length, { isWiped: hasTitleTag(old) && !hasTitleTag(shared.whole) });
     } else {
       this.#losses.add(old, cueTracks);
-      await registers.lost(old, cueTracks);
+      await registers.lost(old, cueTracks, cause);
     }
   }
 

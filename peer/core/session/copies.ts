@@ -71,6 +71,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     files: machine.files,
     originals: machine.originals,
     folders: machine.unreadableFolders,
+    stubs: machine.stubs,
   });
 
   const departureCheck = new DepartureCheck({

@@ -35,6 +35,8 @@ export interface MachineMusic extends CopiesMachine {
   readonly sent: SentBytes;
   /** The paths of the music folders that were missing at the last check; undefined before the first one. */
   readonly unreadableFolders: () => readonly string[] | undefined;
+  /** The paths of the files that iCloud has replaced with stubs. */
+  readonly stubs: () => ReadonlySet<string>;
 }
 
 export interface SessionOptions {

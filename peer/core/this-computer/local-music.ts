@@ -3,6 +3,7 @@
 import type { Background } from '../../../lib/background.ts';
 import { messageOf } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
+import { displayPath } from '../../../lib/path-bytes.ts';
 import { eachStep } from '../../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
@@ -95,7 +96,8 @@ export class OwnMusic implements MachineMusic {
       cloudFiles,
       onFound: (file) => this.#share({ after: file }),
       onChanged: (before, after) => this.#share({ before, after }),
-      onLost: (file) => this.#share({ before: file }),
+      onLost: (file, cause) => this.#share({ before: file, ...cause }),
+      onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
       onFolderProblems: () => this.#tellUnreadable(),
       onProgress: (progress) => {
         this.#announcer.setScanning(progress.scanning);
@@ -153,6 +155,11 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.folderProblems;
   }
 
+  /** The folders inside the music folders that are left out, and why. */
+  get excludedFolders(): readonly Problem[] {
+    return this.#scanner.excludedFolders;
+  }
+
   /** The path under which a folder is being shared, if it is. */
   sharedAs(folder: string): Promise<string | undefined> {
     return this.#scanner.foundAs(folder);
@@ -175,6 +182,7 @@ export class OwnMusic implements MachineMusic {
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
   readonly unreadableFolders = (): readonly string[] | undefined =>
     this.folderMissing() === undefined ? undefined : this.folderProblems.map(({ path }) => path);
+  readonly stubs = (): ReadonlySet<string> => this.#scanner.stubs;
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();
 
   async #readFolders(): Promise<void> {

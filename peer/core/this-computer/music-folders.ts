@@ -3,9 +3,11 @@ import { resolve } from 'node:path';
 import type { FolderJson, ListingJson } from '../../../lib/api/computer.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
+import { FILE_PROBLEMS_MAX } from '../../../lib/limits.ts';
 import { displayPath } from '../../../lib/path-bytes.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
+import { isSharedWith } from '../../../storage/scanner/folders/folder.ts';
 import type { OwnMusic } from './local-music.ts';
 import type { Settings } from '../settings/settings.ts';
 import { browse, fullPath, readFolder, realPathOf } from './folder-browser.ts';
@@ -15,7 +17,7 @@ export interface MusicFoldersOptions {
   readonly paths: readonly string[];
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly settings: Pick<Settings, 'changeStart' | 'start'>;
-  readonly music: Pick<OwnMusic, 'folderProblems' | 'setFolders' | 'sharedAs'>;
+  readonly music: Pick<OwnMusic, 'excludedFolders' | 'folderProblems' | 'setFolders' | 'sharedAs'>;
   readonly onChange: () => void;
 }
 
@@ -40,11 +42,18 @@ export class MusicFolders {
   }
 
   async list(): Promise<FolderJson[]> {
-    const { folderProblems } = this.#options.music;
-    return (await this.#resolve(this.#paths)).map(({ path, realPath }) => ({
+    const { folderProblems, excludedFolders } = this.#options.music;
+    const folders = await this.#resolve(this.#paths);
+    const innermostFirst = folders.map(({ realPath }) => realPath).sort((a, b) => b.length - a.length);
+    const leftOut = excludedFolders.slice(0, FILE_PROBLEMS_MAX).map(({ path, reason }) => ({
+      parent: innermostFirst.find((folder) => isBelow(path, folder)),
+      json: { path, label: displayPath(path), reason },
+    }));
+    return folders.map(({ path, realPath }) => ({
       path,
       label: displayPath(path),
       problem: folderProblems.find((problem) => problem.path === realPath)?.reason ?? null,
+      leftOut: leftOut.filter(({ parent }) => parent === realPath).map(({ json }) => json),
     }));
   }
 
@@ -114,9 +123,9 @@ export class MusicFolders {
   }
 
   async #sharedAbove(realPath: string): Promise<string | undefined> {
-    const folders = await this.#resolve(this.#paths);
-    const parent = folders.find((folder) => folder.realPath !== realPath && isBelow(realPath, folder.realPath));
-    return parent && displayPath(parent.path);
+    for (const { path, realPath: root } of await this.#resolve(this.#paths))
+      if (root !== realPath && (await isSharedWith(realPath, { root }))) return displayPath(path);
+    return undefined;
   }
 
   /** A link whose disk is unplugged can't be followed, so its last known target is used. */

@@ -90,7 +90,7 @@ export const house = {
     `${songs} in your library. The goal is to keep each one on ${common.computers(wanted)}.`,
   unreadableFolders: (computer: string, count: number, names: readonly string[]): string =>
     `${computer} can’t read ${plural(count, { one: 'a music folder', other: `${count} music folders` })}${listed(names)}.`,
-  damagedFiles: (computer: string): string => `${computer} has damaged music files.`,
+  damagedFiles: (computer: string): string => `${computer} has damaged or unreadable music files.`,
   uncounted: (songs: number): string =>
     `${common.songs(songs)} ${plural(songs, { one: 'isn’t', other: 'aren’t' })} counted there.`,
   counting: 'Counting songs…',

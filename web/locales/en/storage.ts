@@ -93,6 +93,13 @@ export const folders = {
       other: `${number(count)} files or folders can’t be shared`,
     }),
   others: (count: number): string => `And ${number(count)} more. To see them all, run:`,
+  leftOut: (count: number): string =>
+    plural(count, { one: '1 folder is left out', other: `${number(count)} folders are left out` }),
+  newlyLeftOut: (songs: number): string =>
+    `Stopped sharing ${common.songs(songs)} in folders that are now left out. To share them, open Settings on their computer.`,
+  share: 'Share',
+  shareTitle: 'Share this folder?',
+  shareMore: (folder: string): string => `Everyone who uses your library will be able to play the audio in ${folder}.`,
   add: 'Add folder',
   rescan: 'Rescan',
   rescanned: 'Folders checked for changes',

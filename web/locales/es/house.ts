@@ -80,7 +80,7 @@ export const house: Texts['house'] = {
     `${songs} en tu biblioteca. El objetivo es guardar cada una en ${common.computers(wanted)}.`,
   unreadableFolders: (computer, count, names) =>
     `${computer} no puede leer ${plural(count, { one: 'una carpeta', other: `${count} carpetas` })} de música${listed(names)}.`,
-  damagedFiles: (computer) => `${computer} tiene archivos de música dañados.`,
+  damagedFiles: (computer) => `${computer} tiene archivos de música dañados o ilegibles.`,
   uncounted: (songs) =>
     `${common.songs(songs)} no ${plural(songs, { one: 'cuenta', other: 'cuentan' })} en ese ordenador.`,
   counting: 'Contando canciones…',

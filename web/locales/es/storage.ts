@@ -91,6 +91,12 @@ export const folders: Texts['folders'] = {
       other: `No se pueden compartir ${number(count)} archivos o carpetas`,
     }),
   others: (count) => `Y ${number(count)} más. Para verlos todos, ejecuta:`,
+  leftOut: (count) => plural(count, { one: '1 carpeta excluida', other: `${number(count)} carpetas excluidas` }),
+  newlyLeftOut: (songs) =>
+    `Hay carpetas recién excluidas, con ${common.songs(songs)}. Para compartirlas, abre Ajustes en su ordenador.`,
+  share: 'Compartir',
+  shareTitle: '¿Compartir esta carpeta?',
+  shareMore: (folder) => `Todas las personas que usan tu biblioteca podrán reproducir el audio de ${folder}.`,
   add: 'Añadir carpeta',
   rescan: 'Volver a analizar',
   rescanned: 'Carpetas comprobadas',

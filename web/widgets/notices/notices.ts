@@ -6,15 +6,16 @@ import type { SafeJson } from '../../../lib/api/copies.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { hasAccess, profile } from '../../api/session.ts';
-import { nameOf } from '../../api/status.ts';
-import { store, storedJson } from '../../api/stored.ts';
+import { hasAccess, profile, session } from '../../api/session.ts';
+import { nameOf, status } from '../../api/status.ts';
+import { store, stored, storedJson } from '../../api/stored.ts';
 import { queueToast } from '../../components/toast.tsx';
 import { isWanted } from './choice.ts';
 import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
-import { notices as words } from '../../locales/later-texts.ts';
+import { folders as folderWords, notices as words } from '../../locales/later-texts.ts';
 
 const STORED = 'notices';
+const STORED_LEFT_OUT = 'noticed-left-out';
 const KINDS: readonly ApiEventKind[] = ['catalog', 'members', 'scan'];
 /** Changes that say nothing of music. But nobody tells when a disk is pulled out, so these are a reason to look too. */
 const OTHER_KINDS: readonly ApiEventKind[] = ['cache', 'userData'];
@@ -70,6 +71,13 @@ function lookWithin(ms: number): void {
   if (performance.now() + ms < nextAt) lookIn(ms);
 }
 
+function tellLeftOut(): void {
+  const leftOut = status.value?.trash?.leftOut;
+  if (!leftOut || !session.value?.owner || leftOut.atMs <= Number(stored(STORED_LEFT_OUT))) return;
+  store(STORED_LEFT_OUT, String(leftOut.atMs));
+  queueToast(folderWords.newlyLeftOut(leftOut.songs));
+}
+
 const look = oneAtATime(async () => {
   if (document.hidden || !hasAccess.value) return;
   const person = profile.value;
@@ -79,6 +87,7 @@ const look = oneAtATime(async () => {
   if (before !== undefined && learnAlbums(before, albums).added.length === SOME) albums = await albumsBy(ALL);
   await sleep(Math.random() * WINDOWS_MS);
   // No other window can come between the next lines.
+  tellLeftOut();
   const all = known();
   const mine = all[person];
   const troubles = troublesIn(safe);

@@ -20,6 +20,37 @@ const remove = ({ path, label }: FolderJson): void =>
     act: () => apiHere('POST /api/folders/remove', { body: { path } }),
   });
 
+const share = ({ path, label }: Pick<FolderJson, 'label' | 'path'>): void =>
+  askToConfirm({
+    title: words.shareTitle,
+    text: words.shareMore(label),
+    action: words.share,
+    isHarmless: true,
+    act: () => apiHere('POST /api/folders/add', { body: { path } }),
+  });
+
+function LeftOut({ folders }: { readonly folders: NonNullable<FolderJson['leftOut']> }): VNode | null {
+  if (folders.length === 0) return null;
+  return (
+    <details>
+      <summary>{words.leftOut(folders.length)}</summary>
+      <ul>
+        {folders.map((folder) => (
+          <li key={folder.path} class="setting">
+            <span class="setting-text">
+              <b dir="auto">{folder.label}</b>
+              <span class="small soft">{folder.reason}</span>
+            </span>
+            <Button aria-label={`${words.share} ${folder.label}`} onClick={() => share(folder)}>
+              {words.share}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
 /** Needs the computer's own login. @param children more buttons */
 export function FolderList({ children }: { readonly children?: ComponentChildren }): VNode {
   const { value: folders = [] } = useQuery('GET /api/folders', {}, ['scan', 'catalog']).value;
@@ -43,6 +74,7 @@ export function FolderList({ children }: { readonly children?: ComponentChildren
           ))}
         </ul>
       )}
+      <LeftOut folders={folders.flatMap(({ leftOut = [] }) => leftOut)} />
       <div class="line wrap">
         <Button icon="plus" class={folders.length === 0 ? 'main' : ''} onClick={openFolderPicker}>
           {words.add}

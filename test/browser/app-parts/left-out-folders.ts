@@ -1,0 +1,30 @@
+// Folders that are left out of a music folder.
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { wav } from '../../fixtures/audio.ts';
+import { computer } from '../../fixtures/computer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { visit } from './visitor.ts';
+
+appTest('a folder that is left out is announced, and can be shared in the settings', async (t, watch) => {
+  const page = await watch.open();
+  const folders = await home(t);
+  const lessons = join(folders.music, 'Lessons');
+  await mkdir(lessons);
+  await writeFile(join(folders.music, 'Morning.wav'), wav({ seconds: 1 }));
+  await writeFile(join(lessons, 'Scales.wav'), wav({ seconds: 2 }));
+  const { peer, api } = await computer(t, 'hall', folders);
+  await api.act('playlists', { name: 'Mornings' });
+  await visit(page, peer.loginLink());
+  await page.goto(`${peer.httpUrl}/settings`);
+  await page.getByText('Sharing 2 songs').waitFor();
+
+  await writeFile(join(lessons, '.nomedia'), '');
+  await page.getByText('Stopped sharing 1 song').first().waitFor();
+  await page.getByText('1 folder is left out').click();
+  await page.getByRole('button', { name: /^Share .*Lessons$/ }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByText('Sharing 2 songs').waitFor();
+  t.strictSame(peer.core.folders.paths, [folders.music, lessons]);
+});

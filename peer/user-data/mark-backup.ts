@@ -49,7 +49,7 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
   const { type, register, countedAs, existing } = options;
   return {
     parsers: { [type]: (line: Fields) => parseMark(type, line) } as Backup<People, MarkRecord>['parsers'],
-    // The oldest first, because lists of likes are in the order in which they were written.
+    // The oldest first, because likes with the same date are listed in the order in which they were written.
     async *export({ people, store }) {
       const all: { readonly record: MarkRecord; readonly lamport: number }[] = [];
       for await (const [key, winners] of winnersByKey(store, register)) {

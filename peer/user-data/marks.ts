@@ -31,7 +31,7 @@ export interface Thing {
 type Marked = Thing & { readonly profile: Profile };
 
 export interface Mark {
-  /** A rating, or the wall time of a star for people to read. Merging ignores it. */
+  /** A rating, or the wall time of a star by which lists are ordered. Merging ignores it. */
   readonly number: number;
   /** The name of an album or artist, then elements that a newer version wrote. An edit keeps these. */
   readonly rest: readonly unknown[];
@@ -116,7 +116,9 @@ export class Marks {
       const current = this.#asListed(profile, thing);
       if (!listed.has(current.id)) listed.set(current.id, current);
     }
-    return [...listed.values()];
+    // Imports and restores write marks long after their dates. Those with one date stay in the order of writing.
+    const isDated = this.#kind.check === undefined;
+    return isDated ? [...listed.values()].sort((a, b) => b.number - a.number) : [...listed.values()];
   }
 
   /** All ids of the recordings that a person has marked, in no particular order. */

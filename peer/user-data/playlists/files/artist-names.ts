@@ -16,6 +16,23 @@ export const namesIn = (credit: string): readonly string[] =>
 /** The whole credit and its names, since a band's own name may have a comma or a slash. */
 export const keysOf = (credit: string): ReadonlySet<string> => new Set([plainName(credit), ...namesIn(credit)]);
 
+const OTHER_SCRIPT = /(?!\p{Script=Latin})\p{Letter}/u;
+const BETWEEN_SORT_NAMES = /[;/&]|\s(?:feat|ft)\.?\s/i;
+
+/** Taggers put the Latin spelling of a name in another script into its sort tag. The sort tag of a Latin name may file
+ *  it under something else entirely, so that gives an empty text. */
+export const latinName = (name: string, sortName: () => string | undefined): string =>
+  OTHER_SCRIPT.test(name) ? (sortName() ?? '') : '';
+
+/** The plain Latin spellings of an artist's name. "Morikawa, Hikaru" is written in either order. */
+export const latinKeysOf = (artist: Artist): readonly string[] =>
+  latinName(artist.name, () => artist.sortName)
+    .split(BETWEEN_SORT_NAMES)
+    .flatMap((name) => (name.trim() === '' ? [] : [name, name.split(',').reverse().join(' ')]))
+    .map((name) => plainName(name.trim()));
+
+const allKeysOf = (artist: Artist): readonly string[] => [...keysOf(artist.name), ...latinKeysOf(artist)];
+
 /** A renamed or deleted artist stays under their former keys, so lookups check what they find. */
 type Index = Map<string, Artist[]>;
 
@@ -24,7 +41,7 @@ const indexes = new WeakMap<Library, { readonly version: number; readonly index:
 async function addTo(index: Index, artists: readonly Artist[]): Promise<Index> {
   for (const [i, artist] of artists.entries()) {
     if (i % ARTISTS_PER_TURN === ARTISTS_PER_TURN - 1) await setImmediate();
-    for (const key of keysOf(artist.name)) {
+    for (const key of allKeysOf(artist)) {
       const known = index.get(key);
       if (known === undefined) index.set(key, [artist]);
       else if (!known.includes(artist)) known.push(artist);
@@ -45,7 +62,7 @@ export async function artistsByName(library: Library): Promise<(key: string) => 
   const index = await updated;
   return remembering((key) =>
     (index.get(key) ?? [])
-      .filter((artist) => !artist.isEmpty && keysOf(artist.name).has(key))
+      .filter((artist) => !artist.isEmpty && allKeysOf(artist).includes(key))
       .sort((a, b) => ((a.sort === b.sort ? a.id < b.id : a.sort < b.sort) ? -1 : 1)),
   );
 }

@@ -7,7 +7,7 @@ import type { Artist, LibrarySong } from '../../../../storage/library/album-arti
 import type { Catalog } from '../../../../storage/library/catalog.ts';
 import { artistIdOf, plainName, splitDisc } from '../../../../storage/library/names.ts';
 import { remembering } from '../smart/remembering.ts';
-import { artistsByName, keysOf } from './artist-names.ts';
+import { artistsByName, keysOf, latinKeysOf, latinName } from './artist-names.ts';
 import { readTitle } from './store-title.ts';
 
 export interface KnownSong {
@@ -15,6 +15,8 @@ export interface KnownSong {
   readonly title: string;
   readonly artist: string;
   readonly album: string;
+  /** The Latin spelling of an album name in another script. */
+  readonly latinAlbum?: string;
   readonly durationMs: number;
 }
 
@@ -39,6 +41,14 @@ const knownSong = ({ song, tags: { title, artist, album }, durationMs }: FileDes
   durationMs,
 });
 
+/** A song's credit, with those of its artists in Latin letters that the wanted credit spells that way. */
+function creditLike(wanted: string, song: LibrarySong): string {
+  return song.artists.reduce((credit, { of, text }) => {
+    const latin = new Set(latinKeysOf(of).filter((key) => keysOf(wanted).has(key)));
+    return latin.size > 0 ? credit.replace(text, () => [...latin].join(', ')) : credit;
+  }, song.credit.text);
+}
+
 export interface KnownSongsOptions {
   readonly files: Pick<FileStore, 'paths' | 'get'>;
   readonly catalog: Pick<Catalog, 'library' | 'search'>;
@@ -54,10 +64,13 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
     return { exact, artists: [...new Set(exact ? [exact, ...others] : others)] };
   });
   const titlesOf = remembering((artist: Artist) => {
-    const titles = new Map<string, LibrarySong[]>();
+    const titles = new Map<string, { song: LibrarySong; spelled: string }[]>();
     for (const song of artist.songs) {
-      const { name } = readTitle(song.title);
-      if (!titles.get(name)?.push(song)) titles.set(name, [song]);
+      const latin = latinName(song.title, () => song.furtherDetails.sort.title);
+      for (const spelled of latin === '' ? [song.title] : [song.title, latin]) {
+        const { name } = readTitle(spelled);
+        if (!titles.get(name)?.push({ song, spelled })) titles.set(name, [{ song, spelled }]);
+      }
     }
     return titles;
   });
@@ -77,11 +90,12 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
       if (artists.length === 0) return [];
       const { name } = readTitle(title);
       return artists.flatMap((one) =>
-        (titlesOf(one).get(name) ?? []).map((song) => ({
+        (titlesOf(one).get(name) ?? []).map(({ song, spelled }) => ({
           song: song.id,
-          title: song.title,
-          artist: one === exact ? artist : song.credit.text,
+          title: spelled,
+          artist: one === exact ? artist : creditLike(artist, song),
           album: song.album?.text ?? '',
+          latinAlbum: latinName(song.albumTags.name, () => song.albumTags.sort),
           durationMs: song.durationMs,
         })),
       );

@@ -5,7 +5,7 @@ import { namesIn } from './artist-names.ts';
 import type { Credit } from './credit.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong } from './known-songs.ts';
-import { isLiveAlbum, readTitle } from './store-title.ts';
+import { isGenericTitle, isLiveAlbum, readTitle } from './store-title.ts';
 
 /** Lengths that differ by no more are the same. Programs count the silence at both ends of a song differently. */
 const DIFFERENCE_SECONDS = 5;
@@ -19,7 +19,7 @@ const albumName = (album: string): string => plainName(withoutEdition(splitDisc(
 
 /** Whether the song is on the entry's album, in any edition. */
 const isOnAnyEdition = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
-  album !== '' && albumName(album) === albumName(song.album);
+  album !== '' && [song.album, song.latinAlbum].some((name) => name && albumName(name) === albumName(album));
 
 const isOnAlbum = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
   album !== '' && plainName(splitDisc(album).album) === plainName(splitDisc(song.album).album);
@@ -35,6 +35,13 @@ export const hasLengthOf = (entry: PlaylistEntry, song: KnownSong): boolean =>
 const isConfirmed = (entry: PlaylistEntry, song: KnownSong): boolean =>
   isOnAnyEdition(entry, song) || (Boolean(entry.durationMs) && song.durationMs > 0 && hasLengthOf(entry, song));
 
+/** Whether the entry means the "Intro" of another album. An entry with a path may have a mere folder name as its album,
+ *  so the exact length overrules that. */
+export function isGenericNamesake(entry: PlaylistEntry, song: KnownSong): boolean {
+  if (!entry.album || song.album === '' || isOnAnyEdition(entry, song) || !isGenericTitle(song.title)) return false;
+  return !(entry.path !== undefined && isConfirmed(entry, song) && secondsBetween(entry, song) === 0);
+}
+
 /** Whether one credit is the other with more artists. "A, B" fits "A" and "B & A", but neither "B" nor "A & C". */
 function isSameCredit(wanted: string, known: string): boolean {
   if (wanted === '' || known === '' || plainName(wanted) === plainName(known)) return true;
@@ -47,6 +54,7 @@ function isSameCredit(wanted: string, known: string): boolean {
 
 /** Whether a song with the wanted name is also the wanted recording. */
 function isRecording(entry: PlaylistEntry, wanted: Credit, song: KnownSong): boolean {
+  if (isGenericNamesake(entry, song)) return false;
   const [ours, theirs] = [readTitle(wanted.title), readTitle(song.title)];
   if (!hasLengthOf(entry, song) && !(isOnAlbum(entry, song) && ours.edit === theirs.edit)) return false;
   const isSure = isConfirmed(entry, song);

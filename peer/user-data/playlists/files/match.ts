@@ -6,7 +6,7 @@ import type { SongId } from '../../../../lib/ids.ts';
 import { plainName, withoutGuests } from '../../../../storage/library/names.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong, KnownSongs } from './known-songs.ts';
-import { hasLengthOf, isSameArtist, isSameTitle, nearest, recordingAmong } from './likeness.ts';
+import { hasLengthOf, isGenericNamesake, isSameArtist, isSameTitle, nearest, recordingAmong } from './likeness.ts';
 import { PathEnds } from './path-ends.ts';
 import { PathGuesses } from './path-guesses.ts';
 import { type Meaning, meaningOf, readingsOf } from './readings.ts';
@@ -90,15 +90,13 @@ interface Paths {
 async function amongFiles(entry: PlaylistEntry, { files, guesses, songs }: Paths): Promise<KnownSong | undefined> {
   if (entry.path === undefined) return undefined;
   const { paths, isNameAlone } = files.alike(entry.path);
+  const fitsFolders = (song: KnownSong): boolean =>
+    isSameArtist(certainArtist(entry, guesses), song.artist) &&
+    !isGenericNamesake(meaningOf(entry, guesses).entry, song);
   const known: KnownSong[] = [];
   for (const path of paths) {
     const song = await songs.at(path);
-    if (
-      song !== undefined &&
-      !isOtherSong(entry, song) &&
-      (!isNameAlone || isSameArtist(certainArtist(entry, guesses), song.artist))
-    )
-      known.push(song);
+    if (song !== undefined && !isOtherSong(entry, song) && (!isNameAlone || fitsFolders(song))) known.push(song);
   }
   return nearest(entry, known);
 }

@@ -62,6 +62,17 @@ export function readTitle(title: string): StoreTitle {
   return { name: plainName(withParts(parts.join(' '))), edit, live };
 }
 
+const GENERIC_NAMES = [
+  'intro|introduction|introduccion|introducao|outro|interlude|interludio|interludium|intermission|intermezzo|skit|segue',
+  'prelude|preludio|prolog(?:ue|o)?|epilog(?:ue|o)?|overture|ouverture|finale|reprise|instrumental',
+  '(?:main|end|opening)(?:titles?|theme|credits)',
+  'untitled|sintitulo|sanstitre|ohnetitel|(?:untitled|hidden|bonus|audio)?track',
+];
+const GENERIC = new RegExp(`^(?:${GENERIC_NAMES.join('|')})(?:(?:no|part)?(?:\\d+|[ivx]+))?$`);
+
+/** Whether a title, such as "Intro" or "Skit #2", names a different song on each album. */
+export const isGenericTitle = (title: string): boolean => GENERIC.test(readTitle(title).name.replaceAll('#', ''));
+
 const LIVE_ALBUM =
   /(?:^|[([]|[-:] )live(?:$|[)\]!:]| (?:at|in|from|on|\d+)\b)|\blive (?:at|in)\b| live!?$|\b(?:unplugged|in concert|ao vivo|en vivo)\b/i;
 

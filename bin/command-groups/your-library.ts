@@ -3,9 +3,9 @@ import { Argument, type Command } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 const IMPORT_HELP = `
-Reads exports from iTunes, Apple Music, Spotify, Exportify, Last.fm and ListenBrainz, and your data
-on Navidrome or another Subsonic server. The server's password is not stored. Naming a music folder
-imports the playlist files and rating tags in all of this computer's music folders.
+Reads exports from iTunes, Apple Music, Spotify, Exportify, TuneMyMusic, Last.fm and ListenBrainz,
+and your data on Navidrome or another Subsonic server. The server's password is not stored. Naming a
+music folder imports the playlist files and rating tags in all of this computer's music folders.
 Importing the same data again adds nothing.`;
 
 export function declareYourLibrary(program: Command): void {

@@ -21,6 +21,7 @@ const LABELS: Record<ImportCount, { row: string; one: string; many?: string }> =
   ratings: { row: 'Ratings', one: 'rating' },
   hidden: { row: 'Hidden songs', one: 'hidden song' },
   plays: { row: 'Plays', one: 'play' },
+  dates: { row: 'Dates added', one: 'date' },
 };
 
 function tallyLines(summary: ImportSummaryJson, isPreview: boolean, look: Look): string[] {
@@ -69,6 +70,12 @@ export function importText(
   const isPreview = state === 'previewed';
   const formats = [...new Set(files.flatMap((file) => file.formats))].join(', ');
   const notes = [
+    ...files
+      .flatMap(({ guessed = [] }) => guessed)
+      .map(({ name, format }) =>
+        printable(`${name} was read as the format that it most resembles (${format}). Check the result.`),
+      ),
+    shownTally(summary, 'dates').added > 0 && 'Dates added apply to everyone who uses this library.',
     ...(isAheadOfScan(summary) ? scanLines(isPreview) : []),
     skipped > 0 && `Skipped ${plural(skipped, 'file')} with nothing to import.`,
     summary.arePlaylistsPrivate && summary.playlists.added > 0 && 'Imported playlists are private.',

@@ -21,6 +21,7 @@ const SummarySchema = object({
   ratings: TallySchema,
   hidden: TallySchema,
   plays: TallySchema,
+  dates: { ...TallySchema, description: 'Dates on which songs were added. The earliest counts, for everyone.' },
   playsBeforeClear: { ...count, description: 'Always 0: clearing the history does not affect later imports' },
   arePlaylistsPrivate: flag,
   scanning: {
@@ -34,11 +35,15 @@ const SummarySchema = object({
 });
 export type ImportSummaryJson = Infer<typeof SummarySchema>;
 
+const guessed = array(object({ name: text, format: text }), {
+  description: 'This file, or those in this archive, if they only resemble the format that they were read as',
+});
+
 const ImportSchema = object({
   id,
   profile: text,
   state: oneOf(['open', 'matching', 'previewed', 'writing', 'done', 'failed']),
-  files: array(object({ name: text, formats: array(text), records: count })),
+  files: array(object({ name: text, formats: array(text), records: count }, { guessed })),
   done: { ...count, description: 'Progress while matching or writing, out of `total`' },
   total: count,
   summary: { ...nullable(SummarySchema), description: 'Present once it is previewed or done' },

@@ -31,10 +31,15 @@ export const isDecided = (key: string): boolean => isUserData(key) && !LISTENING
 /** A queue's list and the autoplay setting. The log only shows what is playing. */
 const QUEUE_DETAIL = /^session\/[^/]*\/(autoplay$|[^/]*\/)/;
 
+/** An import sets thousands of these dates, and they would tell everyone which songs it contained. */
+const DATE_ADDED = /^correction\/[^/]+\/added$/;
+
 /** Entries of the event log: what a person did, and who coordinates and holds roles since when. Forgetting a
  *  machine is one's own doing too, though it may be said again; a deletion stands there as that of the thing itself. */
 export const isEvent = (key: string): boolean =>
-  isUserData(key) ? !QUIET_KINDS.includes(kindOf(key)) && !QUEUE_DETAIL.test(key) : (OWNED_EVENTS as readonly string[]).includes(kindOf(key));
+  isUserData(key)
+    ? !QUIET_KINDS.includes(kindOf(key)) && !QUEUE_DETAIL.test(key) && !DATE_ADDED.test(key)
+    : (OWNED_EVENTS as readonly string[]).includes(kindOf(key));
 
 export interface KeyRange {
   readonly gte?: string;

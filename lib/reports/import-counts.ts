@@ -1,6 +1,6 @@
 // The things that an import counts, in the order in which they are shown.
 
-export const IMPORT_COUNTS = ['playlists', 'playlistSongs', 'likes', 'ratings', 'hidden', 'plays'] as const;
+export const IMPORT_COUNTS = ['playlists', 'playlistSongs', 'likes', 'ratings', 'hidden', 'plays', 'dates'] as const;
 export type ImportCount = (typeof IMPORT_COUNTS)[number];
 export type ImportCounts = Record<ImportCount, number>;
 
@@ -22,12 +22,13 @@ export function shownTally(
   summary: Readonly<Record<ImportCount, Tally>> & { readonly latePlaylistSongs?: number },
   name: ImportCount,
 ): Tally {
-  const { added, known, missing } = summary[name];
+  // Release 0.3 reports no dates.
+  const { added, known, missing } = summary[name] ?? { added: 0, known: 0, missing: 0 };
   const late = summary.latePlaylistSongs;
-  if (name !== 'playlistSongs' || late === undefined) return summary[name];
+  if (name !== 'playlistSongs' || late === undefined) return { added, known, missing };
   return { added: added - late, known: known - (missing - late), missing };
 }
 
 /** Whether a scan may still find something that an import has missed. */
 export const isAheadOfScan = (summary: Record<ImportCount, Tally> & { readonly scanning: boolean }): boolean =>
-  summary.scanning && IMPORT_COUNTS.some((name) => summary[name].missing > 0);
+  summary.scanning && IMPORT_COUNTS.some((name) => shownTally(summary, name).missing > 0);

@@ -12,10 +12,13 @@ export interface Collected {
   mentions: number;
   likedAt?: WallClock;
   hiddenAt?: WallClock;
+  addedAt?: WallClock;
   rating?: number;
   playCount?: { readonly count: number; readonly lastAt: WallClock | undefined };
   /** For each format: the start and the length of each play, in turn. */
   plays?: Map<string, (WallClock | Millis)[]>;
+  /** How much later Spotify logged some of the plays, by format and start: see `delayKey`. */
+  delays?: Map<string, Millis>;
 }
 
 export interface CollectedPlaylist {
@@ -27,9 +30,11 @@ export interface CollectedPlaylist {
   readonly songs: readonly string[];
 }
 
-export type LikedName = Extract<ImportRecord, { type: 'likeAlbum' | 'likeArtist' }>;
+export type NamedMark = Extract<ImportRecord, { type: 'likeAlbum' | 'likeArtist' | 'rateAlbum' }>;
 
-const keyOf = ({ id, path, artist, title, album, durationMs }: ImportedSong): string =>
+export const delayKey = (format: string, at: WallClock): string => `${at} ${format}`;
+
+export const keyOf = ({ id, path, artist, title, album, durationMs }: ImportedSong): string =>
   [id, path, artist, title, album, durationMs].join('\n');
 
 function checkCount(count: number, most: number, what: string): void {
@@ -43,7 +48,7 @@ function checkCount(count: number, most: number, what: string): void {
 export class Collection {
   readonly songs = new Map<string, Collected>();
   readonly playlists: CollectedPlaylist[] = [];
-  readonly likedNames: LikedName[] = [];
+  readonly namedMarks: NamedMark[] = [];
   /** Plays and playlist entries. */
   #entries = 0;
 
@@ -65,7 +70,8 @@ export class Collection {
       }
       case 'likeAlbum':
       case 'likeArtist':
-        this.likedNames.push(record);
+      case 'rateAlbum':
+        this.namedMarks.push(record);
         break;
       case 'like':
       case 'hide':
@@ -73,6 +79,9 @@ export class Collection {
           record.at ?? now,
           now,
         );
+        break;
+      case 'dateAdded':
+        if (record.at <= now) this.#mention(record.song)[1].addedAt = record.at;
         break;
       case 'rating':
         this.#mention(record.song)[1].rating = record.rating;
@@ -86,13 +95,13 @@ export class Collection {
         this.#entries += count;
         break;
       }
-      case 'play':
+      case 'play': {
         if (record.at > now) return;
-        playsIn(this.#mention(record.song)[1], format).push(
-          record.at,
-          record.listenedMs ?? record.song.durationMs ?? 0,
-        );
+        const [, collected] = this.#mention(record.song);
+        if (record.delayMs) (collected.delays ??= new Map()).set(delayKey(format, record.at), record.delayMs);
+        playsIn(collected, format).push(record.at, record.listenedMs ?? record.song.durationMs ?? 0);
         this.#entries += 1;
+      }
     }
     this.#check();
   }
@@ -100,15 +109,16 @@ export class Collection {
   /** Takes over the records of another file, all or none. @throws PeerError TOO_LARGE */
   merge(other: Collection): void {
     const fresh = [...other.songs.keys()].filter((key) => !this.songs.has(key)).length;
-    this.#check(fresh + other.likedNames.length, other.#entries, other.playlists.length);
-    for (const [key, { plays = [], mentions, ...facts }] of other.songs) {
-      const known = Object.assign(this.songs.get(key) ?? { mentions: 0 }, facts);
+    this.#check(fresh + other.namedMarks.length, other.#entries, other.playlists.length);
+    for (const [key, { plays = [], delays = [], mentions, ...facts }] of other.songs) {
+      const known: Collected = Object.assign(this.songs.get(key) ?? { mentions: 0 }, facts);
       known.mentions += mentions;
       for (const [format, times] of plays) for (const time of times) playsIn(known, format).push(time);
+      for (const [play, delayMs] of delays) (known.delays ??= new Map()).set(play, delayMs);
       this.songs.set(key, known);
     }
     for (const playlist of other.playlists) this.playlists.push(playlist);
-    for (const liked of other.likedNames) this.likedNames.push(liked);
+    for (const mark of other.namedMarks) this.namedMarks.push(mark);
     this.#entries += other.#entries;
   }
 
@@ -121,7 +131,7 @@ export class Collection {
   }
 
   #check(songs = 0, entries = 0, playlists = 0): void {
-    checkCount(this.songs.size + this.likedNames.length + songs, IMPORT_SONGS_MAX, 'songs');
+    checkCount(this.songs.size + this.namedMarks.length + songs, IMPORT_SONGS_MAX, 'songs');
     checkCount(this.#entries + entries, IMPORT_PLAYS_MAX, 'plays and playlist entries');
     checkCount(this.playlists.length + playlists, IMPORT_PLAYLISTS_MAX, 'playlists');
   }

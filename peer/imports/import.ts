@@ -11,7 +11,8 @@ import { Batches } from '../user-data/imports/batches.ts';
 import type { Entry } from '../user-data/imports/entries.ts';
 import { ImportedPlays } from '../user-data/imported-plays.ts';
 import { partChanges } from '../user-data/imports/past-imports.ts';
-import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
+import { artistsByName } from '../user-data/playlists/files/artist-names.ts';
+import { type PlaylistEntry, tidy } from '../user-data/playlists/files/entries.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 import { Collection } from './collected.ts';
 import { Plan } from './plan.ts';
@@ -65,20 +66,26 @@ export class Import {
   async add(name: string, records: AsyncIterable<FormatRecord>): Promise<void> {
     const file = new Collection();
     const formats = new Set<string>();
+    const guesses = new Map<string, string>();
     const now = Math.round(this.#options.wall());
     let count = 0;
     for await (const record of records) {
       file.add(record, now);
       formats.add(record.format);
+      if (record.guessedFile !== undefined) guesses.set(record.guessedFile, record.format);
       count += 1;
     }
+    const guessed = Array.from(guesses, ([inner, format]) => ({ name: tidy(inner), format }));
     this.#checkIdle();
     this.#collection.merge(file);
     this.#matches = undefined;
     this.#set({
       state: 'open',
       summary: null,
-      files: [...this.#status.files, { name, formats: [...formats], records: count }],
+      files: [
+        ...this.#status.files,
+        { name, formats: [...formats], records: count, ...(guessed.length > 0 && { guessed }) },
+      ],
     });
   }
 
@@ -136,7 +143,8 @@ export class Import {
     };
     const parts = await people.imports.partsOf(profile);
     const plays = await ImportedPlays.read(people, profile, parts);
-    const options = { people, library, header, collection: this.#collection, matches, parts, plays };
+    const artistsByKey = await artistsByName(library);
+    const options = { people, library, artistsByKey, header, collection: this.#collection, matches, parts, plays };
     const plan = new Plan(options);
     const acknowledged = await (isPreview ? this.#preview(plan) : this.#write(plan, options));
     this.#set({
@@ -156,7 +164,9 @@ export class Import {
   }
 
   async #write(plan: Plan, { people, header, collection }: PlanOptions): Promise<Acknowledgement | null> {
-    const total = collection.playlists.length + collection.songs.size + collection.likedNames.length;
+    // A song takes a step to choose among its versions, one for its marks and plays, and one for a date added.
+    const songSteps = [...collection.songs.values()].reduce((sum, { addedAt }) => sum + (addedAt ? 3 : 2), 0);
+    const total = collection.playlists.length + songSteps + collection.namedMarks.length;
     this.#set({ state: 'writing', done: 0, total });
     const { writer } = people.imports;
     const pending: Entry[] = [];

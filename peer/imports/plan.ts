@@ -8,31 +8,30 @@ import {
   importCounts,
   type Tally,
 } from '../../lib/reports/import-counts.ts';
-import type { Library } from '../../storage/library/library.ts';
-import { type AlbumId, artistIdOf, plainName, withoutEdition } from '../../storage/library/names.ts';
+import { plainName } from '../../storage/library/names.ts';
 import { LISTED_PER_ENTRY, type MarkEntry, type PlayEntry, slices } from '../user-data/imports/entries.ts';
-import { MARK_COUNTS, markChange } from '../user-data/imported-marks.ts';
+import { MARK_COUNTS, MARK_TYPES, markChange } from '../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../user-data/late-likes.ts';
 import { calledBy } from '../user-data/playlists/files/entries.ts';
 import type { CalledSong } from '../user-data/playlists/playlist-records.ts';
-import type { Collected, LikedName } from './collected.ts';
+import { type Collected, delayKey, type NamedMark } from './collected.ts';
+import { dateSteps } from './dates-added.ts';
+import { albumsNamed, artistsNamed } from './named-things.ts';
+import { amongVersions, MARK_FIELDS, type MarkType, type Version } from './other-versions.ts';
 import { PlaylistPlan } from './playlist-plan.ts';
 import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
 
 const MISSING_LISTED = 1_000;
 
-type Artist = ReturnType<Library['artist']>;
+/** What the files say about each recording, and the id to store it under. */
+type ByRecording = Map<SongId, { readonly song: SongId; readonly all: Collected[] }>;
 
-/** Another edition will do if the library doesn't have the one that is named. */
-function albumNamed(artist: Artist, name: string): { readonly id: AlbumId } | undefined {
-  const albums = [...(artist?.songs ?? [])].flatMap(({ album }) => album ?? []);
-  const find = (key: (text: string) => string) => albums.find(({ text }) => key(text) === key(name));
-  return (find(plainName) ?? find((text) => plainName(withoutEdition(text))))?.of;
-}
-
-function* playEntries(song: SongId, { plays, playCount }: Collected): Generator<PlayEntry> {
+function* playEntries(song: SongId, { plays, delays: known, playCount }: Collected): Generator<PlayEntry> {
   for (const [format, all] of plays ?? [])
-    for (const times of slices(all.map(whole), 2 * LISTED_PER_ENTRY)) yield { type: 'plays', song, format, times };
+    for (const times of slices(all.map(whole), 2 * LISTED_PER_ENTRY)) {
+      const delays = known && slices(times, 2).map(([at = 0]) => whole(known.get(delayKey(format, at)) ?? 0));
+      yield { type: 'plays', song, format, times, ...(delays?.some(Boolean) && { delays }) };
+    }
   if (playCount)
     yield { type: 'playCount', song, count: whole(playCount.count), lastAt: whole(playCount.lastAt ?? 0) || undefined };
 }
@@ -43,7 +42,7 @@ export class Plan {
   readonly #tallies: Record<ImportCount, Tally>;
   readonly #missing = new Map<string, CalledSong & { times: number }>();
   readonly #hidden: ReadonlySet<SongId>;
-  readonly #timesLiked = counter();
+  readonly #timesMarked = counter();
   #newLateLikes = 0;
 
   constructor(options: PlanOptions) {
@@ -59,9 +58,9 @@ export class Plan {
 
   /** Yields one playlist, song, album or artist at a time. */
   *steps(): Generator<Step> {
-    const { collection, matches, library } = this.#options;
+    const { collection, matches } = this.#options;
     yield* this.#playlists.steps();
-    const recordings = new Map<SongId, { song: SongId; all: Collected[] }>();
+    const matched: ByRecording = new Map();
     for (const [key, collected] of collection.songs) {
       const song = matches.get(key);
       if (song === undefined) {
@@ -69,18 +68,15 @@ export class Plan {
         yield this.#lateLike(collected);
         continue;
       }
-      const recording = recordings.get(library.recordings.idOf(song)) ?? {
-        song: library.recordings.idToStore(song),
-        all: [],
-      };
-      recordings.set(library.recordings.idOf(song), recording);
-      recording.all.push(collected);
+      this.#assign(matched, song, collected);
     }
+    const recordings = yield* this.#amongVersions(matched);
     for (const { song, all } of recordings.values()) {
       const steps = [...this.#marks(song, all), this.#plays(song, all)];
       yield { changes: steps.flatMap(({ changes }) => changes), entries: steps.flatMap(({ entries }) => entries) };
     }
-    for (const liked of collection.likedNames) yield this.#likedName(liked);
+    for (const mark of collection.namedMarks) yield this.#namedMark(mark);
+    yield* dateSteps(this.#options, this.#tallies.dates);
   }
 
   /** The additions of the steps so far. */
@@ -103,6 +99,32 @@ export class Plan {
     };
   }
 
+  #assign(to: ByRecording, song: SongId, collected: Collected): void {
+    const { recordings } = this.#options.library;
+    const id = recordings.idOf(song);
+    if (!to.get(id)?.all.push(collected)) to.set(id, { song: recordings.idToStore(song), all: [collected] });
+  }
+
+  *#amongVersions(matched: ByRecording): Generator<Step, ByRecording> {
+    const { library, plays } = this.#options;
+    const versionOf = (song: SongId): Version => ({
+      song,
+      hasMark: (type) => this.#hasMark(type, song),
+      times: plays.timesOf(song),
+      matched: matched.get(library.recordings.idOf(song))?.all ?? [],
+    });
+    const assigned: ByRecording = new Map();
+    for (const { song, all } of matched.values()) {
+      const others = library.recordings.variantsOf(song).map(versionOf);
+      const own = others.length > 0 ? versionOf(song) : undefined;
+      for (const collected of all)
+        for (const [id, part] of own ? amongVersions(collected, own, others) : [[song, collected] as const])
+          this.#assign(assigned, id, part);
+      yield NO_STEP;
+    }
+    return assigned;
+  }
+
   #countMissing({ song, mentions, likedAt, hiddenAt, rating, playCount, plays }: Collected): void {
     const called = calledBy(song);
     const name = plainName(`${called.artist} - ${called.title}`);
@@ -123,7 +145,7 @@ export class Plan {
     const { people, header } = this.#options;
     const [tags, at] = [storedTags(calledBy(song)), whole(likedAt)];
     const { key, isWaiting } = people.lateLikes.slotOf(header.profile, tags);
-    if (this.#timesLiked(key) > 0) return NO_STEP;
+    if (this.#timesMarked(key) > 0) return NO_STEP;
     this.#newLateLikes += Number(!isWaiting);
     return {
       changes: isWaiting ? [] : [{ key, value: encodeLateLike({ song: tags, at }) }],
@@ -138,28 +160,34 @@ export class Plan {
     return { changes: isKnown ? [] : [markChange(this.#options.header.profile, entry)], entries: [entry] };
   }
 
-  *#marks(id: SongId, all: readonly Collected[]): Generator<Step> {
+  #hasMark(type: MarkType, id: string): boolean {
     const { people, library, header } = this.#options;
-    for (const [type, field, isKnown] of [
-      ['star', 'likedAt', people.stars.at(header.profile, id) !== undefined],
-      ['rating', 'rating', people.ratings.ratingOf(header.profile, id) !== undefined],
-      ['hidden', 'hiddenAt', this.#hidden.has(library.recordings.idOf(id))],
-    ] as const) {
-      const value = all.find((one) => one[field] !== undefined)?.[field];
-      if (value !== undefined) yield this.#mark({ type, what: 'song', id, name: '', value }, isKnown);
+    if (type === 'hidden') return this.#hidden.has(library.recordings.idOf(id as SongId));
+    return (type === 'star' ? people.stars.at : people.ratings.ratingOf)(header.profile, id) !== undefined;
+  }
+
+  *#marks(id: SongId, all: readonly Collected[]): Generator<Step> {
+    for (const type of MARK_TYPES) {
+      const values = all.flatMap((one) => one[MARK_FIELDS[type]] ?? []);
+      // A file without dates gives the time of the import, so the earliest is the real one.
+      const [value] = type === 'rating' ? values : values.sort((a, b) => a - b);
+      if (value !== undefined) yield this.#mark({ type, what: 'song', id, name: '', value }, this.#hasMark(type, id));
     }
   }
 
-  #likedName(liked: LikedName): Step {
-    const { people, library, header } = this.#options;
-    const artist = library.artist(artistIdOf(liked.artist));
-    const found = liked.type === 'likeArtist' ? artist : albumNamed(artist, liked.album);
-    if (found === undefined) this.#tallies.likes.missing += 1;
-    if (found === undefined || this.#timesLiked(found.id) > 0) return NO_STEP;
-    const [what, name] =
-      liked.type === 'likeArtist' ? (['artist', liked.artist] as const) : (['album', liked.album] as const);
-    const mark = { type: 'star', what, id: found.id, name, value: header.atMs } as const;
-    return this.#mark(mark, people.stars.at(header.profile, found.id) !== undefined);
+  #namedMark(mark: NamedMark): Step {
+    const options = this.#options;
+    const [type, value] =
+      mark.type === 'rateAlbum' ? (['rating', mark.rating] as const) : (['star', options.header.atMs] as const);
+    const [what, name, all] =
+      mark.type === 'likeArtist'
+        ? (['artist', mark.artist, artistsNamed(mark.artist, options)] as const)
+        : (['album', mark.album, albumsNamed(mark, options)] as const);
+    const marked = all.find(({ id }) => this.#hasMark(type, id));
+    const found = marked ?? all.at(0);
+    if (found === undefined) this.#tallies[MARK_COUNTS[type]].missing += 1;
+    if (found === undefined || this.#timesMarked(`${type} ${found.id}`) > 0) return NO_STEP;
+    return this.#mark({ type, what, id: found.id, name, value }, marked !== undefined);
   }
 
   #plays(song: SongId, all: readonly Collected[]): Step {

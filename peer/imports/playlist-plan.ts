@@ -9,7 +9,7 @@ import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../user-dat
 import { calledItem, calledSongOf, decodeItem, parseItemKey } from '../user-data/playlists/playlist-records.ts';
 import type { Item, Playlist } from '../user-data/playlists/playlist.ts';
 import { type Position, positionsBetween } from '../user-data/playlists/position.ts';
-import type { CollectedPlaylist } from './collected.ts';
+import { type CollectedPlaylist, keyOf } from './collected.ts';
 import { halfId, itemEntries, playlistFingerprint, recordedPlaylists } from './recorded-playlists.ts';
 import { type EntryIds, SameNamePlaylists } from './same-playlist.ts';
 import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
@@ -141,7 +141,7 @@ export class PlaylistPlan {
       isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';
     const records = new Map<PlaylistId, PlaylistRecord>();
     for (const { description, songs, format } of lists) {
-      const items = this.#items(songs);
+      const items = this.#items(songs, format);
       const lackedBy = (id: PlaylistId): ItemRecord[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
       const found = namesakes.find(items.map(idsOf), (id) => !wouldExpose(id) || lackedBy(id).length === 0);
       const fresh = found === undefined ? items : lackedBy(found);
@@ -186,13 +186,15 @@ export class PlaylistPlan {
     return name;
   }
 
-  #items(keys: readonly string[]): ItemRecord[] {
+  #items(keys: readonly string[], format: string): ItemRecord[] {
     const { collection, matches, library, header } = this.#options;
     const positions = positionsBetween(null, null, keys.length) ?? [];
     const repeats = counter();
     return keys.map((key, i) => {
+      // Release 0.3 read these files without their albums, and an entry must keep the id that it got then.
+      const idKey = format === 'TuneMyMusic' ? keyOf({ ...collection.songs.get(key)?.song, album: '' }) : key;
       const item = {
-        id: halfId<ItemId>(key, String(repeats(key))),
+        id: halfId<ItemId>(idKey, String(repeats(idKey))),
         position: positions[i] as Position,
         addedAtMs: header.atMs,
         addedBy: header.profile,

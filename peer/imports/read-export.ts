@@ -10,6 +10,7 @@ import { playlistFile } from './readers/playlist-file.ts';
 import { isRecordsFile, readRecordsFile } from './readers/records-file.ts';
 import { headOf, errorInFile, type Reader, type Source, type Upload } from './readers/source.ts';
 import { spotifyExtendedHistory, spotifyHistory, spotifyLibrary, spotifyPlaylists } from './readers/spotify.ts';
+import { tuneMyMusic } from './readers/tune-my-music.ts';
 import { filesInZip, isZip } from './readers/zip.ts';
 import type { ExportFile, FormatRecord } from './readers/records.ts';
 
@@ -24,6 +25,7 @@ const READERS: readonly Reader[] = [
   listenBrainzFeedback,
   lastFmJson,
   scrobblerLog,
+  tuneMyMusic,
   exportify,
   itunesText,
   lastFmCsv,
@@ -41,7 +43,8 @@ async function* readSource(source: Source, upload: Upload, label: string): Async
     if (head.trim() === '' && !upload.isArchive) throw new PeerError('UNSUPPORTED', 'it is empty');
     const reader = READERS.find((one) => one.recognises(head, source.name));
     if (reader === undefined) return false;
-    for await (const record of reader.read(source, upload)) yield { format: reader.format, record };
+    const guessed = reader.isGuess?.(head) ? { guessedFile: source.name } : {};
+    for await (const record of reader.read(source, upload)) yield { format: reader.format, record, ...guessed };
     return true;
   } catch (error) {
     throw errorInFile(label, error);
@@ -64,6 +67,6 @@ export async function* readExport({ path, name }: ExportFile): AsyncGenerator<Fo
   if (!isRecognised)
     throw new PeerError(
       'UNSUPPORTED',
-      `${name} is neither a playlist nor an export from iTunes, Apple Music, Spotify, Exportify, Last.fm or ListenBrainz`,
+      `${name} is neither a playlist nor an export from iTunes, Apple Music, Spotify, Exportify, TuneMyMusic, Last.fm or ListenBrainz`,
     );
 }

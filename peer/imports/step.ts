@@ -1,5 +1,6 @@
 // The input of the import planner, and the steps that it produces.
 import type { SongId } from '../../lib/ids.ts';
+import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { Entry } from '../user-data/imports/entries.ts';
@@ -15,6 +16,7 @@ export interface PlanOptions {
   readonly matches: ReadonlyMap<string, SongId>;
   readonly people: People;
   readonly library: Library;
+  readonly artistsByKey: (key: string) => readonly Artist[];
   /** The records of the person's earlier imports. */
   readonly parts: readonly Part[];
   readonly plays: ImportedPlays;

@@ -18,6 +18,7 @@ import { ImportedPlays } from '../user-data/imported-plays.ts';
 import { partChanges, partKey, type PastImport, type StoredPart } from '../user-data/imports/past-imports.ts';
 import { lateLikeId } from '../user-data/late-likes.ts';
 import type { People } from '../user-data/user-data.ts';
+import { undoneDates } from './dates-added.ts';
 import type { ImportOptions } from './import.ts';
 import {
   itemEntries,
@@ -67,7 +68,12 @@ export class Undo {
       await this.#batches.add(changes);
       this.#removed.plays += Math.max(0, -gain);
     }
-    await this.#batches.add(parts.flatMap((part) => (part.id === id ? { key: partKey(part), value: null } : [])));
+    const own = parts.filter((part) => part.id === id);
+    for await (const changes of undoneDates(people, own)) {
+      await this.#batches.add(changes);
+      this.#removed.dates += 1;
+    }
+    await this.#batches.add(own.map((part) => ({ key: partKey(part), value: null })));
     await this.#batches.flush();
     return {
       id,

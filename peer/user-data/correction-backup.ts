@@ -1,6 +1,7 @@
 // Backs up edits of songs, with the covers that they chose.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
+import { isGroupingField } from '../../storage/library/manual-grouping.ts';
 import { type Backup, type Fields, parse } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { checkProfile, type Profile } from './base/profile.ts';
@@ -14,13 +15,19 @@ import {
 } from './correction.ts';
 
 interface EditRecord {
-  readonly type: 'edit';
+  /** Release 0.3 skips an unknown type, but refuses an `edit` of an unknown field. */
+  readonly type: 'edit' | 'dateAdded' | 'grouping';
   readonly song: SongId;
   readonly field: Field;
   readonly value: string | number;
   readonly profile: Profile;
   readonly atMs: WallClock;
   readonly track?: SongId | undefined;
+}
+
+function typeOf(field: Field): EditRecord['type'] {
+  if (isGroupingField(field)) return 'grouping';
+  return field === 'added' ? 'dateAdded' : 'edit';
 }
 
 function parseEdit(line: Fields): EditRecord {
@@ -34,7 +41,7 @@ function parseEdit(line: Fields): EditRecord {
   };
   const { value, by, at } = decodeCorrection(field, encodeCorrection(stored));
   return {
-    type: 'edit',
+    type: typeOf(field),
     song,
     field,
     value,
@@ -45,13 +52,13 @@ function parseEdit(line: Fields): EditRecord {
 }
 
 export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof corrections> }, EditRecord> = {
-  parsers: { edit: parseEdit },
+  parsers: { edit: parseEdit, dateAdded: parseEdit, grouping: parseEdit },
   *export({ people }) {
     const all = [...people.corrections.all()].flatMap(([song, fields]) =>
       [...fields].map(([field, edit]) => ({ song, field, ...edit })),
     );
     for (const { song, field, value, by, at, madeFor } of all.sort((a, b) => a.lamport - b.lamport))
-      yield { type: 'edit', song, field, value, profile: by, atMs: at, track: madeFor };
+      yield { type: typeOf(field), song, field, value, profile: by, atMs: at, track: madeFor };
   },
   merger:
     ({ people, library, idOf, count, skip }) =>

@@ -22,9 +22,9 @@ import type { Writer } from './base/writer.ts';
 import { GROUPING_FIELDS, type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
 import type { Change } from '../replication/transaction.ts';
 
-const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre', ...GROUPING_FIELDS] as const;
+const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre', 'added', ...GROUPING_FIELDS] as const;
 export type Field = (typeof FIELDS)[number];
-const NUMBERS: readonly Field[] = ['track', 'year'];
+const NUMBERS: readonly Field[] = ['track', 'year', 'added'];
 const NUMBER_MAX = 9_999;
 
 export interface CorrectionRecord {
@@ -53,6 +53,9 @@ const newestByField = (records: readonly (Corrected & Stamped)[]): ReadonlyMap<F
       .map((record) => [record.field, record]),
   );
 
+/** Imported dates, splits and merges are undone in their own ways. */
+const isEdit = ({ field }: { readonly field: Field }): boolean => field !== 'added' && !isGroupingField(field);
+
 const check = checker('BAD_OPERATION');
 
 export const correctionKey = ({ song, field }: Corrected): string => `correction/${song}/${field}`;
@@ -71,7 +74,7 @@ export const encodeCorrection = ({ value, by, at, madeFor, rest }: CorrectionRec
 export function decodeCorrection(field: Field, bytes: Value): CorrectionRecord {
   const [value, by, at, ...rest] = check.list(decode(bytes, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
   const isGood = NUMBERS.includes(field)
-    ? check.count(value) <= NUMBER_MAX
+    ? check.count(value) <= NUMBER_MAX || field === 'added'
     : check.text(value, TAG_CHARACTERS_MAX) !== '' || field !== 'title';
   if (!isGood || (field === 'cover' && !isId(value))) check.fail(`a ${field}`);
   const record = { value: value as string | number, by: checkProfile(by), at: check.count(at), rest };
@@ -114,8 +117,7 @@ class CorrectionsOfPeople {
   /** All corrected tracks, under the ids that the library lists them by, with the corrections that count. */
   byTrack(): ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>> {
     const tracks = new Map<SongId, (Corrected & Stamped)[]>();
-    for (const record of [...this.#shown().keys()].flatMap((song) => this.#under(song))) {
-      if (isGroupingField(record.field)) continue;
+    for (const record of [...this.#shown().keys()].flatMap((song) => this.#under(song).filter(isEdit))) {
       const track = this.#writer.recordings.correctedTrack(record.song, record);
       tracks.set(track, [...(tracks.get(track) ?? []), record]);
     }
@@ -132,7 +134,7 @@ class CorrectionsOfPeople {
   async correct(
     who: NamedProfile,
     songs: readonly SongId[],
-    { picture, ...fields }: Omit<Correction, 'cover' | GroupingField> & { readonly picture?: Uint8Array | undefined },
+    { picture, ...fields }: Omit<Correction, 'cover' | 'added' | GroupingField> & { readonly picture?: Uint8Array | undefined },
   ): Promise<Acknowledgement> {
     const words = Object.entries(fields).map(([field, value]) => ({
       field: field as Field,
@@ -197,9 +199,7 @@ class CorrectionsOfPeople {
   ): Promise<{ readonly undone: number; readonly acknowledged: Acknowledgement }> {
     return this.#writer.inTurn('corrections', async () => {
       const recordings = await this.#writer.settledRecordings();
-      const records = songs
-        .flatMap((song) => this.#within(recordings.correctionScope(song)))
-        .filter(({ field }) => !isGroupingField(field));
+      const records = songs.flatMap((song) => this.#within(recordings.correctionScope(song))).filter(isEdit);
       const all = [...new Map(records.map((record) => [correctionKey(record), record])).values()];
       const changes = all
         .filter(({ by }) => by === profile)
@@ -215,6 +215,12 @@ class CorrectionsOfPeople {
       }
       return { undone: changes.length, acknowledged: await this.#writer.write(changes) };
     });
+  }
+
+  /** The registers that give a track this date added. */
+  keysOfDateAdded(track: SongId, at: WallClock): string[] {
+    const records = this.#within(this.#writer.recordings.correctionScope(track));
+    return records.filter((record) => !isEdit(record) && record.value === at).map(correctionKey);
   }
 
   /** A cover that somebody chose, by its id. Null when it is not here, or not all of it yet. */

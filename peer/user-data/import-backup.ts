@@ -33,6 +33,7 @@ function parseImport(line: Fields): ImportRecord {
 
 function songIn(entry: Entry): SongId | [] {
   if (isPlayEntry(entry)) return entry.song;
+  if (entry.type === 'dateAdded') return entry.track;
   return isMarkEntry(entry) && entry.what === 'song' ? (entry.id as SongId) : [];
 }
 
@@ -77,6 +78,7 @@ export const importBackup: Backup<PlayKinds, ImportRecord> = {
       const entries = record.entries.flatMap((entry): Entry | [] => {
         if (isPlayEntry(entry))
           return record.atMs > people.plays.clearedUpTo(profile) ? { ...entry, song: idOf(entry.song) } : [];
+        if (entry.type === 'dateAdded') return { ...entry, track: idOf(entry.track) };
         if (!isMarkEntry(entry)) return entry;
         const mark = entry.what === 'song' ? { ...entry, id: idOf(entry.id as SongId) } : entry;
         // A mark that the library had before the restore is not this import's.

@@ -66,6 +66,13 @@ export class ImportedPlays {
     return all;
   }
 
+  /** The times of all the person's plays of a recording, in order. */
+  timesOf(song: SongId): WallClock[] {
+    return this.#of(song)
+      .stored.map(({ at }) => at)
+      .sort((a, b) => a - b);
+  }
+
   /** Adds a new import's entries about one recording. */
   add(song: SongId, more: readonly Listed[]): PlayUpdate {
     const { stored, listed } = this.#of(song);

@@ -9,6 +9,7 @@ export type Correction = ManualGrouping &
     Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & {
       /** Id of a picture. */ readonly cover: string;
       /** Replaces all genres; empty for none. */ readonly genre: string;
+      /** An imported date added, in milliseconds. It counts if it is earlier than the file's. */ readonly added: number;
     }
   >;
 
@@ -37,7 +38,7 @@ export interface Corrections {
 
 export function corrected(file: FileDescription, correction: Correction | undefined): FileDescription & ManualGrouping {
   if (correction === undefined) return file;
-  const { cover, genre, recording, edition, ...fields } = correction;
+  const { cover, genre, added, recording, edition, ...fields } = correction;
   const { tags: before, details } = file;
   const [albumArtist = '', merged, editedBefore] = mergeKeyOf(edition).split('\n');
   // An edit of the album's name overrules a merge, unless it is older.
@@ -61,6 +62,7 @@ export function corrected(file: FileDescription, correction: Correction | undefi
     details: {
       ...details,
       ...(cover !== undefined && { cover: { id: cover, place: 'tags' as const } }),
+      ...(added !== undefined && { addedMs: Math.min(added, details.addedMs) }),
       ...(isMoved && { formerAlbums: [...albumsOfTags(before), ...details.formerAlbums] }),
       ...(fields.artist !== undefined && {
         artists: [],

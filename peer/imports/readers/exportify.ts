@@ -1,13 +1,13 @@
 // Reads the CSV files of the two programs called Exportify. Each file is one playlist, named by the file.
 import { nameOf } from '../../user-data/playlists/files/entries.ts';
 import type { ImportedSong } from './records.ts';
-import { songOf, textField, timeField } from './fields.ts';
+import { creditField, songOf, textField, timeField } from './fields.ts';
 import { addSong } from './song-list.ts';
 import type { Reader } from './source.ts';
-import { columnOf, tableReader } from './table.ts';
+import { columnOf, lookalikeError, tableReader } from './table.ts';
 
 /** One of the programs translates its headings, but keeps the columns in this order. */
-const TRANSLATED = { uri: 0, title: 1, artist: 3, album: 5, track: 11, durationMs: 12, addedAt: 18 };
+const TRANSLATED = { uri: 0, title: 1, artist: 3, album: 5, track: 11, durationMs: 12, addedAt: 18, list: -1 };
 /** Browsers add "(1)" to the name of a second download. */
 const LIKED = /^liked(?: songs)?(?: ?\(\d+\))?$/i;
 
@@ -22,18 +22,30 @@ export const exportify: Reader = tableReader({
       track: columnOf(row, 'tracknumber'),
       durationMs: columnOf(row, 'trackdurationms', 'durationms'),
       addedAt: columnOf(row, 'addedat'),
+      list: columnOf(row, 'playlist', 'playlistname', 'playlistid'),
     };
-    if (columns.uri >= 0 && columns.title >= 0 && columns.artist >= 0) return { columns };
+    if (columns.uri >= 0 && columns.title >= 0 && columns.artist >= 0) {
+      if (columnOf(row, 'playedat', 'msplayed', 'endtime') >= 0)
+        throw lookalikeError('Exportify', "lists plays; import the history from Spotify's own export instead");
+      const isOriginal = columnOf(row, 'artistnames') >= 0 && columns.album >= 0;
+      return { columns, isGuess: !isOriginal || columns.list >= 0 || columnOf(row, 'type') >= 0 };
+    }
     const isTranslated = /URI/i.test(row[0] ?? '') && /URI/i.test(row[2] ?? '') && row.length > TRANSLATED.durationMs;
-    return isTranslated && (next[0] ?? 'spotify:').startsWith('spotify:') ? { columns: TRANSLATED } : undefined;
+    const isGuess = row.length <= TRANSLATED.addedAt || !/^\d*$/.test(next[TRANSLATED.durationMs] ?? '');
+    return isTranslated && (next[0] ?? 'spotify:').startsWith('spotify:')
+      ? { columns: TRANSLATED, isGuess }
+      : undefined;
   },
   async *read(rows, fileName) {
     const name = textField(nameOf(fileName).replaceAll('_', ' '));
     const isLiked = LIKED.test(name);
     const songs: ImportedSong[] = [];
+    const lists = new Set<string>();
     for await (const row of rows) {
+      if (lists.add(row.list).size > 1)
+        throw lookalikeError('Exportify', 'has several playlists; save each in its own file');
       if (row.uri.startsWith('spotify:episode:')) continue;
-      const song = songOf({ ...row, artist: row.artist.replaceAll('\\,', ',').replace(/; ?/g, ', ') });
+      const song = songOf({ ...row, artist: creditField(row.artist) });
       if (!isLiked) addSong(songs, song);
       else if (song) yield { type: 'like', song, at: timeField(row.addedAt) };
     }

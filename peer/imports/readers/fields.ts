@@ -15,6 +15,9 @@ const copied = (text: string): string => Buffer.from(text).toString();
 export const textField = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' ? copied(tidy(String(value))) : '';
 
+/** A table cell with one or more artists. */
+export const creditField = (cell: string): string => textField(cell.replaceAll('\\,', ',').replace(/; ?/g, ', '));
+
 /** Thousands separators, as a spreadsheet adds them. */
 const GROUPED = /^\d{1,3}(?:[,.'\s]\d{3})+$/;
 
@@ -29,7 +32,7 @@ export function countField(value: unknown): number {
 /** As seconds this is the year 5138, and as milliseconds 1973, so it tells the two apart. */
 const SECONDS_MAX = 1e11;
 const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/;
-const LAST_FM_TIME = /^\d\d? [a-z]{3} \d{4},? \d\d?:\d\d$/i;
+export const LAST_FM_TIME = /^\d\d? [a-z]{3} \d{4},? \d\d?:\d\d$/i;
 
 /** Reads Unix time, ISO 8601 or "13 Jun 2025 00:55". A time without a zone is in UTC.
  *  @returns 0 if the time is left empty, and NaN if it can't be read */

@@ -24,10 +24,33 @@ function songIn(track: Fields): ImportedSong | undefined {
   });
 }
 
+/** iTunes computes the ratings of songs and albums from each other. Those give 0, like no rating. */
+const starsIn = (track: Fields, key: string): number =>
+  track[`${key} Computed`] ? 0 : Math.min(5, Math.round(countField(track[key]) / POINTS_PER_STAR));
+
+/** Every track repeats the like and the rating of its album. @param seen those that earlier tracks gave */
+function* albumRecordsOf(
+  track: Fields,
+  { album, artist: trackArtist = '' }: ImportedSong,
+  seen: Set<string>,
+): Generator<ImportRecord> {
+  if (album === undefined) return;
+  const albumArtist = textField(track['Album Artist']);
+  const artist = albumArtist || trackArtist;
+  const isFirst = (type: string): boolean =>
+    seen.size < seen.add([type, track.Compilation ? albumArtist : artist, album].join('\n')).size;
+  if ((track['Album Loved'] || track['Album Favorited']) && isFirst('like')) yield { type: 'likeAlbum', artist, album };
+  const rating = starsIn(track, 'Album Rating');
+  if (rating > 0 && isFirst('rating')) yield { type: 'rateAlbum', artist, album, rating };
+}
+
 function* recordsOf(track: Fields, song: ImportedSong): Generator<ImportRecord> {
   if (track.Loved || track.Favorited) yield { type: 'like', song };
-  const rating = Math.min(5, Math.round(countField(track.Rating) / POINTS_PER_STAR));
-  if (rating > 0 && !track['Rating Computed']) yield { type: 'rating', song, rating };
+  else if (track.Disliked) yield { type: 'hide', song };
+  const rating = starsIn(track, 'Rating');
+  if (rating > 0) yield { type: 'rating', song, rating };
+  const at = timeField(track['Date Added']);
+  if (at !== undefined) yield { type: 'dateAdded', song, at };
   const count = countField(track['Play Count']);
   if (count > 0) yield { type: 'playCount', song, count, lastAt: timeField(track['Play Date UTC']) };
 }
@@ -37,6 +60,7 @@ export const itunesLibrary: Reader = {
   recognises: (head) => /^\s*</.test(head) && /<plist[\s>]/.test(head) && /<key>\s*Tracks\s*<\/key>/.test(head),
   async *read(source) {
     const songs = new Map<number, ImportedSong>();
+    const albumMarks = new Set<string>();
     // Playlists wait until the end, since tools that sort the keys put them before the tracks.
     const playlists: { name: string; description: string; ids: number[] }[] = [];
     for await (const { section, item } of plistEntries(source)) {
@@ -45,6 +69,7 @@ export const itunesLibrary: Reader = {
         if (songs.set(countField(item['Track ID']), song).size > IMPORT_SONGS_MAX)
           throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_SONGS_MAX.toLocaleString('en')} songs`);
         yield* recordsOf(item, song);
+        yield* albumRecordsOf(item, song, albumMarks);
       } else if (section === 'Playlists' && !NOT_PLAYLIST.some((key) => item[key])) {
         const ids = [item['Playlist Items'] ?? []].flat().map((one) => countField(fieldsOf(one)['Track ID']));
         playlists.push({ name: textField(item.Name), description: textField(item.Description), ids });

@@ -16,7 +16,7 @@ const pathOf = (location: string): string | undefined =>
 
 export const itunesText: Reader = tableReader({
   format: 'iTunes playlist',
-  layoutOf(row, next) {
+  layoutOf(row, next, { delimiter }) {
     const columns = {
       title: columnOf(row, 'name'),
       artist: columnOf(row, 'artist'),
@@ -25,13 +25,18 @@ export const itunesText: Reader = tableReader({
       track: columnOf(row, 'tracknumber'),
       location: columnOf(row, 'location'),
     };
-    if (columns.title >= 0 && columns.artist >= 0 && columns.location >= 0) return { columns };
+    if (columns.title >= 0 && columns.artist >= 0 && columns.location >= 0)
+      return { columns, isGuess: columns.seconds < 0 || columns.track < 0 };
     // Headings are in the computer's language, but their order is fixed.
     const width = row.length;
     const isTranslated =
       WIDTHS.includes(width) && row.every((cell) => /^\D+$/.test(cell)) && countField(next[width - 20]) > 0;
     if (!isTranslated) return undefined;
-    return { columns: { title: 0, artist: 1, album: 3, seconds: width - 20, track: width - 17, location: width - 1 } };
+    const isGuess = delimiter !== '\t' || !/^$|[\\/:]/.test(next[width - 1] ?? '');
+    return {
+      columns: { title: 0, artist: 1, album: 3, seconds: width - 20, track: width - 17, location: width - 1 },
+      isGuess,
+    };
   },
   async *read(rows, fileName) {
     const songs: ImportedSong[] = [];

@@ -1,10 +1,10 @@
 // Reads Last.fm and Libre.fm histories as the usual export tools save them, and the logs of portable players.
 import type { WallClock } from '../../../lib/time.ts';
 import type { ImportRecord } from './records.ts';
-import { countField, fieldsOf, playTimeField, songOf } from './fields.ts';
+import { countField, fieldsOf, LAST_FM_TIME, playTimeField, songOf } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import { headOf, type Reader } from './source.ts';
-import { columnOf, tableReader } from './table.ts';
+import { columnOf, lookalikeError, tableReader } from './table.ts';
 
 type Scrobble = Record<'album' | 'artist' | 'time' | 'title', string>;
 
@@ -19,9 +19,12 @@ async function* playsOf(rows: AsyncIterable<Scrobble>): AsyncGenerator<ImportRec
   for await (const row of rows) yield* playOf(row);
 }
 
+/** In seconds, in milliseconds, or like 3:35. */
+const SONG_LENGTH = /^(?:[1-9]\d{1,6}(?:\.\d+)?|\d\d?(?::\d\d)+)$/;
+
 export const lastFmCsv: Reader = tableReader({
   format: 'Last.fm',
-  layoutOf(row) {
+  layoutOf(row, next) {
     const unixTime = columnOf(row, 'uts');
     const columns = {
       artist: columnOf(row, 'artist'),
@@ -29,7 +32,12 @@ export const lastFmCsv: Reader = tableReader({
       title: columnOf(row, 'track'),
       time: unixTime >= 0 ? unixTime : columnOf(row, 'time', 'utctime'),
     };
-    return columns.artist >= 0 && columns.title >= 0 && columns.time >= 0 ? { columns } : undefined;
+    if (columns.artist < 0 || columns.title < 0 || columns.time < 0) return undefined;
+    if (unixTime >= 0) return { columns, isGuess: false };
+    const time = next[columns.time] ?? '';
+    if (SONG_LENGTH.test(time))
+      throw lookalikeError('Last.fm', 'has song lengths instead of dates; save a playlist as M3U instead');
+    return { columns, isGuess: !/^\d*$/.test(time) && !LAST_FM_TIME.test(time) };
   },
   read: playsOf,
 });
@@ -39,9 +47,14 @@ const DATE_AND_TIME = /^\d{1,4}[ ./-]\w{1,9}[ ./-]\d{1,4},?[ T]\d\d?:\d\d/;
 
 export const lastFmPlainCsv: Reader = tableReader({
   format: 'Last.fm',
-  layoutOf: (row) =>
+  layoutOf: (row, _next, { previous }) =>
     DATE_AND_TIME.test(row[3] ?? '') && row.slice(4).every((cell) => cell === '')
-      ? { columns: { artist: 0, album: 1, title: 2, time: 3 }, isData: true }
+      ? {
+          columns: { artist: 0, album: 1, title: 2, time: 3 },
+          isData: true,
+          // The original has no headings, so any that there are may give the columns another meaning.
+          isGuess: Boolean(previous[3]) || !LAST_FM_TIME.test(row[3] ?? ''),
+        }
       : undefined,
   read: playsOf,
 });
@@ -67,9 +80,13 @@ const fromLocalTime = (at: WallClock): WallClock => new Date(new Date(at).toISOS
 
 const scrobblerRows: Reader = tableReader({
   format: 'Scrobbler log',
-  layoutOf: (row) =>
+  layoutOf: (row, _next, { delimiter }) =>
     /^[LS]$/.test(row[5] ?? '') && countField(row[6]) > 0
-      ? { columns: { artist: 0, album: 1, title: 2, seconds: 4, rating: 5, time: 6 }, isData: true }
+      ? {
+          columns: { artist: 0, album: 1, title: 2, seconds: 4, rating: 5, time: 6 },
+          isData: true,
+          isGuess: delimiter !== '\t',
+        }
       : undefined,
   async *read(rows) {
     for await (const row of rows)

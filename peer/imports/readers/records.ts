@@ -24,8 +24,16 @@ export type ImportRecord =
   | { readonly type: 'likeArtist'; readonly artist: string }
   /** From 1 to 5. */
   | { readonly type: 'rating'; readonly song: ImportedSong; readonly rating: number }
-  /** `at` is when the play began. */
-  | { readonly type: 'play'; readonly song: ImportedSong; readonly at: WallClock; readonly listenedMs?: Millis }
+  | { readonly type: 'rateAlbum'; readonly artist: string; readonly album: string; readonly rating: number }
+  | { readonly type: 'dateAdded'; readonly song: ImportedSong; readonly at: WallClock }
+  /** `at` is when the play began. Spotify may have logged it `delayMs` later. */
+  | {
+      readonly type: 'play';
+      readonly song: ImportedSong;
+      readonly at: WallClock;
+      readonly listenedMs?: Millis;
+      readonly delayMs?: Millis;
+    }
   /** For programs that keep a count but no history. */
   | { readonly type: 'playCount'; readonly song: ImportedSong; readonly count: number; readonly lastAt?: WallClock };
 
@@ -33,6 +41,8 @@ export interface FormatRecord {
   /** Names the format for people, such as "Spotify extended history". The same play may be in several formats. */
   readonly format: string;
   readonly record: ImportRecord;
+  /** The name of the record's file, if that only resembles the format. */
+  readonly guessedFile?: string;
 }
 
 /** An uploaded export. */

@@ -24,6 +24,8 @@ export interface Reader {
   readonly format: string;
   /** @param head the first few thousand characters */
   recognises(head: string, name: string): boolean;
+  /** Whether a recognised file only resembles the format, which the person is then told. Default: false. */
+  isGuess?(head: string): boolean;
   /** Errors need not name the file: `errorInFile` adds that. */
   read(source: Source, upload: Upload): AsyncIterable<ImportRecord>;
 }

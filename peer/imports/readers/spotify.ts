@@ -1,13 +1,24 @@
 // Reads the JSON files of Spotify's account export.
-import type { Millis } from '../../../lib/time.ts';
+import type { Millis, WallClock } from '../../../lib/time.ts';
 import { unescaped } from '../../user-data/playlists/files/location.ts';
 import type { ImportedSong } from './records.ts';
-import { countField, type Fields, fieldsOf, songOf, textField, playTimeField } from './fields.ts';
+import { countField, type Fields, fieldsOf, songOf, textField, playTimeField, timeField } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import type { Reader } from './source.ts';
 
 /** Spotify lists every start of a song, but itself counts a play only from this length. */
 const PLAY_MIN_MS: Millis = 30_000;
+
+/** An earlier start is a placeholder, or comes from a device whose clock wasn't set. */
+const SPOTIFY_LAUNCH: WallClock = Date.UTC(2008, 0);
+/** A smaller difference is only that between the clocks of the device and the server. */
+const DELAY_MIN_MS: Millis = 60_000;
+
+/** Spotify logs a play late after a pause or time offline. The device's own timestamp has the real start. */
+function startOf(loggedAt: WallClock, offlineTimestamp: unknown): { at: WallClock; delayMs?: Millis } {
+  const at = timeField(offlineTimestamp) ?? 0;
+  return at >= SPOTIFY_LAUNCH && loggedAt - at > DELAY_MIN_MS ? { at, delayMs: loggedAt - at } : { at: loggedAt };
+}
 
 function songInPlaylist({ track, localTrack }: Fields): ImportedSong | undefined {
   const { trackName, artistName, albumName } = fieldsOf(track ?? localTrack);
@@ -73,7 +84,7 @@ export const spotifyExtendedHistory: Reader = {
         artist: item.master_metadata_album_artist_name,
         album: item.master_metadata_album_album_name,
       });
-      if (song) yield { type: 'play', song, at: end - listenedMs, listenedMs };
+      if (song) yield { type: 'play', song, ...startOf(end - listenedMs, item.offline_timestamp), listenedMs };
     }
   },
 };

@@ -3,6 +3,7 @@
 import { pipeline, Readable } from 'node:stream';
 import { CsvError, type Options, parse } from 'csv-parse';
 import { parse as parseAll } from 'csv-parse/sync';
+import { PeerError } from '../../../lib/errors.ts';
 import { entryTooLarge } from '../../../lib/json-limits.ts';
 import { PARSED_VALUE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { ImportRecord } from './records.ts';
@@ -15,12 +16,18 @@ export interface Layout<Field extends string> {
   readonly columns: Readonly<Record<Field, number>>;
   /** Set if the row that revealed the layout holds data rather than headings. */
   readonly isData?: boolean;
+  /** Whether the table has the necessary columns, but isn't as the format's own program writes it. */
+  readonly isGuess: boolean;
 }
 
 export interface TableFormat<Field extends string> {
   readonly format: string;
   /** Is offered the first rows in turn, until it recognises one as the start of its table. */
-  layoutOf(row: Row, next: Row): Layout<Field> | undefined;
+  layoutOf(
+    row: Row,
+    next: Row,
+    context: { readonly previous: Row; readonly delimiter: string },
+  ): Layout<Field> | undefined;
   read(rows: AsyncIterable<Record<Field, string>>, fileName: string): AsyncIterable<ImportRecord>;
 }
 
@@ -47,6 +54,10 @@ const isFilled = (row: Row): boolean => row.some((cell) => cell !== '');
 export const columnOf = (row: Row, ...headings: readonly string[]): number =>
   row.findIndex((cell) => headings.includes(cell.toLowerCase().replace(/[^a-z]/g, '')));
 
+/** Refuses a table that would be misread. Unlike an unknown file, it is not skipped in a folder or an archive. */
+export const lookalikeError = (format: string, difference: string): PeerError =>
+  new PeerError('BAD_FILE', `it resembles an export from ${format}, but ${difference}`);
+
 function findTable<Field extends string>(
   head: string,
   table: TableFormat<Field>,
@@ -55,7 +66,7 @@ function findTable<Field extends string>(
     const options = { ...optionsFor(delimiter), to: FIRST_ROWS, skip_records_with_error: true };
     const rows = parseAll(head, options).map(cleaned).filter(isFilled);
     for (const [start, row] of rows.entries()) {
-      const layout = table.layoutOf(row, rows[start + 1] ?? []);
+      const layout = table.layoutOf(row, rows[start + 1] ?? [], { previous: rows[start - 1] ?? [], delimiter });
       if (layout !== undefined) return { ...layout, delimiter, start };
     }
   }
@@ -105,5 +116,6 @@ async function* rowsOf<Field extends string>(
 export const tableReader = <Field extends string>(table: TableFormat<Field>): Reader => ({
   format: table.format,
   recognises: (head) => !/^\s*(?:<\?xml|#EXTM3U|[[{]\s*["{[])/.test(head) && findTable(head, table) !== undefined,
+  isGuess: (head) => findTable(head, table)?.isGuess ?? false,
   read: (source) => table.read(rowsOf(source, table), source.name),
 });

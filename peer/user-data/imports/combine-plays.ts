@@ -14,12 +14,16 @@ interface History {
   readonly importedAt: WallClock;
   readonly times: readonly WallClock[];
   readonly lengths: ReadonlyMap<WallClock, Millis>;
+  /** The times at which Spotify logged the plays that it logged late, by their starts. */
+  readonly late: ReadonlyMap<WallClock, WallClock>;
 }
 
 /** Plays from an imported play count have no date, and are stored with times on the first day of 1970. */
 export const UNDATED_BEFORE: WallClock = 86_400_000;
 /** Services disagree on when a play began: some note only the minute, and Spotify notes the end, pauses included. */
-const SAME_PLAY_MS: Millis = 3 * 60_000;
+export const SAME_PLAY_MS: Millis = 3 * 60_000;
+/** Spotify's short history has the logged times of the extended one, but only to the minute. */
+const SAME_LOG_MS: Millis = 60_000;
 
 const sorted = (times: Iterable<WallClock>): WallClock[] => [...times].sort((a, b) => a - b);
 
@@ -45,19 +49,27 @@ function byContent(a: History, b: History): number {
   return (
     Number(isStreamed(b)) - Number(isStreamed(a)) ||
     a.format.localeCompare(b.format, 'en') ||
+    b.late.size - a.late.size ||
     b.times.length - a.times.length ||
     (a.times[differing] ?? 0) - (b.times[differing] ?? 0)
   );
 }
 
 function historiesIn(listed: readonly Listed[]): History[] {
-  const all = new Map<string, { format: string; importedAt: WallClock; lengths: Map<WallClock, Millis> }>();
+  const all = new Map<
+    string,
+    { format: string; importedAt: WallClock; lengths: Map<WallClock, Millis>; late: Map<WallClock, WallClock> }
+  >();
   for (const { entry, from } of listed) {
     if (entry.type !== 'plays') continue;
-    const { format, times } = entry;
-    const history = all.get(from.id + format) ?? { format, importedAt: from.atMs, lengths: new Map() };
+    const { format, times, delays = [] } = entry;
+    const history = all.get(from.id + format) ?? { format, importedAt: from.atMs, lengths: new Map(), late: new Map() };
     all.set(from.id + format, history);
     for (let i = 0; i < times.length; i += 2) if (times[i]) history.lengths.set(times[i], times[i + 1] ?? 0);
+    for (const [i, delayMs] of delays.entries()) {
+      const at = times[2 * i];
+      if (at && delayMs > 0) history.late.set(at, at + delayMs);
+    }
   }
   return Array.from(all.values(), (history) => ({ ...history, times: sorted(history.lengths.keys()) })).sort(byContent);
 }
@@ -69,16 +81,40 @@ function countsIn(listed: readonly Listed[]): (CountEntry & { readonly importedA
     .sort((a, b) => end(a) - end(b) || a.count - b.count);
 }
 
+/** Replaces the times at which Spotify logged late plays with their real starts. Its short history has only the former,
+ *  and so have the plays that release 0.3 imported. */
+function withRealStarts(times: readonly WallClock[], late: History['late']): readonly WallClock[] {
+  if (late.size === 0) return times;
+  const result = sorted(times);
+  const moved = new Map<number, WallClock>();
+  const byLog = [...late].sort((a, b) => a[1] - b[1] || a[0] - b[0]);
+  // Many plays may have been logged at once. Those with nothing at their start choose first.
+  const lacking = new Set(timesNotIn(sorted(late.keys()), result));
+  for (const isLacking of [true, false]) {
+    let next = 0;
+    for (const [start, loggedAt] of byLog.filter(([at]) => lacking.has(at) === isLacking)) {
+      while (moved.has(next) || late.has(result[next] ?? 0) || (result[next] ?? Infinity) < loggedAt - SAME_LOG_MS)
+        next += 1;
+      if ((result[next] ?? Infinity) <= loggedAt + SAME_LOG_MS) moved.set(next, start);
+    }
+  }
+  return sorted(result.map((at, i) => moved.get(i) ?? at));
+}
+
 /** The plays that imports add to a person's own. What was played after an import is never taken to be part of it. */
 export function combinePlays(
   listed: readonly Listed[],
-  own: readonly WallClock[],
+  stored: readonly WallClock[],
 ): { at: WallClock; listenedMs: Millis }[] {
+  const histories = historiesIn(listed);
+  const late = new Map(histories.flatMap((history) => [...history.late]));
+  const own = withRealStarts(stored, late);
   const added = new Map<WallClock, Millis>();
   const knownUpTo = (end: WallClock): WallClock[] => sorted([...own, ...added.keys()].filter((at) => at <= end));
   let streamed: WallClock[] = [];
-  for (const history of historiesIn(listed)) {
-    const { times, lengths, importedAt } = history;
+  for (const history of histories) {
+    const { lengths, importedAt } = history;
+    const times = isStreamed(history) && history.late.size === 0 ? withRealStarts(history.times, late) : history.times;
     for (const at of timesNotIn(times, knownUpTo(importedAt))) added.set(at, lengths.get(at) ?? 0);
     if (isStreamed(history)) streamed = sorted([...streamed, ...timesNotIn(times, streamed)]);
   }

@@ -17,6 +17,8 @@ export interface HistoryEntry {
   readonly format: string;
   /** The start and the length of each play, in turn. */
   readonly times: readonly number[];
+  /** For each play, how much later Spotify logged it. Absent if none was late. */
+  readonly delays?: readonly number[];
 }
 
 export interface CountEntry {
@@ -57,8 +59,14 @@ export interface ItemsEntry extends Owned {
   readonly ids: readonly ItemId[];
 }
 
+export interface DateEntry {
+  readonly type: 'dateAdded';
+  readonly track: SongId;
+  readonly at: WallClock;
+}
+
 export type PlayEntry = HistoryEntry | CountEntry;
-export type Entry = PlayEntry | MarkEntry | LateLikeEntry | PlaylistEntry | ItemsEntry;
+export type Entry = PlayEntry | MarkEntry | LateLikeEntry | PlaylistEntry | ItemsEntry | DateEntry;
 
 /** Plays in one entry, which has to fit into a register. A playlist item takes twice the room. */
 export const LISTED_PER_ENTRY = 200;
@@ -89,7 +97,8 @@ function parseEntry(fields: Fields): Entry | undefined {
   switch (type) {
     case 'plays': {
       const times = parse.list(fields['times']).map((time) => parse.count(time));
-      return { type, song: parse.id(song), format: parse.tag(fields['format']), times };
+      const delays = parse.optional(fields['delays'], parse.list)?.map((delay) => parse.count(delay));
+      return { type, song: parse.id(song), format: parse.tag(fields['format']), times, ...(delays && { delays }) };
     }
     case 'playCount': {
       const count = Math.min(parse.count(fields['count']), IMPORT_PLAYS_MAX);
@@ -99,6 +108,8 @@ function parseEntry(fields: Fields): Entry | undefined {
     case 'rating':
     case 'hidden':
       return parseMark(type, fields);
+    case 'dateAdded':
+      return { type, track: parse.id(fields['track']), at: parse.count(fields['at']) };
     case 'lateLike':
       return { type, tags: parseTags(fields['tags']), at: parse.count(fields['at']), isOwned: parse.flag(isOwned) };
     case 'playlist':

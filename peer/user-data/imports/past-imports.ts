@@ -70,7 +70,7 @@ export function parseHeader(value: unknown): Header {
 }
 
 export const parseCounts = (value: unknown): ImportCounts =>
-  importCounts((name) => parse.count(parse.object(value)[name]));
+  importCounts((name) => parse.count(parse.object(value)[name] ?? 0));
 
 export const encodePart = (part: Omit<Part, keyof PartKey>): Value =>
   encode([parseHeader(part), part.added, encode(part.entries)]);

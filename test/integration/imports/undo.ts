@@ -77,7 +77,7 @@ t.test('an import is undone on another computer after a restart, and can be impo
   await before.peer.stop();
   const [attic, hall] = [await computer(t, 'attic', before), await computer(t, 'hall')];
   await eventually(() => hall.api.get('imports'), await attic.api.get('imports'));
-  const counts = { playlists: 1, playlistSongs: 3, likes: 3, ratings: 1, hidden: 1, plays: 3 };
+  const counts = { playlists: 1, playlistSongs: 3, likes: 3, ratings: 1, hidden: 1, plays: 3, dates: 0 };
   t.match(JSON.parse((await hall.run('import', '--list', '--json')).stdout), [
     { profile: 'Ben' },
     { id, added: counts },
@@ -238,7 +238,7 @@ for (const where of ['in two homes', 'on two unsynced computers'])
       await undo(one, ids[first]!);
       t.strictSame(await dataOf(one), { ...IMPORTED, playlists: { Seaside: left } });
       const { removed, keptPlaylists } = await undo(one, ids[1 - first]!);
-      t.strictSame(removed, { playlists: 1, playlistSongs: left, likes: 3, ratings: 1, hidden: 1, plays: 3 });
+      t.strictSame(removed, { playlists: 1, playlistSongs: left, likes: 3, ratings: 1, hidden: 1, plays: 3, dates: 0 });
       t.strictSame([keptPlaylists, await dataOf(one)], [[], NOTHING]);
     });
 

@@ -7,7 +7,8 @@ export const imports = {
     'Bring your playlists, likes, ratings and listening history from another app. Your music files are not changed.',
   open: 'Import from another app',
   drop: 'Drop your exports here',
-  formats: 'Spotify, Exportify, Apple Music and iTunes, Last.fm, ListenBrainz, or playlist files such as M3U',
+  formats:
+    'Spotify, Exportify, TuneMyMusic, Apple Music and iTunes, Last.fm, ListenBrainz, or playlist files such as M3U',
   choose: 'Choose files',
   fromFolders: 'Look in music folders',
   musicFolders: 'Music folders',
@@ -48,7 +49,11 @@ export const imports = {
     ratings: 'Ratings',
     hidden: 'Hidden songs',
     plays: 'Plays',
+    dates: 'Dates added',
   },
+  sharedDates: 'Dates added apply to everyone who uses this library.',
+  guessed: (name: string, format: string): string =>
+    `${name} was read as the format that it most resembles (${format}). Check the result.`,
   privatePlaylists: 'Imported playlists are private until you share them.',
   sharedPlaylists: 'Everyone on this network can see and edit imported playlists, because it has no accounts.',
   missingSongs: (songs: number): string =>

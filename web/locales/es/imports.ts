@@ -7,7 +7,7 @@ export const imports: Texts['imports'] = {
     'Trae tus listas, me gusta, valoraciones e historial de otra aplicación. Tus archivos de música no se modifican.',
   open: 'Importar desde otra aplicación',
   drop: 'Suelta aquí tus archivos exportados',
-  formats: 'Spotify, Exportify, Apple Music e iTunes, Last.fm, ListenBrainz o archivos de listas como M3U',
+  formats: 'Spotify, Exportify, TuneMyMusic, Apple Music e iTunes, Last.fm, ListenBrainz o archivos de listas como M3U',
   choose: 'Elegir archivos',
   fromFolders: 'Buscar en las carpetas de música',
   musicFolders: 'Carpetas de música',
@@ -48,7 +48,11 @@ export const imports: Texts['imports'] = {
     ratings: 'Valoraciones',
     hidden: 'Canciones ocultas',
     plays: 'Reproducciones',
+    dates: 'Fechas de incorporación',
   },
+  sharedDates: 'Las fechas de incorporación se aplican a todos los que usan esta biblioteca.',
+  guessed: (name: string, format: string): string =>
+    `${name} se ha leído con el formato al que más se parece (${format}). Comprueba el resultado.`,
   privatePlaylists: 'Las listas importadas son privadas hasta que las compartas.',
   sharedPlaylists: 'Cualquiera en esta red puede ver y editar las listas importadas, porque no tiene cuentas.',
   missingSongs: (songs) =>

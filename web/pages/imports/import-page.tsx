@@ -67,6 +67,11 @@ function Result({ state: { id, state, profile, files, summary } }: { readonly st
           </li>
         ))}
       </ul>
+      {files
+        .flatMap(({ guessed = [] }) => guessed)
+        .map(({ name, format }, i) => (
+          <p key={i}>{words.guessed(name, format)}</p>
+        ))}
       <Summary summary={summary} isDone={isDone} />
       {!isDone && isNew && <p class="soft small">{words.canUndo}</p>}
       <div class="line wrap">

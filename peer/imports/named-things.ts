@@ -1,0 +1,32 @@
+// Finds the albums and artists that an export names. A name may fit several: versions of an album, or namesakes.
+import type { Album, Artist } from '../../storage/library/album-artist-genre.ts';
+import { artistIdOf, plainName, withoutEdition } from '../../storage/library/names.ts';
+import { latinKeysOf, latinName, namesIn } from '../user-data/playlists/files/artist-names.ts';
+import type { PlanOptions } from './step.ts';
+
+type Among = Pick<PlanOptions, 'library' | 'artistsByKey'>;
+
+export function artistsNamed(name: string, { library, artistsByKey }: Among): Artist[] {
+  const [key, exact] = [plainName(name), library.artist(artistIdOf(name))];
+  const others = artistsByKey(key).filter((one) => plainName(one.name) === key || latinKeysOf(one).includes(key));
+  return [...new Set(exact ? [exact, ...others] : others)];
+}
+
+/** Another edition will do if the library doesn't have the one that is named. */
+export function albumsNamed(
+  { artist, album }: { readonly artist: string; readonly album: string },
+  among: Among,
+): Album[] {
+  const named = artistsNamed(artist, among);
+  const artists = named.length > 0 ? named : among.artistsByKey(namesIn(artist)[0] ?? '');
+  const spellings = artists.flatMap(({ songs, albums }) => [
+    ...[...songs].flatMap((song) => song.album ?? []),
+    ...[...albums.keys()].flatMap((of) =>
+      [of.name, latinName(of.name, () => of.sortName)].map((text) => ({ of, text })),
+    ),
+  ]);
+  const find = (key: (text: string) => string): Album[] =>
+    spellings.flatMap(({ of, text }) => (text !== '' && key(text) === key(album) ? of : []));
+  const exact = find(plainName);
+  return [...new Set(exact.length > 0 ? exact : find((text) => plainName(withoutEdition(text))))];
+}

@@ -64,7 +64,7 @@ function failureText(error: unknown, path: string): string {
   }
 }
 
-function describe({ name, songs, missing, streams }: ImportedJson): string {
+function describe({ name, songs, missing, streams, usesTagPath }: ImportedJson): string {
   const lines = [`Imported ${name} with ${plural(songs, 'song')}`];
   if (missing.length > 0) {
     const many = missing.length === songs ? 'All' : missing.length;
@@ -76,6 +76,10 @@ function describe({ name, songs, missing, streams }: ImportedJson): string {
     lines.push(...missing.slice(0, LISTED_MAX).map((song) => `  ${song}`));
     if (missing.length > LISTED_MAX) lines.push(`  and ${missing.length - LISTED_MAX} more`);
   }
+  if (usesTagPath)
+    lines.push(
+      'This playlist uses file paths, which differ between computers. Paths made from tags (Artist/Album/01 - Title.flac) are used instead, so check its songs.',
+    );
   if (streams > 0) lines.push(`Skipped ${plural(streams, 'URL')}`);
   return lines.map((line) => `${printable(line)}\n`).join('');
 }

@@ -119,17 +119,25 @@ const path = string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX });
 
 const FilesSchema = array(text, { description: 'Paths on this computer' });
 
-const ImportedSchema = object({
-  id,
-  name: text,
-  songs: { ...count, description: 'Number of songs in the playlist, including missing ones' },
-  missing: array(text, {
-    description:
-      'Songs that are not in the library. Each keeps its position and becomes playable once a computer has it.',
-  }),
-  streams: { ...count, description: 'Number of URLs in the file, which were skipped' },
-  acknowledged,
-});
+const ImportedSchema = object(
+  {
+    id,
+    name: text,
+    songs: { ...count, description: 'Number of songs in the playlist, including missing ones' },
+    missing: array(text, {
+      description:
+        'Songs that are not in the library. Each keeps its position and becomes playable once a computer has it.',
+    }),
+    streams: { ...count, description: 'Number of URLs in the file, which were skipped' },
+    acknowledged,
+  },
+  {
+    usesTagPath: {
+      ...flag,
+      description: 'Set if rules about file paths are compared with paths made from tags instead',
+    },
+  },
+);
 export type ImportedJson = Infer<typeof ImportedSchema>;
 
 const PathsSchema = object({

@@ -1,7 +1,7 @@
 // The fields that smart playlist rules can use. The peer evaluates them, and the web app's editor offers them.
 
 interface FieldsByKind {
-  readonly flag: 'starred' | 'compilation' | 'cover' | 'lyrics';
+  readonly flag: 'starred' | 'compilation' | 'cover' | 'lyrics' | 'explicit' | 'clean';
   readonly date: 'heard' | 'starredAt' | 'albumHeard' | 'artistHeard' | 'added' | 'changed';
   readonly number:
     | 'plays'
@@ -10,6 +10,7 @@ interface FieldsByKind {
     | 'albumPlays'
     | 'artistPlays'
     | 'year'
+    | 'bpm'
     | 'track'
     | 'disc'
     | 'length'
@@ -30,6 +31,12 @@ interface FieldsByKind {
     | 'album'
     | 'genre'
     | 'composer'
+    | 'comment'
+    | 'mood'
+    | 'grouping'
+    | 'work'
+    | 'isrc'
+    | 'tagPath'
     | 'codec'
     | 'fileType'
     | 'sortTitle'

@@ -5,6 +5,7 @@ import type { Core } from '../../core/core.ts';
 import { calledBy, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
+import { usesAny } from '../../user-data/playlists/smart/sources.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 import type { Handlers } from '../route.ts';
 
@@ -63,6 +64,7 @@ async function importSmart(
     songs: (await smartLists.songs(playlist)).length,
     missing: [],
     streams: 0,
+    ...(usesAny(smart.rules, 'tagPath') && { usesTagPath: true }),
     acknowledged: how,
   };
 }

@@ -4,6 +4,7 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlayerState } from '../../playback/players.ts';
+import { UNDATED_BEFORE } from '../../user-data/play.ts';
 import { isLocalRequest } from '../auth/origins.ts';
 import { songData } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';
@@ -32,12 +33,24 @@ async function record({ peer, who }: Call, song: SongId, at: WallClock | undefin
   await peer.people(({ plays: all }) => all.played(who, song, { listenedMs, at, once: at !== undefined }));
 }
 
+/** As milliseconds this is in 1973, and as seconds in the year 5138. */
+const SECONDS_BELOW = 1e11;
+
+/** The specification asks for `time` in milliseconds. Older versions of Amperfy send seconds, some as `date`. */
+function timesOf({ parameters }: Call): readonly (WallClock | undefined)[] {
+  // `date` is not in the specification, so an unreadable one must not cost the play.
+  const times = parameters.has('time')
+    ? parameters.wholes('time')
+    : parameters.texts('date').map((text) => (/^[1-9]\d{8,12}(?:\.\d+)?$/.test(text) ? Number(text) : undefined));
+  return times.map((time) => time && Math.round(time >= UNDATED_BEFORE && time < SECONDS_BELOW ? time * 1_000 : time));
+}
+
 async function scrobble(call: Call): Promise<Content> {
   const { parameters } = call;
   const songs = parameters.texts('id').map(songIdOf);
   const last = songs.at(-1);
   if (last === undefined) throw new Refusal('parameterMissing', 'the parameter id is missing');
-  const times = parameters.wholes('time');
+  const times = timesOf(call);
   if (parameters.flag('submission', true)) for (const [i, song] of songs.entries()) await record(call, song, times[i]);
   else setPlaying(call, last, { state: 'playing', positionMs: 0 });
   return {};

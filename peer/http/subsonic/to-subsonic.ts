@@ -8,6 +8,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { albumOrOthers, NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
+import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import { type Count, UNDATED_BEFORE } from '../../user-data/play.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
@@ -16,7 +17,7 @@ import { toSubsonicDate } from './format/date.ts';
 import type { Call } from './endpoint.ts';
 import { toSubsonicCoverId, toSubsonicSongId } from './ids.ts';
 import { NO_COVER } from './placeholder.ts';
-import { pathOf, UNKNOWN_ARTIST } from './song-path.ts';
+import { uniquePathOf } from './song-path.ts';
 import { addSongTags } from './song-tags.ts';
 import { viewerOf } from './viewer.ts';
 
@@ -105,7 +106,7 @@ function songShown(asker: Asker, song: SongJson): Content {
     bitDepth: some(song.bitsPerSample ?? 0),
     samplingRate: some(song.samplesPerSecond ?? 0),
     channelCount: some(song.channels ?? 0),
-    path: pathOf(song),
+    path: uniquePathOf(song, asker.library),
     isVideo: false,
     type: song.genre.some(isAudiobookGenre) ? 'audiobook' : 'music',
     mediaType: 'song',

@@ -146,7 +146,7 @@ t.test('what is malformed or not allowed changes nothing that people made', asyn
     [`${at}/remove`, { positions: [1] }],
     [`${at}/move`, { item: ANNAS_ITEMS[0], to: 'x' }],
     [`${at}/rules`, { rules: { all: [] } }],
-    ['/api/playlists/preview', { profile: 'anna', rules: { all: [{ field: 'mood', op: 'is', value: 'calm' }] } }],
+    ['/api/playlists/preview', { profile: 'anna', rules: { all: [{ field: 'weather', op: 'is', value: 'calm' }] } }],
     ['/api/stars', { profile: 'anna', songs: [song] }],
     ['/api/stars', { profile: 'anna', songs: [], starred: true }],
     ['/api/stars', { profile: 'anna', albums: [song], starred: true }],

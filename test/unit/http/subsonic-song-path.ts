@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { posix, win32 } from 'node:path';
 import fc from 'fast-check';
 import t from 'tap';
-import { pathOf } from '../../../peer/http/subsonic/song-path.ts';
+import { pathOf } from '../../../storage/library/tag-path.ts';
 
 const SONG = { artist: 'AC/DC', album: 'Vol. 2: Live...', title: '...And More', disc: 2, track: 3, suffix: 'flac' };
 

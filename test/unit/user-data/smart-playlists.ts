@@ -375,12 +375,12 @@ t.test('the longest rules fit a register beside the longest names', async (t) =>
 
 t.test('rules of a newer version are refused by name, and survive a new name for their playlist', async (t) => {
   const newer = {
-    all: [{ field: 'mood', op: 'is', value: 'calm' }],
+    all: [{ field: 'weather', op: 'is', value: 'calm' }],
     order: [{ by: 'title', descending: false }],
     minutes: 30,
   };
   t.throws(() => decodeRules(newer), { message: /this version does not support 'minutes'/ });
-  t.throws(() => decodeRules({ all: newer.all }), { message: /this version does not support the field 'mood'/ });
+  t.throws(() => decodeRules({ all: newer.all }), { message: /this version does not support the field 'weather'/ });
 
   const { store, people, says } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.fail(String(error)) });
   const id = contentId<PlaylistId>('calm');
@@ -624,13 +624,9 @@ const STRANGE = [
     'originaldate',
     'releaseyear',
     'releasedate',
-    'explicitstatus',
     'discsubtitle',
-    'comment',
     'albumcomment',
     'catalognumber',
-    'filepath',
-    'bpm',
   ],
   ...[
     'daterated',
@@ -648,10 +644,10 @@ const STRANGE = [
 ];
 
 t.test('fields that songs here do not have are all named in one answer', async (t) => {
-  const all = [...STRANGE, 'mood'].map((field) => ({ is: { [field]: 1 } }));
-  t.throws(() => nsp({ all, sort: 'bpm,-label' }), {
+  const all = [...STRANGE, 'weather'].map((field) => ({ is: { [field]: 1 } }));
+  t.throws(() => nsp({ all, sort: 'date,-label' }), {
     code: 'BAD_USAGE',
-    message: `this playlist uses unsupported fields: ${[...STRANGE, 'mood', 'label'].join(', ')}`,
+    message: `this playlist uses unsupported fields: ${[...STRANGE, 'weather', 'label'].join(', ')}`,
   });
 });
 

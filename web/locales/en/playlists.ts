@@ -109,6 +109,8 @@ export const playlists = {
       ? 'None of these songs are in your library.'
       : `${number(missing)} of ${common.songs(songs)} ${plural(missing, { one: 'isn’t', other: 'aren’t' })} in your library.`,
   missingMore: 'Missing songs stay in the playlist and will play once they’re added.',
+  usesTagPath:
+    'This playlist uses file paths, which differ between computers. Paths made from tags (Artist/Album/01 - Title.flac) are used instead, so check its songs.',
   streams: (count: number): string =>
     `Skipped ${plural(count, { one: '1 internet stream', other: `${number(count)} internet streams` })}.`,
   openIt: 'Open playlist',

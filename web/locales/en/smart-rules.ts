@@ -27,6 +27,15 @@ export const smartRules = {
     albumArtist: 'Album artist',
     genre: 'Genre',
     composer: 'Composer',
+    comment: 'Comment',
+    mood: 'Mood',
+    grouping: 'Grouping',
+    work: 'Work',
+    isrc: 'ISRC',
+    tagPath: 'Path from tags',
+    bpm: 'BPM',
+    explicit: 'Explicit',
+    clean: 'Clean version',
     year: 'Year',
     track: 'Track',
     disc: 'Disc',
@@ -134,6 +143,10 @@ export const smartRules = {
         return `in the playlist ${strong(shown)}`;
       case 'playlist isNot':
         return `not in the playlist ${strong(shown)}`;
+      case 'explicit is':
+        return strong(value === false ? 'that are not explicit' : 'that are explicit');
+      case 'clean is':
+        return strong(value === false ? 'that are not clean versions' : 'that are clean versions');
       case 'lyrics is':
         return strong(`${not} lyrics`);
       case 'cover is':

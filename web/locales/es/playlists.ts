@@ -109,6 +109,8 @@ export const playlists: Texts['playlists'] = {
       ? 'Ninguna de estas canciones está en tu biblioteca.'
       : `${number(missing)} de ${common.songs(songs)} no ${plural(missing, { one: 'está', other: 'están' })} en tu biblioteca.`,
   missingMore: 'Las que faltan se quedan en la lista y sonarán cuando se añadan.',
+  usesTagPath:
+    'Esta lista usa rutas de archivos, que cambian de un ordenador a otro. En su lugar se usan rutas creadas con las etiquetas (Artista/Álbum/01 - Título.flac), así que revisa sus canciones.',
   streams: (count) =>
     plural(count, {
       one: 'Se ha omitido 1 emisión por internet.',

@@ -20,6 +20,15 @@ export const smartRules: Texts['smartRules'] = {
     albumArtist: 'Artista del álbum',
     genre: 'Género',
     composer: 'Compositor',
+    comment: 'Comentario',
+    mood: 'Estado de ánimo',
+    grouping: 'Agrupación',
+    work: 'Obra',
+    isrc: 'ISRC',
+    tagPath: 'Ruta según etiquetas',
+    bpm: 'BPM',
+    explicit: 'Explícita',
+    clean: 'Versión censurada',
     year: 'Año',
     track: 'Pista',
     disc: 'Disco',
@@ -121,6 +130,10 @@ export const smartRules: Texts['smartRules'] = {
         return `de la lista ${strong(shown)}`;
       case 'playlist isNot':
         return `que no están en la lista ${strong(shown)}`;
+      case 'explicit is':
+        return strong(value === false ? 'que no son explícitas' : 'que son explícitas');
+      case 'clean is':
+        return strong(value === false ? 'que no son versiones censuradas' : 'que son versiones censuradas');
       case 'lyrics is':
         return strong(`${without} letra`);
       case 'cover is':

@@ -20,6 +20,15 @@ export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
   album: 'text',
   genre: 'text',
   composer: 'text',
+  comment: 'text',
+  mood: 'text',
+  grouping: 'text',
+  work: 'text',
+  isrc: 'text',
+  tagPath: 'text',
+  bpm: 'number',
+  explicit: 'flag',
+  clean: 'flag',
   year: 'number',
   track: 'number',
   disc: 'number',
@@ -57,6 +66,7 @@ export type { FieldName };
 export const OFFERED: readonly FieldName[] = [
   ...(['starred', 'genre', 'artist', 'album', 'title', 'year', 'plays', 'heard', 'added', 'rating', 'length'] as const),
   ...(['playlist', 'composer', 'skips', 'bitrate', 'lyrics', 'cover', 'compilation'] as const),
+  ...(['explicit', 'bpm', 'mood', 'comment', 'grouping', 'tagPath'] as const),
 ];
 
 export type Operator =
@@ -116,6 +126,7 @@ export function conditionFor(field: FieldName): Condition {
 }
 
 const YEAR = new Date().getFullYear();
+const USUAL: Partial<Record<FieldName, number>> = { year: YEAR - 30, rating: 4, length: 180, bpm: 120 };
 const today = (): string => new Date().toISOString().slice(0, 10);
 
 /** A value that fits an operator. Texts begin empty. */
@@ -125,7 +136,7 @@ export function firstValue(field: FieldName, op: Operator): Condition['value'] {
   if (op === 'inTheLast' || op === 'notInTheLast') return 60;
   if (kind === 'date') return op === 'between' ? [`${YEAR}-01-01`, today()] : today();
   if (kind !== 'number') return '';
-  const usual = field === 'year' ? YEAR - 30 : field === 'rating' ? 4 : field === 'length' ? 180 : 1;
+  const usual = USUAL[field] ?? 1;
   return op === 'between' ? [usual, usual + (field === 'rating' ? 1 : 9)] : usual;
 }
 

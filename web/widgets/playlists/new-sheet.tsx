@@ -52,7 +52,7 @@ function NewSheet() {
         ...(wanted !== '' && { name: wanted }),
       },
     });
-    if (answer.missing.length + answer.streams === 0) open(answer.id);
+    if (answer.missing.length + answer.streams === 0 && !answer.usesTagPath) open(answer.id);
     else imported.value = answer;
   };
   if (imported.value !== null) return <Report imported={imported.value} />;
@@ -131,7 +131,11 @@ function NewSheet() {
 }
 
 /** Lists the songs in a file that the library doesn't have. */
-const Report = ({ imported: { id, name, songs, missing, streams } }: { readonly imported: ImportedJson }) => (
+const Report = ({
+  imported: { id, name, songs, missing, streams, usesTagPath },
+}: {
+  readonly imported: ImportedJson;
+}) => (
   <Sheet title={name} onClose={closeSheet}>
     {missing.length > 0 && (
       <>
@@ -147,6 +151,7 @@ const Report = ({ imported: { id, name, songs, missing, streams } }: { readonly 
         </ul>
       </>
     )}
+    {usesTagPath && <p>{words.usesTagPath}</p>}
     {streams > 0 && <p class="soft">{words.streams(streams)}</p>}
     <Button class="main" onClick={() => open(id)}>
       {words.openIt}

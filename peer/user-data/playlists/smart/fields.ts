@@ -8,6 +8,7 @@ import type { Tags } from '../../../../lib/music/song.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import { splitDisc, VARIOUS_ARTISTS, withoutGuests } from '../../../../storage/library/names.ts';
 import type { Row } from '../../../../storage/library/table/row.ts';
+import { pathOf } from '../../../../storage/library/tag-path.ts';
 
 /** How often something was played, and when last. Time 0 means never. */
 export interface Heard {
@@ -23,7 +24,7 @@ export interface Facts extends Heard {
   readonly file: Pick<
     Row,
     'tags' | 'furtherDetails' | 'format' | 'durationMs' | 'sizeBytes' | 'bitrate' | 'changedSeconds' | 'cover'
-  >;
+  > & { readonly isExplicit?: boolean };
   /** Time at which the first file of the song came to the network. */
   readonly addedAt: WallClock;
   readonly skips: number;
@@ -97,6 +98,16 @@ function albumArtists(song: Facts): readonly string[] {
   return [albumArtist || (compilation ? VARIOUS_ARTISTS : withoutGuests(artist)), ...each];
 }
 
+const isExplicit = ({ file }: Facts): boolean => file.isExplicit === true;
+
+/** Real paths differ between computers and never leave them, so rules see the two usual layouts instead:
+ *  "Artist/Album/01 - Title.flac" and "Album/01 - Title.flac". */
+function tagPaths(song: Facts): readonly string[] {
+  const [artist = ''] = albumArtists(song);
+  const path = pathOf({ ...tags(song), artist, suffix: song.file.format.suffix });
+  return [path, path.slice(path.indexOf('/') + 1)];
+}
+
 export const FIELDS = {
   title: { kind: 'text', words: 'title', of: (song) => [tags(song).title] },
   artist: {
@@ -114,6 +125,12 @@ export const FIELDS = {
   },
   genre: { kind: 'text', words: 'genre', optional: true, of: (song) => tags(song).genre },
   composer: { kind: 'text', words: 'composer', optional: true, of: (song) => details(song).composers },
+  comment: { kind: 'text', words: 'comment', optional: true, of: (song) => [details(song).comment] },
+  mood: { kind: 'text', words: 'mood', optional: true, of: (song) => details(song).moods },
+  grouping: { kind: 'text', words: 'grouping', optional: true, of: (song) => details(song).groupings },
+  work: { kind: 'text', words: 'work', optional: true, of: (song) => details(song).works },
+  isrc: { kind: 'text', words: 'isrc', optional: true, of: (song) => details(song).isrcs },
+  tagPath: { kind: 'text', words: 'tag path', of: tagPaths },
   codec: { kind: 'text', words: 'codec', of: ({ file }) => [file.format.codec] },
   fileType: { kind: 'text', words: 'file type', of: ({ file }) => [file.format.suffix] },
   sortTitle: { kind: 'text', words: 'sort title', optional: true, of: (song) => [sort(song).title] },
@@ -129,6 +146,7 @@ export const FIELDS = {
   albumArtistId: { kind: 'text', words: 'album artist id', optional: true, of: (song) => ids(song).albumArtists },
 
   year: { kind: 'number', words: 'year', zeroIsUnknown: true, of: (song) => tags(song).year },
+  bpm: { kind: 'number', words: 'bpm', also: 'tempo', optional: true, of: (song) => details(song).bpm || NaN },
   track: { kind: 'number', words: 'track', zeroIsUnknown: true, of: (song) => tags(song).track },
   disc: { kind: 'number', words: 'disc', zeroIsUnknown: true, of: (song) => tags(song).disc },
   /** Whole seconds, as lists show them. */
@@ -183,6 +201,13 @@ export const FIELDS = {
   },
   cover: { kind: 'flag', words: 'with a cover', not: 'without a cover', of: ({ file }) => file.cover !== '' },
   lyrics: { kind: 'flag', words: 'with lyrics', not: 'without lyrics', of: (song) => details(song).hasLyrics },
+  explicit: { kind: 'flag', words: 'explicit', not: 'not explicit', of: isExplicit },
+  clean: {
+    kind: 'flag',
+    words: 'clean version',
+    not: 'not a clean version',
+    of: (song) => !isExplicit(song) && details(song).explicit === 'clean',
+  },
 
   playlist: { kind: 'playlist', words: 'in playlist', of: ({ playlists }) => playlists },
 } as const satisfies { readonly [Name in FieldName]: Extract<Field, { readonly kind: FieldKind<Name> }> };

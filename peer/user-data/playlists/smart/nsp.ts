@@ -1,7 +1,8 @@
 // Smart playlists of Navidrome: `.nsp` files, which are JSON with comments. Operators and defaults follow Navidrome's
-// documentation ("Smart Playlists") and its source of August 2026. Four things differ:
+// documentation ("Smart Playlists") and its source of August 2026. Five things differ:
 //
 // - Days are in UTC.
+// - `filepath` is compared with a path made from the tags.
 // - A range of days includes its whole last day.
 // - A song of unknown year is not older than any year.
 // - Playlists are named by their names or files, since Navidrome's ids mean nothing here.
@@ -112,6 +113,7 @@ function readRule(operator: string, operand: unknown, unknown: Set<string>): unk
   // songs without files are never shown here: 'missing' fits none of them, and 'not missing' fits all
   if (name === 'missing')
     return { field: 'plays', op: readTruth(name, operator, value) ? 'lessThan' : 'atLeast', value: 0 };
+  if (name === 'explicitstatus') return readAdvisory(operator, value);
   const field = OURS.get(name);
   if (field === undefined) {
     unknown.add(name);
@@ -123,6 +125,20 @@ function readRule(operator: string, operand: unknown, unknown: Set<string>): unk
   } catch (cause) {
     return refuse(`${operator} ${name}: ${messageOf(cause)}`);
   }
+}
+
+/** Navidrome has one text for our two flags: "e" for explicit, "c" for clean, or none. */
+function readAdvisory(operator: string, value: unknown): unknown {
+  const flags = ['explicit', 'clean'];
+  const marked = (isMarked: boolean): unknown => ({
+    [isMarked ? 'any' : 'all']: flags.map((field) => ({ field, op: 'is', value: isMarked })),
+  });
+  if (operator !== 'is' && operator !== 'isnot') return marked(readTruth('explicitstatus', operator, value));
+  const text = String(plain(value, 'explicitstatus')).toLowerCase();
+  if (text === '') return marked(operator === 'isnot');
+  const field = flags.find((flag) => text === flag || text === flag[0]);
+  if (field === undefined) return refuse(`explicitstatus must be "e", "c" or "", not ${quoted(value)}`);
+  return { field, op: 'is', value: operator === 'is' };
 }
 
 function readCondition(
@@ -222,6 +238,7 @@ function writeRule(rule: Rule): Fields {
   const operator = Object.entries(OPERATORS[kind]).find(([, ours]) => ours === op)?.[0] ?? 'inTheRange';
   if (kind === 'playlist')
     return { [operator]: { path: `${String(value).replace(/[/\\%]/g, encodeURIComponent)}.m3u` } };
+  if (field === 'explicit' || field === 'clean') return { [value ? 'is' : 'isNot']: { explicitstatus: field[0] } };
   const name = navidromeNameOf(field);
   if (op === 'exists' || field === 'lyrics') return { isPresent: { [name]: value } };
   if (op === 'atLeast') return { inTheRange: { [name]: [value, OPEN_END] } };

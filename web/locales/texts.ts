@@ -10,7 +10,6 @@ export const {
   errors,
   expiredLink,
   frame,
-  historySettings,
   home,
   login,
   marks,

@@ -8,6 +8,7 @@ export * from './log.ts';
 export * from './logins.ts';
 export * from './network.ts';
 export * from './notices.ts';
+export * from './party-page.ts';
 export * from './people.ts';
 export * from './playlists.ts';
 export * from './recovery.ts';

@@ -1,6 +1,6 @@
 // Texts of Liked Songs and the listening history.
 import { common } from './common.ts';
-import { plural } from './intl.ts';
+import { number, plural } from './intl.ts';
 
 export const liked = {
   none: 'Songs you like will appear here',
@@ -20,4 +20,17 @@ export const history = {
   latest: (count: number): string => `Showing the last ${common.songs(count)} you played.`,
   none: 'Nothing played yet',
   noneMore: 'Songs you listen to will appear here.',
+};
+
+export const historySettings = {
+  title: 'Listening history',
+  about: 'Your history is used for mixes, radio and charts. It’s stored on the computers in your house.',
+  counts: 'Use my history for recommendations',
+  forget: 'Clear listening history',
+  forgetMore: (plays: number): string =>
+    plural(plays, {
+      one: 'This removes 1 play from your history on all computers.',
+      other: `This removes ${number(plays)} plays from your history on all computers.`,
+    }),
+  forgotten: 'Listening history cleared',
 };

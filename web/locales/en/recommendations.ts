@@ -84,19 +84,6 @@ export const mixes = {
   goneMore: 'You’ll find today’s mixes on Home.',
 };
 
-export const historySettings = {
-  title: 'Listening history',
-  about: 'Your history is used for mixes, radio and charts. It’s stored on the computers in your house.',
-  counts: 'Use my history for recommendations',
-  forget: 'Clear listening history',
-  forgetMore: (plays: number): string =>
-    plural(plays, {
-      one: 'This removes 1 play from your history on all computers.',
-      other: `This removes ${number(plays)} plays from your history on all computers.`,
-    }),
-  forgotten: 'Listening history cleared',
-};
-
 export const charts = {
   favourites: 'Most played at home',
   lately: 'Last 30 days',

@@ -1,6 +1,6 @@
 import type { Texts } from '../en/types.ts';
 import { common } from './common.ts';
-import { plural } from './intl.ts';
+import { number, plural } from './intl.ts';
 
 export const liked: Texts['liked'] = {
   none: 'Las canciones que te gusten aparecerán aquí',
@@ -20,4 +20,17 @@ export const history: Texts['history'] = {
   latest: (count) => `Se muestran las últimas ${common.songs(count)} que has escuchado.`,
   none: 'Aún no has escuchado nada',
   noneMore: 'Las canciones que escuches aparecerán aquí.',
+};
+
+export const historySettings: Texts['historySettings'] = {
+  title: 'Historial de escucha',
+  about: 'Tu historial se usa para los mixes, la radio y lo más escuchado. Se guarda en los ordenadores de tu casa.',
+  counts: 'Usar mi historial para las recomendaciones',
+  forget: 'Borrar historial de escucha',
+  forgetMore: (plays) =>
+    plural(plays, {
+      one: 'Se borrará una escucha en todos los ordenadores.',
+      other: `Se borrarán ${number(plays)} escuchas en todos los ordenadores.`,
+    }),
+  forgotten: 'Historial de escucha borrado',
 };

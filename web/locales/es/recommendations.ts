@@ -79,19 +79,6 @@ export const mixes: Texts['mixes'] = {
   goneMore: 'Encontrarás los mixes de hoy en Inicio.',
 };
 
-export const historySettings: Texts['historySettings'] = {
-  title: 'Historial de escucha',
-  about: 'Tu historial se usa para los mixes, la radio y lo más escuchado. Se guarda en los ordenadores de tu casa.',
-  counts: 'Usar mi historial para las recomendaciones',
-  forget: 'Borrar historial de escucha',
-  forgetMore: (plays) =>
-    plural(plays, {
-      one: 'Se borrará una escucha en todos los ordenadores.',
-      other: `Se borrarán ${number(plays)} escuchas en todos los ordenadores.`,
-    }),
-  forgotten: 'Historial de escucha borrado',
-};
-
 export const charts: Texts['charts'] = {
   favourites: 'Lo más escuchado en casa',
   lately: 'Últimos 30 días',

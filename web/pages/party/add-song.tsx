@@ -8,7 +8,7 @@ import { artistOf, titleOf } from '../../components/names.ts';
 import { SongNames } from '../../components/song-names.tsx';
 import { act } from './act.ts';
 import { addToParty } from '../../state/player/party.ts';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
 
 export function AddSong() {
   const typed = useSignal('');

@@ -6,7 +6,7 @@ import { Button } from '../../components/controls.tsx';
 import { isSameName } from '../../state/player/shared-queue.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { mayChange, party } from '../../state/player/party.ts';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
 
 /** An open network has no accounts to tell guests from members, so the button is reserved for the person who started the
  *  party for as long as they are online. This only prevents accidents, because anyone there can use any name. */

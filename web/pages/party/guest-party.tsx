@@ -8,7 +8,8 @@ import { Logo } from '../../widgets/layout/logo.tsx';
 import { PartyPage } from './party-page.tsx';
 import { party } from '../../state/player/party.ts';
 import { NamePrompt } from './name-prompt.tsx';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
+import { party as partyWords } from '../../locales/texts.ts';
 
 /** Guests receive no live events, so their page polls. */
 const LOOK_MS = 2_000;
@@ -59,7 +60,7 @@ function GuestView() {
   if (isLetIn.value === undefined) return null;
   if (isLetIn.value && !hasEnded.value) return <PartyPage />;
   if (link !== '' && !wasIn.current) return <NamePrompt onEnter={(name) => enter(name, link)} />;
-  if (hasEnded.value) return <EmptyState isPage title={words.ended} text={words.endedMore} />;
+  if (hasEnded.value) return <EmptyState isPage title={partyWords.ended} text={words.endedMore} />;
   return (
     <EmptyState isPage title={words.isOver} text={words.isOverMore}>
       <a class="button" href="/">

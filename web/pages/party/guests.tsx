@@ -5,7 +5,7 @@ import { IconButton } from '../../components/controls.tsx';
 import { Person } from '../../components/person.tsx';
 import { act } from './act.ts';
 import { party } from '../../state/player/party.ts';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
 
 export function Guests() {
   if (party.value.guests.length === 0) return null;

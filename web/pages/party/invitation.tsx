@@ -2,7 +2,8 @@
 import { originForPhones } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import { mayChange, OPEN_INVITATION, party } from '../../state/player/party.ts';
-import { party as words, songMenu } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
+import { songMenu } from '../../locales/texts.ts';
 import { Button } from '../../components/controls.tsx';
 import { copyLink } from '../../state/copy-link.ts';
 

@@ -1,7 +1,8 @@
 // Asks for a name, so that requests and votes can be told apart.
 import { useSignal } from '@preact/signals';
 import { errorMessage } from '../../components/error-message.ts';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
+import { party as partyWords } from '../../locales/texts.ts';
 
 interface PorchProps {
   /** Takes the name, and throws if somebody else has it. */
@@ -38,7 +39,7 @@ export function NameForm({ action, onEnter }: PorchProps & { readonly action: st
 
 export const NamePrompt = ({ onEnter }: PorchProps) => (
   <section class="party-intro">
-    <h1 class="huge">{words.enterTitle}</h1>
+    <h1 class="huge">{partyWords.enterTitle}</h1>
     <p class="soft">{words.enterMore}</p>
     <NameForm action={words.enter} onEnter={onEnter} />
   </section>

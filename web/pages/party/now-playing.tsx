@@ -9,7 +9,8 @@ import { queueSync } from '../../state/player/now.ts';
 import { act } from './act.ts';
 import { isAtParty, mayChange, party, partyQueue } from '../../state/player/party.ts';
 import { Resume } from './resume.tsx';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
+import { party as partyWords } from '../../locales/texts.ts';
 
 function Follow() {
   const queue = partyQueue.value;
@@ -28,7 +29,7 @@ function Follow() {
 
 export function NowPlaying({ song }: { readonly song: SongJson }) {
   const { isPaused } = party.value;
-  const state = isPaused ? words.paused : words.plays;
+  const state = isPaused ? partyWords.paused : words.plays;
   return (
     <section class={`party-playing night ${isPaused ? 'paused' : ''}`} aria-label={state}>
       <Cover id={song.cover} name={song.album || song.title} pixels={320} />

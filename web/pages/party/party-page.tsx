@@ -14,7 +14,8 @@ import './party.css';
 import { NamePrompt } from './name-prompt.tsx';
 import { StartParty } from './start-party.tsx';
 import { Upcoming } from './upcoming.tsx';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
+import { party as partyWords } from '../../locales/texts.ts';
 
 function Header() {
   const { startedBy, people } = party.value;
@@ -22,7 +23,7 @@ function Header() {
     <header class="party-header">
       <div>
         {startedBy && <p class="soft">{words.startedBy(startedBy.name)}</p>}
-        <h1 class="huge">{words.title}</h1>
+        <h1 class="huge">{partyWords.title}</h1>
       </div>
       <span class="party-people" role="group" aria-label={words.people}>
         {people.map((name) => (

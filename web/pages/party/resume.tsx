@@ -10,7 +10,7 @@ import { isSameName, queues } from '../../state/player/shared-queue.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { act } from './act.ts';
 import { mayChange, partyQueue } from '../../state/player/party.ts';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
 
 /** @param on the device to play on. Default: the party's current devices */
 async function resume(queue: QueueJson, on?: string): Promise<void> {

@@ -14,7 +14,8 @@ import { isAtParty, party, partyQueue } from '../../state/player/party.ts';
 import { Resume } from './resume.tsx';
 import './screen.css';
 import { EntryNames } from './upcoming.tsx';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
+import { party as partyWords } from '../../locales/texts.ts';
 
 const NEXT_SHOWN = 4;
 
@@ -40,7 +41,7 @@ export function PartyScreen() {
       <Cover id={playing.cover} name={playing.album || playing.title} pixels={800} />
       <div class="party-screen-song">
         <p class="party-state" role="status">
-          {isPaused ? words.paused : words.plays}
+          {isPaused ? partyWords.paused : words.plays}
         </p>
         <h1 class="huge" dir="auto">
           {titleOf(playing)}

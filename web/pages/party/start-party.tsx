@@ -9,7 +9,8 @@ import { activeDevices } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { mayChange } from '../../state/player/party.ts';
 import { NameForm } from './name-prompt.tsx';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
+import { party as partyWords } from '../../locales/texts.ts';
 
 /** How many songs of the current queue a new party starts with. */
 const STARTING_SONGS_MAX = 50;
@@ -32,7 +33,7 @@ export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
   const song = current.value;
   return (
     <section class="party-intro">
-      <h1 class="huge">{words.title}</h1>
+      <h1 class="huge">{partyWords.title}</h1>
       <p>{words.off}</p>
       <p class="soft">{song === undefined ? words.beginMore : words.beginWith(titleOf(song))}</p>
       {song === undefined && (
@@ -44,10 +45,10 @@ export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
         mayChange.value &&
         (hasName.value ? (
           <RoundButton icon="spark" onClick={() => act(start(profile.peek()))}>
-            {words.begin}
+            {partyWords.begin}
           </RoundButton>
         ) : (
-          <NameForm action={words.begin} onEnter={start} />
+          <NameForm action={partyWords.begin} onEnter={start} />
         ))}
     </section>
   );

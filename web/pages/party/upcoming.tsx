@@ -10,7 +10,7 @@ import { artistOf, titleOf } from '../../components/names.ts';
 import { isSameName } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { mayChange, party, removeFromParty, vote } from '../../state/player/party.ts';
-import { party as words } from '../../locales/texts.ts';
+import { partyPage as words } from '../../locales/later-texts.ts';
 
 type Entry = PartyJson['songs'][number];
 

@@ -4,8 +4,15 @@ import { useRef } from 'preact/hooks';
 import { isGuest, session } from '../../api/session.ts';
 import { NetworkSpeakers } from './network-speakers.tsx';
 import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
-import { addDevices as devices, computer, imports, notices, recovery } from '../../locales/later-texts.ts';
-import { common, historySettings as history } from '../../locales/texts.ts';
+import {
+  addDevices as devices,
+  computer,
+  imports,
+  notices,
+  recovery,
+  historySettings as history,
+} from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
 import { Apps } from './apps.tsx';
 import { Copies } from './copies.tsx';

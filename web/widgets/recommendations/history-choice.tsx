@@ -5,7 +5,7 @@ import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
-import { historySettings as words } from '../../locales/texts.ts';
+import { historySettings as words } from '../../locales/later-texts.ts';
 
 export function HistoryChoice() {
   const name = profile.value;

@@ -1,5 +1,5 @@
 // The command `user` and those below it.
-import { type Command, Option } from 'commander';
+import { Argument, type Command, Option } from 'commander';
 import { allOptions, examples } from './shared.ts';
 
 const commands = () => import('../commands/user.ts');
@@ -48,6 +48,12 @@ export function declarePeople(program: Command): void {
     .argument('<new>', 'New username')
     .addHelpText('after', examples('user rename Ana Anna', 'user rename Ben Benjamin --as Ben'))
     .action(async (from, to, options) => (await commands()).rename(from, to, all(options)));
+  change('explicit')
+    .description('Turn explicit songs off for a member or guest, who cannot undo it')
+    .argument('<name>', 'Username')
+    .addArgument(new Argument('<setting>', 'New setting; on leaves the choice to them').choices(['on', 'off']))
+    .addHelpText('after', examples('user explicit Ben off --as Anna'))
+    .action(async (name, wanted, options) => (await commands()).explicit(name, wanted, all(options)));
   change('remove')
     .description('Remove an account and revoke its app passwords, but keep its playlists and likes')
     .argument('<name>', 'Username')

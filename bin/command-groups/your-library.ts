@@ -80,6 +80,17 @@ export function declareYourLibrary(program: Command): void {
     .action(async (words, options) => (await import('../commands/hide.ts')).unhide(words, all(options)));
 
   program
+    .command('explicit')
+    .description('Show or change whether explicit songs play for you')
+    .addArgument(new Argument('[setting]', 'New setting; off plays clean versions instead').choices(['on', 'off']))
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('explicit off --profile Anna'))
+    .action(async (wanted, options) =>
+      (await import('../commands/playback/explicit.ts')).explicit(wanted, all(options)),
+    );
+
+  program
     .command('listening')
     .description('Show or change whether others can see what you play and like')
     .addArgument(new Argument('[visibility]', 'New setting; private requires accounts').choices(['private', 'visible']))

@@ -181,3 +181,12 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
     passwords.close();
   }
 }
+
+export async function explicit(name: string, wanted: 'on' | 'off', options: UserOptions): Promise<void> {
+  const body = { user: name, allowed: wanted === 'on' };
+  const written = await asked(options, (client) => client.api('POST /api/users/explicit', { body }));
+  const text = body.allowed
+    ? `${name} can now choose whether explicit songs play.`
+    : `Songs tagged as explicit are off for ${name}. Only an owner can turn them on.`;
+  tellWritten(options, written, printable(text));
+}

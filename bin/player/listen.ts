@@ -1,6 +1,8 @@
 // Plays songs for a person: without those that they hide, in order or shuffled, and what they hear is recorded.
+import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
+import { allowedVersions } from '../../lib/playback/allowed-versions.ts';
 import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
@@ -18,8 +20,10 @@ export interface ListenOptions {
 }
 
 export async function listen(client: Client, songs: readonly SongJson[], options: ListenOptions): Promise<void> {
-  const { profile, player, file } = options;
+  const { profile, player } = options;
   const wanted = await heardSongs(client, songs, options);
+  // The chosen file doesn't belong to a clean version that plays instead.
+  const file = wanted[0]?.id === songs[0]?.id ? options.file : undefined;
   const recorder = new PlayRecorder(client, profile);
   try {
     await playSongs(client, wanted, { player, file, recorder });
@@ -35,7 +39,8 @@ export async function heardSongs(
   songs: readonly SongJson[],
   { profile, shuffle }: Pick<ListenOptions, 'profile' | 'shuffle'>,
 ): Promise<readonly SongJson[]> {
-  const hidden = await hiddenSongs(client, profile);
+  const { songs: ids, explicitOff } = await hiddenSongs(client, profile);
+  const hidden = new Set(ids);
   const wanted = songs.filter(({ id }) => !hidden.has(id));
   const left = songs.length - wanted.length;
   const [only] = songs;
@@ -48,15 +53,34 @@ export async function heardSongs(
     );
   }
   if (left > 0) process.stderr.write(printable(`Skipping ${plural(left, 'song')} hidden by ${profile}`).concat('\n'));
-  return shuffle ? shuffled(wanted) : wanted;
+  const allowed = explicitOff ? await withoutExplicit(client, wanted, profile) : wanted;
+  return shuffle ? shuffled(allowed) : allowed;
 }
 
-async function hiddenSongs(client: Client, profile: string): Promise<ReadonlySet<string>> {
+/** @throws PeerError NOT_FOUND when nothing is left to play */
+async function withoutExplicit(client: Client, songs: readonly SongJson[], profile: string): Promise<SongJson[]> {
+  const versions = await allowedVersions(songs, (ids) =>
+    client.api('POST /api/explicit/check', { body: { profile, songs: ids } }),
+  );
+  const allowed = versions.filter((song) => song !== null);
+  if (allowed.length === 0)
+    throw new PeerError(
+      'NOT_FOUND',
+      printable(
+        `explicit songs are turned off for ${profile}, and there is no clean version; see: ${program} explicit --help`,
+      ),
+    );
+  if (allowed.length < songs.length)
+    process.stderr.write(`Skipping ${plural(songs.length - allowed.length, 'explicit song')}\n`);
+  return allowed;
+}
+
+async function hiddenSongs(client: Client, profile: string): Promise<Omit<HiddenJson, 'hidden'>> {
   try {
-    return new Set((await client.api('GET /api/hidden', { query: { profile } })).songs);
+    return await client.api('GET /api/hidden', { query: { profile } });
   } catch (error) {
     // Release 0.1 can't hide songs.
-    if (codeOf(error) === 'NOT_FOUND') return new Set();
+    if (codeOf(error) === 'NOT_FOUND') return { songs: [] };
     throw error;
   }
 }

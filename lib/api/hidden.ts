@@ -1,16 +1,19 @@
-// Songs and artists that a person has hidden.
+// Songs and artists that a person has hidden, and whether explicit songs play for them.
 import { HTTP_BODY_BYTES_MAX } from '../limits.ts';
 import { artistIds, id, profile, songIds, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, object, oneOf } from './schema.ts';
 import { song } from './songs.ts';
 
-const HiddenSchema = object({
-  hidden: array(object({ what: oneOf(['song', 'artist']), id: text, name: text, hiddenAtMs: time, song }), {
-    description: 'Hidden songs and artists, most recent first',
-  }),
-  songs: array(id, { description: 'IDs of all songs to exclude: hidden songs and songs by hidden artists' }),
-});
+const HiddenSchema = object(
+  {
+    hidden: array(object({ what: oneOf(['song', 'artist']), id: text, name: text, hiddenAtMs: time, song }), {
+      description: 'Hidden songs and artists, most recent first',
+    }),
+    songs: array(id, { description: 'IDs of all songs to exclude: hidden songs and songs by hidden artists' }),
+  },
+  { explicitOff: { ...flag, description: 'Set if explicit songs are turned off; see POST /api/explicit/check' } },
+);
 export type HiddenJson = Infer<typeof HiddenSchema>;
 
 export const hiddenRoutes = {
@@ -26,5 +29,28 @@ export const hiddenRoutes = {
     body: input({ profile, hidden: flag }, { songs: songIds, artists: artistIds }),
     bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,
     response: WrittenSchema,
+  },
+  'GET /api/explicit': {
+    summary: 'Show whether explicit songs play for a profile',
+    audience: 'listener',
+    query: input({ profile }),
+    response: object({
+      allowed: flag,
+      locked: { ...flag, description: 'Whether only an owner can allow them again' },
+    }),
+  },
+  'POST /api/explicit': {
+    summary: 'Turn explicit songs on or off for your profile',
+    audience: 'listener',
+    body: input({ profile, allowed: flag }),
+    response: WrittenSchema,
+  },
+  'POST /api/explicit/check': {
+    summary: 'List those of some songs that are turned off for a profile, with their clean versions',
+    audience: 'listener',
+    uncounted: true,
+    body: input({ profile, songs: songIds }),
+    bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,
+    response: array(object({ id, clean: song })),
   },
 } as const satisfies Routes;

@@ -29,6 +29,7 @@ const UserSchema = object(
     apps: array(AppSchema, {
       description: 'Music apps that have an app password. Omitted if you are not allowed to see them.',
     }),
+    explicitLocked: { ...flag, description: 'Set if an owner has turned off explicit songs. Shown with `apps`.' },
     changeable: { ...flag, description: "Whether you can change this person's password and app passwords" },
   },
 );
@@ -103,6 +104,12 @@ export const userRoutes = {
     summary: "Change a person's password, which logs them out everywhere",
     audience: 'member',
     body: input({ user, password }),
+    response: WrittenSchema,
+  },
+  'POST /api/users/explicit': {
+    summary: 'As an owner, turn explicit songs off for a member or guest, or leave the choice to them again',
+    audience: 'member',
+    body: input({ user, allowed: flag }),
     response: WrittenSchema,
   },
   'POST /api/users/remove': {

@@ -8,7 +8,8 @@ import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { hiddenRecordings } from '../user-data/hidden.ts';
+import { allowedVersionsOf } from '../user-data/queues/explicit.ts';
+import { unwantedRecordings } from '../user-data/hidden.ts';
 import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -102,7 +103,7 @@ export class Party {
 
   /** Begins a party. One that is on gets the songs, and goes on. */
   async begin(who: NamedProfile, { songs, positionMs, devices }: PartyStart): Promise<Acknowledgement> {
-    const [first, ...others] = songs;
+    const [first, ...others] = await this.#allowed(songs, [who.profile]);
     if (first === undefined) throw new PeerError('BAD_USAGE', 'add a song to start a party');
     const { people } = this.#options;
     const { queue } = await this.now();
@@ -127,7 +128,8 @@ export class Party {
       );
     const playing = queue.queue.songs[queue.place.index];
     const present = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
-    const wanted = (await this.#idsAtParty(songs, present)).filter((song) => song !== playing);
+    const allowed = await this.#allowed(songs, [...there, who.profile]);
+    const wanted = (await this.#idsAtParty(allowed, present)).filter((song) => song !== playing);
     if (wanted.length === 0) throw new PeerError('EXISTS', 'this song is already playing');
     const welcome = await this.#welcome(wanted, [...there, who.profile]);
     if (welcome.length === 0) throw new PeerError('FORBIDDEN', 'someone at the party has hidden this song');
@@ -261,14 +263,21 @@ export class Party {
     return { ...now, queue: now.queue };
   }
 
-  /** Leaves out what somebody there has hidden. */
+  /** Takes the clean versions if somebody there has explicit songs turned off. @throws PeerError FORBIDDEN */
+  async #allowed(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
+    if (songs.length === 0 || !(await this.#options.people(({ privacy }) => there.some(privacy.avoidsExplicit))))
+      return songs;
+    const allowed = allowedVersionsOf(songs, (await this.#options.library()).recordings);
+    if (allowed.length === 0)
+      throw new PeerError('FORBIDDEN', 'explicit songs are turned off for someone at the party');
+    return allowed;
+  }
+
+  /** Leaves out what somebody there has hidden or turned off. */
   async #welcome(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
     const library = await this.#options.library();
-    return this.#options.people(({ hidden }) => {
-      const unwanted = hiddenRecordings(
-        there.flatMap((profile) => hidden.of(profile)),
-        library,
-      );
+    return this.#options.people((people) => {
+      const unwanted = new Set(there.flatMap((profile) => [...unwantedRecordings(people, profile, library)]));
       return songs.filter((song) => !unwanted.has(library.recordings.idOf(song)));
     });
   }

@@ -6,6 +6,7 @@
 import type { DeviceId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { allowedVersionOf } from '../user-data/queues/explicit.ts';
 import { isParty } from '../user-data/party.ts';
 import { queueKey } from '../user-data/queues/queues.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -111,6 +112,8 @@ export class QueueRunner {
     const { queue, place } = house;
     if (queue.sounding === undefined || !queue.isComplete) return [];
     const sleep = this.#sleepTask(house);
+    const explicit = await this.#explicitTask(house);
+    if (explicit) return [...sleep, explicit];
     if (isParty(house) || !(place.playing || queue.source.radio?.isStale)) return sleep;
     const { moreSongs, people } = this.#options;
     const [hasAutoplay, isWindowOutdated] = await people(async ({ queues }) => [
@@ -124,6 +127,22 @@ export class QueueRunner {
       return task(`fill ${state}`, async () => this.#edit(house, await moreSongs.extend(house.profile, queue)));
     }
     return isWindowOutdated ? task('window', () => this.#edit(house, (contents) => contents)) : sleep;
+  }
+
+  /** A queue has explicit songs if they were turned off later, or if an older computer added them. */
+  #explicitTask(house: HouseQueue): Promise<Task | undefined> {
+    const { profile, person, device, queue } = house;
+    return this.#options.people((people) => {
+      if (!people.privacy.avoidsExplicit(profile)) return undefined;
+      const recordings = people.recordings();
+      const explicit = queue.entries.filter(({ song }) => allowedVersionOf(song, recordings) !== song);
+      if (explicit.length === 0) return undefined;
+      // Storing the queue replaces the others with their clean versions.
+      const remove = explicit.filter(({ song }) => !allowedVersionOf(song, recordings)).map(({ id }) => id);
+      const run = (): Promise<unknown> =>
+        this.#options.remote.change({ who: { profile, name: person }, device }, { remove });
+      return { name: `explicit ${explicit[0]?.id}`, queue: house, inMs: 0, run };
+    });
   }
 
   #sleepTask(house: HouseQueue): Task[] {

@@ -7,6 +7,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
+import { allowedVersionOf } from '../user-data/queues/explicit.ts';
 import { isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
 import { PARTY } from '../user-data/base/profile.ts';
 import type { OwnedQueue, Queue, QueueOwner } from '../user-data/queues/queue.ts';
@@ -98,12 +99,13 @@ export class Remote {
     });
   }
 
-  /** @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
+  /** @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND, TOO_LARGE */
   async change(owner: Owner, update: QueueUpdate): Promise<Acknowledgement> {
     const isAtParty = isParty({ profile: owner.who.profile, device: owner.device });
     if (isAtParty && EDITS.some((field) => update[field] !== undefined))
       throw new PeerError('BAD_USAGE', "votes decide the order of a party's songs");
     const [library, lengthOf] = await Promise.all([this.#options.library(), this.#lengths()]);
+    await this.#checkExplicit(owner, update, library);
     const first = await this.#firstSongs(owner, update);
     const acknowledgement = await this.#options.people((people) =>
       people.queues.change(
@@ -125,6 +127,15 @@ export class Remote {
     );
     if (isAtParty) await this.#takeTurn();
     return acknowledgement;
+  }
+
+  /** Storing a queue drops its explicit songs. If that would leave nothing of a request, it is refused instead.
+   *  @throws PeerError FORBIDDEN */
+  async #checkExplicit({ who }: Owner, update: QueueUpdate, { recordings }: Library): Promise<void> {
+    const songs = update.songs ?? (update.insert?.isAdded === false ? [] : (update.insert?.songs ?? []));
+    if (songs.length === 0 || songs.some((song) => allowedVersionOf(song, recordings))) return;
+    if (await this.#options.people(({ privacy }) => privacy.avoidsExplicit(who.profile)))
+      throw new PeerError('FORBIDDEN', `explicit songs are turned off for ${who.name}, and there is no clean version`);
   }
 
   /** @throws PeerError NOT_FOUND */

@@ -8,17 +8,31 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineMarks, type Thing } from './marks.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
+import type { ActionsOf } from './base/kind.ts';
+import { explicitRecordings } from './queues/explicit.ts';
+import type { privacy } from './privacy.ts';
 
 export interface HideableThing extends Thing {
   readonly what: 'song' | 'artist';
 }
 
 /** The recordings that some hidden songs and artists exclude. */
-export function hiddenRecordings(things: readonly HideableThing[], library: Library): Set<SongId> {
+function hiddenRecordings(things: readonly HideableThing[], library: Library): Set<SongId> {
   const songs = things.flatMap(({ what, id }) =>
     what === 'song' ? [id as SongId] : Array.from(library.artist(id)?.songs ?? [], (song) => song.id),
   );
   return new Set(songs.map((song) => library.recordings.idOf(song)));
+}
+
+/** The recordings that are never chosen for a person: hidden ones, and explicit ones if those are turned off. */
+export function unwantedRecordings(
+  people: { readonly hidden: ActionsOf<typeof hidden>; readonly privacy: ActionsOf<typeof privacy> },
+  profile: Profile,
+  library: Library,
+): Set<SongId> {
+  const unwanted = hiddenRecordings(people.hidden.of(profile), library);
+  if (people.privacy.avoidsExplicit(profile)) for (const song of explicitRecordings(library)) unwanted.add(song);
+  return unwanted;
 }
 
 export const hidden = defineMarks({

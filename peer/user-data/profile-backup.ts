@@ -20,6 +20,8 @@ interface ProfileRecord {
   readonly fingerprint?: string | undefined;
   readonly privateListening: boolean;
   readonly usedForRecommendations: boolean;
+  readonly explicitOff?: boolean | undefined;
+  readonly explicitLocked?: boolean | undefined;
 }
 
 interface People {
@@ -64,6 +66,8 @@ export const profileBackup: Backup<People, ProfileRecord> = {
       fingerprint: parse.optional(line['fingerprint'], parse.id),
       privateListening: parse.flag(line['privateListening']),
       usedForRecommendations: parse.flag(line['usedForRecommendations']),
+      explicitOff: parse.optional(line['explicitOff'], parse.flag),
+      explicitLocked: parse.optional(line['explicitLocked'], parse.flag),
     }),
   },
   *export({ people }) {
@@ -77,13 +81,15 @@ export const profileBackup: Backup<People, ProfileRecord> = {
         fingerprint: fingerprints.get(profile),
         privateListening: people.privacy.isListeningPrivate(profile),
         usedForRecommendations: people.plays.historyOf(profile).counts,
+        explicitOff: people.privacy.has(profile, 'explicit-off') || undefined,
+        explicitLocked: people.privacy.has(profile, 'explicit-locked') || undefined,
       };
     }
   },
-  // A backup can only make somebody's listening more private.
+  // A backup can only make somebody's listening more private, and can only turn explicit songs off.
   merger:
     (context) =>
-    async ({ name, laterNames = [], privateListening, usedForRecommendations }) => {
+    async ({ name, laterNames = [], privateListening, usedForRecommendations, explicitOff, explicitLocked }) => {
       const { people, count, skip, acknowledge } = context;
       const who = people.profiles.named(name);
       const isPrivate = people.privacy.isListeningPrivate(who.profile);
@@ -94,6 +100,14 @@ export const profileBackup: Backup<People, ProfileRecord> = {
       }
       if (!usedForRecommendations && isUsed) {
         acknowledge(await people.plays.setCounts(who, false));
+        count('settings');
+      }
+      for (const [setting, isOn] of [
+        ['explicit-off', explicitOff],
+        ['explicit-locked', explicitLocked],
+      ] as const) {
+        if (!isOn || people.privacy.has(who.profile, setting)) continue;
+        acknowledge(await people.privacy.set(who, setting, true));
         count('settings');
       }
       skip('lessPrivate', Number(isPrivate && !privateListening) + Number(usedForRecommendations && !isUsed));

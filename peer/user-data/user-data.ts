@@ -19,6 +19,7 @@ import type { Winners } from './base/merge.ts';
 import { type SongRelations, UNRELATED } from './base/song-relations.ts';
 import type { Summaries } from './summaries.ts';
 import { Writer, type WriterOptions } from './base/writer.ts';
+import { avoidsExplicit, isSet } from './privacy.ts';
 
 export interface PeopleOptions extends Pick<
   WriterOptions,
@@ -80,7 +81,8 @@ export function openPeople(options: PeopleOptions): People {
       () => index.shown.profiles,
       (profile) => firstAccountName(index.shown.accounts, profile),
     ),
-    isListeningPrivate: (profile) => index.shown.privacy.get(profile)?.isListeningPrivate ?? false,
+    isListeningPrivate: (profile) => isSet(index.shown.privacy, profile, 'listening'),
+    avoidsExplicit: (profile) => avoidsExplicit(index.shown.privacy, profile),
   });
   const actions = Object.fromEntries(
     kinds.map(([name, kind]) => [name, kind.actions(writer, () => index.shown[name])]),

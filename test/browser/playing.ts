@@ -3,3 +3,4 @@ import './app-parts/listening.ts';
 import './app-parts/playback.ts';
 import './app-parts/audiobooks.ts';
 import './app-parts/next.ts';
+import './app-parts/explicit.ts';

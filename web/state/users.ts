@@ -14,7 +14,12 @@ export interface Users {
 
 export function useUsers(): Users {
   const { open = true, owner = false, user } = session.value ?? {};
-  const { value: all, error } = useQuery('GET /api/users', open ? null : {}, ['accounts', 'profiles', 'network']).value;
+  const { value: all, error } = useQuery('GET /api/users', open ? null : {}, [
+    'accounts',
+    'profiles',
+    'privacy',
+    'network',
+  ]).value;
   const hasOwner = all?.some(({ rank }) => rank === 'owner') ?? true;
   return {
     all,

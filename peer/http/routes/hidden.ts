@@ -1,10 +1,12 @@
-// Routes for hidden songs and artists, which a person never wants to hear.
+// Routes for what a person never wants to hear: hidden songs and artists, and explicit songs.
 import type { HiddenJson, hiddenRoutes } from '../../../lib/api/hidden.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { parseId, type SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
+import { allowedVersionOf } from '../../user-data/queues/explicit.ts';
+import type { People } from '../../user-data/user-data.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { songData, thingsOf, withNames, written } from '../shared.ts';
@@ -19,6 +21,11 @@ export async function songsHiddenBy(core: Core, who: Profile): Promise<ReadonlyS
   return new Set((await Promise.all(ids)).flat());
 }
 
+/** After a move, the person may have no account or be an owner. The songs stay off until they turn them on. */
+const isLocked = ({ accounts, privacy }: People, profile: Profile): boolean =>
+  privacy.has(profile, 'explicit-locked') &&
+  accounts.all().some((one) => one.profile === profile && one.rank !== 'owner');
+
 export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
   'GET /api/hidden': async (call) => {
     const { query, core } = call;
@@ -31,7 +38,8 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
       const title = what === 'song' ? (found ?? recordings.missing(thing as SongId))?.title : undefined;
       shown.push({ what, id: thing, name: title ?? name, hiddenAtMs: at, song: found });
     }
-    return { hidden: shown, songs: [...(await songsHiddenBy(core, who))] };
+    const explicitOff = await core.people(({ privacy }) => privacy.avoidsExplicit(who));
+    return { hidden: shown, songs: [...(await songsHiddenBy(core, who))], ...(explicitOff && { explicitOff }) };
   },
 
   'POST /api/hidden': async ({ body, who, core }) => {
@@ -40,5 +48,38 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
     if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, things)));
     const named = await withNames(core, things);
     return written(core.people(({ hidden }) => hidden.hide(who, named)));
+  },
+
+  'GET /api/explicit': async (call) => {
+    const profile = await readableProfile(call, call.query.profile);
+    return call.core.people((people) => ({
+      allowed: !people.privacy.avoidsExplicit(profile),
+      locked: isLocked(people, profile),
+    }));
+  },
+
+  'POST /api/explicit': ({ body: { allowed }, who, core }) =>
+    written(
+      core.people(async (people) => {
+        const { privacy } = people;
+        if (allowed && isLocked(people, who.profile))
+          throw new PeerError(
+            'FORBIDDEN',
+            `an owner has turned off explicit songs for ${who.name}; ask an owner to allow them`,
+          );
+        if (allowed && privacy.has(who.profile, 'explicit-locked')) await privacy.set(who, 'explicit-locked', false);
+        return privacy.set(who, 'explicit-off', !allowed);
+      }),
+    ),
+
+  'POST /api/explicit/check': async ({ body, who, core }) => {
+    if (!(await songData(core, ({ privacy }) => privacy.avoidsExplicit(who.profile)))) return [];
+    const { recordings } = (await core.session()).catalog;
+    const found = [];
+    for (const id of new Set(body.songs)) {
+      const allowed = allowedVersionOf(id, recordings);
+      if (allowed !== id) found.push({ id, clean: allowed ? await core.songs.get(allowed) : null });
+    }
+    return found;
   },
 };

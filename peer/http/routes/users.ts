@@ -38,7 +38,11 @@ function userNamed({ accounts }: People, nameOrId: string): Account {
   throw new PeerError('NOT_FOUND', `there is no account named ${nameOrId}`);
 }
 
-function toJson({ accounts }: People, account: Account, { withApps }: { readonly withApps: boolean }): UserJson {
+function toJson(
+  { accounts, privacy }: People,
+  account: Account,
+  { withApps }: { readonly withApps: boolean },
+): UserJson {
   const { id, name: shownName, rank, createdAt, endsAt, wanted } = account;
   const apps = accounts.apps(id).map(({ id: app, label: appLabel, createdAt: madeAt, lastDay }) => ({
     id: app,
@@ -54,6 +58,7 @@ function toJson({ accounts }: People, account: Account, { withApps }: { readonly
     endsAtMs: endsAt || null,
     ...(wanted !== undefined && { wanted }),
     ...(withApps && { apps }),
+    ...(withApps && privacy.has(account.profile, 'explicit-locked') && { explicitLocked: true }),
   };
 }
 
@@ -182,6 +187,19 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     const visitor = await access.visitorOf(request);
     return written(
       inClosed(core, (people) => people.accounts.setPassword(changeable(core, visitor, people, who).id, secret)),
+    );
+  },
+
+  'POST /api/users/explicit': async ({ body: { user, allowed }, core, access, request }) => {
+    const visitor = await access.visitorOf(request);
+    return written(
+      inClosed(core, (people) => {
+        if (!manages(visitor, people)) throw forbidden(visitor, people);
+        const account = userNamed(people, user);
+        if (account.rank === 'owner' && !allowed)
+          throw new PeerError('BAD_USAGE', `${account.name} is an owner, and owners choose this for themselves`);
+        return people.privacy.set(account, 'explicit-locked', !allowed);
+      }),
     );
   },
 

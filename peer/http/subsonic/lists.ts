@@ -4,7 +4,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
 import type { AlbumQuery, FoundAlbums, Page } from '../../library/browse.ts';
-import { songsHiddenBy } from '../routes/hidden.ts';
+import { unwantedRecordings } from '../../user-data/hidden.ts';
 import { songData } from '../shared.ts';
 import { albumEntries, type AlbumForm } from './album-entries.ts';
 import { type Content, Refusal } from './response.ts';
@@ -142,12 +142,13 @@ export const lists: Endpoints = {
     const { parameters, peer, who } = call;
     const [from, to] = [parameters.maybeWhole('fromYear', YEARS), parameters.maybeWhole('toYear', YEARS)];
     const genre = parameters.maybeText('genre');
-    const { library } = await peer.session();
+    const { library, catalog } = await peer.session();
+    const all = await catalog.library();
     const ids = await library.randomSongs({
       count: pageIn(call).limit,
       genre: genre ? genreIdOf(genre) : undefined,
       years: { from, to },
-      without: await songsHiddenBy(peer, who.profile),
+      without: await peer.people((people) => unwantedRecordings(people, who.profile, all)),
     });
     return { randomSongs: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
   },

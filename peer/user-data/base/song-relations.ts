@@ -14,6 +14,8 @@ export type SongRelations = Pick<
   | 'trackOf'
   | 'idsOfTrack'
   | 'tracksOf'
+  | 'playable'
+  | 'cleanVersionOf'
   | 'correctionTarget'
   | 'correctionScope'
   | 'correctedTrack'
@@ -29,6 +31,8 @@ export const UNRELATED: SongRelations = {
   trackOf: (id) => id,
   idsOfTrack: (id) => [id],
   tracksOf: (id) => [id],
+  playable: () => undefined,
+  cleanVersionOf: () => undefined,
   correctionTarget: (id) => ({ id }),
   correctionScope: everythingUnder,
   correctedTrack: (id) => id,

@@ -46,6 +46,7 @@ export interface WriterOptions {
   /** Resolves when everything that was written so far is shown. */
   readonly settled: () => Promise<void>;
   readonly directory: Directory;
+  readonly avoidsExplicit: (profile: Profile) => boolean;
   readonly isListeningPrivate: (profile: Profile) => boolean;
   /** Asks for the name of a new account. Throws where there are none.
    *  @returns the account that has the name since lately, which may be unknown here. Default: the new one */
@@ -140,6 +141,10 @@ export class Writer {
 
   nameOf(profile: Profile): string {
     return this.directory.nameOf(profile);
+  }
+
+  avoidsExplicit(profile: Profile): boolean {
+    return this.#options.avoidsExplicit(profile);
   }
 
   isListeningPrivate(profile: Profile): boolean {

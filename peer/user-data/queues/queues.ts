@@ -12,6 +12,7 @@ import { defineKind, defineRegister } from '../base/kind.ts';
 import { newest, setWithin, type Stamped } from '../base/merge.ts';
 import { type NamedProfile, parseProfilePart, PARTY, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
+import { withoutExplicit } from './explicit.ts';
 import { NO_SOURCE, type OwnedQueue, type Queue, type QueueChange, type QueueOwner } from './queue.ts';
 import { decodeSession } from './session-record.ts';
 import { SESSION_PART, StoredQueue } from './stored-queue.ts';
@@ -139,7 +140,10 @@ class QueuesOfPeople {
         const stored = this.#data().stored.get(who.profile)?.get(device) ?? new StoredQueue();
         // Votes decide the order of a party, so its queue only holds the few songs that have played.
         const sessionSongs = who.profile === PARTY.profile ? 'whole' : needsWindow ? 'window' : 'current';
-        const values = [...stored.write(change, { ...context, sessionSongs })];
+        const queue = writer.avoidsExplicit(who.profile)
+          ? withoutExplicit(change.queue, stored.read(recordings)?.queue, recordings)
+          : change.queue;
+        const values = [...stored.write({ ...change, queue }, { ...context, sessionSongs })];
         const owner = { profile: who.profile, device };
         const started = start && i === 0 ? startChanges(who.profile, start.href, { ...start, atMs: context.at }) : [];
         return [

@@ -149,6 +149,9 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/history/recent', { query: { profile } });
   await api('GET /api/history/top', { query: { profile } });
   await api('POST /api/history', { body: { profile, counts: true } });
+  await api('POST /api/explicit', { body: { profile, allowed: true } });
+  await api('GET /api/explicit', { query: { profile } });
+  await api('POST /api/explicit/check', { body: { profile, songs: [song] } });
   await api('POST /api/privacy', { body: { profile, privateListening: false } });
   await api('POST /api/hidden', { body: { profile: 'Ben', songs: [song], hidden: true } });
   await api('GET /api/hidden', { query: { profile: 'Ben' } });
@@ -293,6 +296,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await asAnna('POST /api/users/app-remove', { body: { user: 'Ben', app: 'Phone' } });
   await asAnna('POST /api/users/password', { body: { user: 'Ben', password } });
   await asAnna('POST /api/profiles/rename', { body: { from: 'Ben', to: 'Benjamin' } });
+  await asAnna('POST /api/users/explicit', { body: { user: 'Ben', allowed: false } });
   await asAnna('POST /api/users/remove', { body: { user: 'Ben' } });
   await asAnna('POST /api/party', { body: { profile, songs: [song], devices: [device] } });
   await asAnna('POST /api/party/songs', { body: { profile, songs: [other] } });

@@ -110,6 +110,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/users': ['guest'],
   'POST /api/users/add': ['member', DRY],
   'POST /api/users/password': ['member', DRY],
+  'POST /api/users/explicit': ['member', DRY],
   'POST /api/users/remove': ['member', DRY],
   'POST /api/users/app-password': ['member', DRY],
   'POST /api/users/app-remove': ['member', DRY],
@@ -204,6 +205,9 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/stars': ['member', by({ songs: [song], starred: true })],
   'GET /api/ratings': ['guest', own],
   'POST /api/ratings': ['member', by({ song, rating: 3 })],
+  'GET /api/explicit': ['guest', own],
+  'POST /api/explicit': ['guest', by({ allowed: true })],
+  'POST /api/explicit/check': ['guest', by({ songs: [song] })],
   'GET /api/hidden': ['guest', own],
   'POST /api/hidden': ['member', by({ songs: [song], hidden: false })],
 

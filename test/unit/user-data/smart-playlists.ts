@@ -686,7 +686,7 @@ t.test('a Navidrome file with deep nesting or objects in odd places is refused a
 });
 
 t.test('what is written for Navidrome gives the same rules when it is read', async (t) => {
-  const isKnownThere = (each: Rules): boolean => !JSON.stringify(each).includes('"skips"');
+  const isKnownThere = (each: Rules): boolean => !/"skips"|"by":"clean"/.test(JSON.stringify(each));
   fc.assert(
     fc.property(rules.filter(isKnownThere), (each) =>
       assert.deepEqual(readNsp(Buffer.from(toNsp(each, 'Quay'))), { name: 'Quay', comment: '', rules: each }),

@@ -7,6 +7,10 @@ export const settings = {
   copied: 'Copied',
   notCopied: 'Couldn’t copy. Select the text and copy it manually.',
   playback: 'Playback',
+  explicit: 'Allow explicit songs',
+  explicitMore:
+    'When this is off, songs tagged as explicit are skipped, or their clean version plays. It doesn’t cover untagged songs, songs picked in a music app, or computers with an older version.',
+  explicitLocked: 'An owner has turned this off for your account.',
   levelling: 'Normalize volume',
   levellingMore: 'Plays songs that have ReplayGain tags at the same volume. Applies to this browser.',
   quality: 'Streaming quality',

@@ -4,6 +4,7 @@ import { plural } from './intl.ts';
 
 export const marks = {
   hidden: (songs: number): string => plural(songs, { one: 'Song hidden', other: `${common.songs(songs)} hidden` }),
+  explicitOff: 'Explicit songs are turned off',
   heardAgain: (songs: number): string =>
     plural(songs, { one: 'Song no longer hidden', other: `${common.songs(songs)} no longer hidden` }),
 };
@@ -78,6 +79,7 @@ export const search = {
 
 export const songList = {
   move: (song: string): string => `Move ${song}`,
+  explicit: 'Explicit',
   moveHow: 'Drag to reorder, or press Alt with ↑ or ↓',
   toTop: 'Move to top',
   withSelected: (songs: string): string => `Actions for ${songs}`,

@@ -7,6 +7,10 @@ export const settings: Texts['settings'] = {
   copied: 'Copiado',
   notCopied: 'No se ha podido copiar. Selecciona el texto y cópialo manualmente.',
   playback: 'Reproducción',
+  explicit: 'Permitir canciones explícitas',
+  explicitMore:
+    'Si lo desactivas, las canciones etiquetadas como explícitas se saltan o suena su versión censurada. No se aplica a las canciones sin etiqueta, a las elegidas en una app de música ni a los ordenadores con una versión anterior.',
+  explicitLocked: 'Un propietario lo ha desactivado en tu cuenta.',
   levelling: 'Normalizar volumen',
   levellingMore: 'Reproduce al mismo volumen las canciones con etiquetas ReplayGain. Se aplica a este navegador.',
   quality: 'Calidad de streaming',

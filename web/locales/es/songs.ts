@@ -4,6 +4,7 @@ import { plural } from './intl.ts';
 
 export const marks: Texts['marks'] = {
   hidden: (songs: number): string => plural(songs, { one: 'Canción oculta', other: `${common.songs(songs)} ocultas` }),
+  explicitOff: 'Las canciones explícitas están desactivadas',
   heardAgain: (songs: number): string =>
     plural(songs, { one: 'La canción ya no está oculta', other: `${common.songs(songs)} ya no están ocultas` }),
 };
@@ -77,6 +78,7 @@ export const search: Texts['search'] = {
 
 export const songList: Texts['songList'] = {
   move: (song) => `Mover ${song}`,
+  explicit: 'Explícita',
   moveHow: 'Arrastra para reordenar o pulsa Alt con ↑ o ↓',
   toTop: 'Mover al principio',
   withSelected: (songs) => `Acciones para ${songs}`,

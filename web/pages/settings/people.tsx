@@ -11,6 +11,7 @@ import { people as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { AppList } from './app-list.tsx';
+import { AccountExplicit } from './explicit.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { DownloadOwnData } from '../../widgets/accounts/download-own-data.tsx';
 import { Section } from '../../components/forms/section.tsx';
@@ -79,6 +80,7 @@ function Other({ user, isManager }: { readonly user: UserJson; readonly isManage
       {isOpen.value && changeable && (
         <ul class="setting-more">
           <AppList user={user} isChangeable />
+          {isManager && user.rank !== 'owner' && <AccountExplicit user={user} />}
           <li class="setting line wrap">
             <Button icon="key" onClick={() => openPassword(user, false)}>
               {words.newPassword}

@@ -1,7 +1,8 @@
-// The playback settings of this browser.
+// The playback settings of this browser and its listener.
 import { isLevelled, setLevelling } from '../../state/player/now.ts';
 import { Section } from '../../components/forms/section.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
+import { OwnExplicit } from './explicit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
 
 export const Playback = () => (
@@ -20,6 +21,7 @@ export const Playback = () => (
     <p id="levelling-about" class="soft">
       {words.levellingMore}
     </p>
+    <OwnExplicit />
     <StreamingQuality />
   </Section>
 );

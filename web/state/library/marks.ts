@@ -7,6 +7,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, profile } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { marks as words } from '../../locales/texts.ts';
+import { isExplicitOff } from '../player/explicit.ts';
 import { likedIdsFromPages } from './compat/liked-ids.ts';
 
 const loved = signal<ReadonlySet<string>>(new Set());
@@ -44,7 +45,9 @@ async function lovedBy(name: string): Promise<ReadonlySet<string>> {
 let hidesArtists = false;
 
 const readHidden = oneAtATime(async () => {
-  const { songs, hidden: things } = await api('GET /api/hidden', { query: { profile: profile.peek() } });
+  const query = { profile: profile.peek() };
+  const { songs, hidden: things, explicitOff = false } = await api('GET /api/hidden', { query });
+  if (query.profile === profile.peek()) isExplicitOff.value = explicitOff;
   hidesArtists = things.some(({ what }) => what === 'artist');
   hidden.value = new Set(songs);
 });
@@ -54,7 +57,8 @@ const readLoved = oneAtATime(async () => {
 });
 
 effect(() => {
-  void [changes.ownHidden.value, profile.value];
+  void [changes.ownHidden.value, changes.privacy.value, profile.value];
+  if (!isExplicitOff.peek()) isExplicitOff.value = undefined;
   if (hasAccess.value) readHidden();
 });
 

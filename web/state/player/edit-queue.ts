@@ -3,6 +3,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import * as edits from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
 import { showToast, showError } from '../../components/toast.tsx';
+import { withAllowed } from './explicit.ts';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { begin, current, heard, isPlaying, queue, queueSync } from './now.ts';
 import { next, playSongs } from './player.ts';
@@ -41,6 +42,10 @@ export function removeEntries(ids: readonly edits.EntryId[]): boolean {
 export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, message: string): void {
   if (isInParty() && !isPlaying.peek()) return void addToParty(songs).catch(showError);
   if (current.peek() === undefined) return playSongs(songs, { isShuffled: false });
+  withAllowed(songs, undefined, (allowed) => insertSongs(allowed, place, message));
+}
+
+function insertSongs(songs: readonly SongJson[], place: edits.InsertPlace, message: string): void {
   const firstEntry = edits.newEntryId();
   const entries = entriesOf(songs, firstEntry, true);
   const insert = { songs: songs.map(({ id }) => id), firstEntry, place };

@@ -11,6 +11,7 @@ import {
 } from '../../../lib/music/queue-edits.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError } from '../../components/toast.tsx';
+import { withAllowed } from './explicit.ts';
 import { resumeSeconds } from './bookmarks.ts';
 import {
   begin,
@@ -55,7 +56,7 @@ let choices = 0;
 
 export interface Start {
   /** Index of the first song to play. Default: the first one, or any one if the list is shuffled. */
-  readonly at?: number;
+  readonly at?: number | undefined;
   readonly source?: queues.Source | undefined;
   /** Default: as the last list. */
   readonly isShuffled?: boolean;
@@ -76,6 +77,12 @@ export const fitted = (source: SourceUpdate): SourceUpdate => ({
 export function playSongs(songs: readonly SongJson[], start: Start & { readonly source?: SourceUpdate } = {}): void {
   if (songs.length === 0) return;
   const choice = (choices += 1);
+  withAllowed(songs, start.at, (allowed, at) => {
+    if (choice === choices) playAllowed(allowed, { ...start, at }, choice);
+  });
+}
+
+function playAllowed(songs: readonly SongJson[], start: Start, choice: number): void {
   const requested = start.at === undefined ? songs : songs.slice(start.at, start.at + 1);
   unlessInUse({ devices: queueSync.ownDevices(), requested }, () => {
     const firstEntry = startList(songs, start);

@@ -86,6 +86,9 @@ export function Row<T>({
       </span>
       <div class="song-names cut">
         <span role="gridcell" class="song-title" dir="auto">
+          {song?.explicit === 'explicit' && (
+            <span class="explicit" role="img" aria-label={words.explicit} title={words.explicit} />
+          )}
           {list.marked === undefined ? title : <Highlighted text={title} words={list.marked} />}
         </span>
         {detail && (

@@ -9,6 +9,7 @@ import type { Value } from '../../../../lib/protocol/operation.ts';
 import type { Replica } from '../../../replication/replica.ts';
 import { newest, type Winners } from '../../../user-data/base/merge.ts';
 import { encodeHistory, mergeHistory } from '../../../user-data/history.ts';
+import { parsePrivacyKey } from '../../../user-data/privacy.ts';
 import { type Registers, winnersByKey } from './stored-people.ts';
 
 /** The registers whose first element is a privacy setting, with its values from the default to the strictest. */
@@ -31,7 +32,8 @@ const check = checker('BAD_OPERATION');
 export const elementsOf = (value: Value): unknown[] =>
   check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
 
-export const isPrivacySetting = (key: string): boolean => LEVELS.has(kindOf(key)) && key.split('/').length === 2;
+export const isPrivacySetting = (key: string): boolean =>
+  LEVELS.has(kindOf(key)) && (key.split('/').length === 2 || parsePrivacyKey(key) !== undefined);
 
 export async function privacySettingsIn(store: Registers): Promise<PrivacySettings> {
   const settings = new Map<string, PrivacySetting>();

@@ -91,6 +91,7 @@ const NAMES = {
   starred: 'loved',
   compilation: 'compilation',
   cover: 'hascoverart',
+  explicit: 'explicitstatus',
   lyrics: 'lyrics',
 } as const satisfies Partial<Record<FieldName, string>>;
 

@@ -1,0 +1,57 @@
+// The mark of explicit songs, and the switches that turn them off.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { ALL_SONGS, labelOf, writeExplicitSongs } from '../../fixtures/explicit-songs.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { logIn, makePrivate } from './login.ts';
+import { heardTo, shows } from './visitor.ts';
+
+appTest('explicit songs are marked, and the browser never loads one once they are off', async (t, watch) => {
+  const where = await home(t);
+  await writeExplicitSongs(where.music);
+  const peer = await startPeerOf(t, where);
+  await makePrivate(peer);
+  await eventually(async () => (await songsOf(peer)).length, ALL_SONGS);
+  const songs = await songsOf(peer);
+  const named = (label: string) => songs.find((song) => labelOf(song) === label) as SongJson;
+  const [page, guest] = [await watch.open(), await watch.open()];
+  for (const [each, name] of [
+    [page, 'Nora'],
+    [guest, 'Gast'],
+  ] as const) {
+    await each.goto(`${peer.httpUrl}/settings`);
+    await logIn(each, name);
+  }
+  const own = { name: 'Allow explicit songs', exact: true };
+  await page.getByRole('button', { name: /^More.*: Gast/ }).click();
+  await page.getByRole('switch', { name: 'Allow explicit songs: Gast' }).click();
+  await guest.getByText('An owner has turned this off').waitFor();
+  t.ok(await guest.getByRole('switch', { ...own, checked: false }).isDisabled());
+
+  const saved = page.waitForResponse('**/api/explicit');
+  await page.getByRole('switch', own).click();
+  await saved;
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url()));
+  const row = (title: string) => page.locator('main .song', { hasText: title });
+  await page.goto(`${peer.httpUrl}/albums/${named('Mild').albumId}`);
+  await row('Raw').getByRole('img', { name: 'Explicit' }).waitFor();
+  t.equal(await row('Mild').getByRole('img', { name: 'Explicit' }).count(), 0);
+  await row('Raw').locator('.song-play').click();
+  await page.getByText('Explicit songs are turned off').waitFor();
+  await row('Mild').locator('.song-play').click();
+  await shows(page, 'Mild');
+  await heardTo(page, 1);
+
+  await page.goto(`${peer.httpUrl}/albums/${named('Rough explicit').albumId}`);
+  await row('Rough').locator('.song-play').click();
+  await shows(page, 'Rough');
+  await heardTo(page, 1);
+  const loaded = async () =>
+    songs
+      .filter(({ id }) => urls.some((url) => url.includes(id)))
+      .map(labelOf)
+      .sort();
+  t.strictSame(...(await eventually(loaded, ['Mild', 'Rough clean'])));
+});

@@ -1,0 +1,35 @@
+// Keeps the player, which starts songs before the peer has answered, from starting one that is turned off.
+import { signal } from '@preact/signals';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
+import { api, isNotFound } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { showError, showToast } from '../../components/toast.tsx';
+import { marks as words } from '../../locales/texts.ts';
+
+/** Arrives with the hidden songs. Undefined until the peer has answered for this profile. */
+export const isExplicitOff = signal<boolean | undefined>(undefined);
+
+/** Passes on the songs that play for this person. If explicit ones may be turned off, it asks the peer first.
+ *  @param at the index of a song that was chosen. `use` gets its new index, and isn't called if it can't play. */
+export function withAllowed(
+  songs: readonly SongJson[],
+  at: number | undefined,
+  use: (songs: readonly SongJson[], at: number | undefined) => void,
+): void {
+  if (!(isExplicitOff.peek() ?? songs.some(({ explicit }) => explicit === 'explicit'))) return use(songs, at);
+  const check = (ids: string[]) =>
+    api('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }).catch((error: Error) => {
+      // After a failover, the page may be talking to an older computer.
+      if (isNotFound(error))
+        return songs.flatMap(({ id, explicit }) =>
+          isExplicitOff.peek() && explicit === 'explicit' ? { id, clean: null } : [],
+        );
+      throw error;
+    });
+  allowedVersions(songs, check).then((versions) => {
+    const allowed = versions.filter((song) => song !== null);
+    if (at === undefined ? allowed[0] : versions[at]) use(allowed, at && versions.slice(0, at).filter(Boolean).length);
+    else showToast(words.explicitOff);
+  }, showError);
+}

@@ -134,7 +134,10 @@ class CorrectionsOfPeople {
   async correct(
     who: NamedProfile,
     songs: readonly SongId[],
-    { picture, ...fields }: Omit<Correction, 'cover' | 'added' | GroupingField> & { readonly picture?: Uint8Array | undefined },
+    {
+      picture,
+      ...fields
+    }: Omit<Correction, 'cover' | 'added' | GroupingField> & { readonly picture?: Uint8Array | undefined },
   ): Promise<Acknowledgement> {
     const words = Object.entries(fields).map(([field, value]) => ({
       field: field as Field,

@@ -1,6 +1,7 @@
 // Different versions stay different on every computer and through an upgrade, and names work in every script.
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { File } from '../../fixtures/collections/files.ts';
 import { names, versions } from '../../fixtures/collections/versions.ts';
@@ -149,7 +150,12 @@ t.test('two computers agree on versions, namesakes and names, and on splits and 
     'clean: Kerb, Siren',
     'explicit: Kerb, Kerb (Demo), Siren+',
   ]);
+  const backup = join((await home(t)).music, 'backup.gz');
+  await writeFile(backup, await peers[0]!.core.backups.create());
+  t.match(String(gunzipSync(await readFile(backup))), '"type":"grouping"', 'a type that release 0.3 skips');
   t.strictSame(await after(part, 'undo', {}, 'ring'), before);
+  await peers[0]!.core.backups.merge(backup);
+  t.match((await albumsOf(here, 'ring'))[1], 'Kerb (Demo)', 'a backup brings the split back');
 
   const [[crypt], [demo]] = [await pagesOf(here, 'crypt'), await pagesOf(here, 'demo')];
   await here('corrections', { profile, songs: [demo.tracks[0].id], album: 'Demos' });

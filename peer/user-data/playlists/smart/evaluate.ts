@@ -5,6 +5,7 @@ import { contentId } from '../../../../lib/ids.ts';
 import { sortedIndexes, type Steps } from '../../../../lib/lists/in-turns.ts';
 import { mix } from '../../../../lib/mix.ts';
 import type { WallClock } from '../../../../lib/time.ts';
+import { compareSortTexts } from '../../../../storage/library/collation.ts';
 import { sortText } from '../../../../storage/library/names.ts';
 import { type Facts, type Field, fieldOf } from './fields.ts';
 import { dayOf, type Test, testOf } from './fits.ts';
@@ -52,9 +53,9 @@ export class Selection {
   /** Compares two songs by their numbers. */
   compare(a: number, b: number): number {
     for (const { keys, descending } of this.#columns) {
-      if (keys[a] === keys[b]) continue;
-      const isLess = (keys[a] as SortKey) < (keys[b] as SortKey);
-      return isLess === descending ? 1 : -1;
+      const [x, y] = [keys[a] as SortKey, keys[b] as SortKey];
+      const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
+      if (order) return descending ? -order : order;
     }
     return (this.#tieBreakers[a] as string) < (this.#tieBreakers[b] as string) ? -1 : 1;
   }

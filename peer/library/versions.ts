@@ -3,7 +3,14 @@ import { PeerError } from '../../lib/errors.ts';
 import { contentId, isId, type SongId } from '../../lib/ids.ts';
 import { type LibrarySong, withVersions } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { type GroupingField, labelOf, mergedAs, splitAs } from '../../storage/library/manual-grouping.ts';
+import {
+  type GroupingField,
+  labelOf,
+  mergedAs,
+  mergeKeyOf,
+  splitAs,
+  withFormerLabels,
+} from '../../storage/library/manual-grouping.ts';
 import { plainName } from '../../storage/library/names.ts';
 import { COLUMN } from '../../storage/library/table/columns.ts';
 
@@ -23,6 +30,16 @@ export function groupOf(library: Library, id: string): Grouped {
   if (songs.length === 0) throw new PeerError('NOT_FOUND', 'there is no such song or album');
   return { field: isId(id) ? 'recording' : 'edition', songs: songs.flatMap(withVersions) };
 }
+
+export const isEdited = ({ field, songs }: Grouped): boolean =>
+  songs.some(({ albumTags }) => labelOf(albumTags[field]) || mergeKeyOf(albumTags[field]));
+
+/** What to store for each encoding. Undefined removes its correction. */
+export const correctionsOf = ({ field, songs, correctionOf }: Grouped): [SongId, string | undefined][] =>
+  songs.map((song) => [
+    song.id,
+    withFormerLabels(correctionOf?.(song), field === 'edition' ? song.albumTags.edition : undefined),
+  ]);
 
 /** What can be split off: each audio of a song, or each folder and format of an album. */
 export function partsOf({ field, songs }: Grouped): [LibrarySong, ...LibrarySong[]][] {

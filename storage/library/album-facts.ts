@@ -123,8 +123,9 @@ function formerIdsOf(id: AlbumId, songs: readonly LibrarySong[]): readonly Album
     const [own = ''] = credit.names;
     if (!song.namesAlbumArtist && own !== '' && own !== albumCredit.text) artists.add(own).add(VARIOUS_ARTISTS);
   }
+  const bases = [base, ...ids];
   for (const artist of artists) for (const name of names) ids.add(albumIdOf(artist, name));
-  for (const mark of marks) ids.add(editionIdOf(base, mark));
+  for (const one of bases) for (const mark of marks) ids.add(editionIdOf(one, mark));
   ids.delete(id);
   return [...ids];
 }

@@ -9,10 +9,23 @@ export const isGroupingField = (field: string): boolean => GROUPING_FIELDS.some(
 
 const SPLIT = 'split: ';
 const MERGE = 'merge: ';
+const FORMERLY = '\nformerly: ';
+const FORMER_LABELS_MAX = 4;
 
 export const splitAs = (label: string): string => SPLIT + label;
 /** @param key for songs, any id; for albums, the artist, the name and any earlier edit of the name on three lines */
 export const mergedAs = (key: string): string => MERGE + key;
 
-export const labelOf = (value = ''): string => (value.startsWith(SPLIT) ? value.slice(SPLIT.length) : '');
-export const mergeKeyOf = (value = ''): string => (value.startsWith(MERGE) ? value.slice(MERGE.length) : '');
+const after = (prefix: string, value = ''): string =>
+  value.startsWith(prefix) ? (value.slice(prefix.length).split(FORMERLY)[0] as string) : '';
+
+export const labelOf = (value?: string): string => after(SPLIT, value);
+export const mergeKeyOf = (value?: string): string => after(MERGE, value);
+
+/** The names of the current split and of earlier ones, latest first. */
+export const allLabelsOf = (value?: string): string[] =>
+  value === undefined ? [] : [labelOf(value), ...value.split(FORMERLY).slice(1)].filter(Boolean);
+
+/** An album's id contains the name of its split. A later correction remembers that name, so that likes and links follow. */
+export const withFormerLabels = (value = '', before?: string): string | undefined =>
+  [value, ...new Set(allLabelsOf(before))].slice(0, 1 + FORMER_LABELS_MAX).join(FORMERLY) || undefined;

@@ -8,7 +8,7 @@ import type { WrittenJson } from '../../../lib/api/fields.ts';
 import { typedName } from '../../../lib/typed-names.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Core } from '../../core/core.ts';
-import { type Grouped, groupOf, merged, partsOf, split } from '../../library/versions.ts';
+import { correctionsOf, type Grouped, groupOf, isEdited, merged, partsOf, split } from '../../library/versions.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 
 /** Side lengths to try for a chosen cover. The first is enough for a screen. A smaller one follows if the picture still
@@ -16,17 +16,16 @@ import type { NamedProfile } from '../../user-data/base/profile.ts';
 const COVER_PIXELS = [1_000, 700, 500];
 
 async function regroup(core: Core, who: NamedProfile, plan: (library: Library) => Grouped): Promise<WrittenJson> {
-  const { field, songs, correctionOf } = plan(await (await core.session()).catalog.library());
-  const values = songs.map((song) => [song.id, correctionOf?.(song)] as const);
-  return written(core.people(({ corrections }) => corrections.group(who, field, values)));
+  const group = plan(await (await core.session()).catalog.library());
+  const values = correctionsOf(group);
+  return written(core.people(({ corrections }) => corrections.group(who, group.field, values)));
 }
 
 export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   'GET /api/versions/:id': async ({ params, core }) => {
     const whole = groupOf(await (await core.session()).catalog.library(), params.id);
-    const isEdited = whole.songs.some(({ albumTags }) => albumTags[whole.field] !== undefined);
     const parts = partsOf(whole).map((songs) => ({ songId: songs[0].id, songs: songs.length }));
-    return { isEdited, parts: await withSongs(core, parts) };
+    return { isEdited: isEdited(whole), parts: await withSongs(core, parts) };
   },
 
   'POST /api/versions/:id/split': ({ params, body, who, core }) => {

@@ -1,6 +1,6 @@
 // Evidence that files with the same names are different versions: clean and explicit, mono and stereo, a surround mix,
 // or a split that a person made. A missing tag is no evidence.
-import { labelOf, mergeKeyOf } from '../manual-grouping.ts';
+import { allLabelsOf, labelOf, mergeKeyOf } from '../manual-grouping.ts';
 import { plainName, withoutEdition } from '../names.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
@@ -104,8 +104,9 @@ export function versionsOf<T extends Row>(songs: readonly T[]): (readonly [mark:
 export function versionMarksOf(song: Row): string[] {
   const marks = [''];
   for (const trait of ALBUM_TRAITS) {
-    const value = trait(song);
-    if (value) marks.push(...marks.map((mark) => `${mark} ${value}`));
+    const values =
+      trait === albumSplit ? allLabelsOf(song.albumTags.edition).map((label) => plainName(label)) : [trait(song)];
+    marks.push(...values.filter(Boolean).flatMap((value) => marks.map((mark) => `${mark} ${value}`)));
   }
   return marks;
 }

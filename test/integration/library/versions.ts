@@ -145,7 +145,17 @@ t.test('two computers agree on versions, namesakes and names, and on splits and 
     'clean: Kerb, Siren',
     'explicit: Kerb, Siren',
   ]);
-  t.strictSame(await after((await here(`songs/${part}`)).albumId, 'undo', {}, 'ring'), before);
+  const app = await MusicApp.of(peers[1]!);
+  const liked = async () => (await app.ask('getStarred2')).starred2.album.map(({ name }: any) => name).sort();
+  const { albumId: vinyl } = await here(`songs/${part}`);
+  await here('stars', { profile, albums: [vinyl], starred: true });
+  t.strictSame(await after(vinyl, 'undo', {}, 'ring'), before);
+  t.equal((await there(`albums/${vinyl}`)).album.id, road.album.id);
+  t.notOk((await there(`versions/${vinyl}`)).isEdited);
+  const [mono] = await pagesOf(here, 'breeze');
+  await here('stars', { profile, albums: [mono.album.id], starred: true });
+  await after((await pagesOf(here, 'bedtime'))[0].album.id, 'merge', { other: mono.album.id }, 'bedtime');
+  t.strictSame(await liked(), ['Bedtime', 'Ring Road'], 'likes follow a version that is no longer separate');
   t.strictSame(await after(kerb.id, 'split', { part, name: 'Demo' }, 'ring'), [
     'clean: Kerb, Siren',
     'explicit: Kerb, Kerb (Demo), Siren+',

@@ -30,7 +30,15 @@ export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
     randomSteps: 44,
     hurryChance: 0.15,
     // Everything has to come back, also after the waiting periods have run out.
-    ending: ['switchOn', 'restoreDeleted', 'passMonth', 'restartAll', 'restoreCopies', 'playEverything'],
+    ending: [
+      'switchOn',
+      'restoreDeleted',
+      'passMonth',
+      'restartAll',
+      'restoreCopies',
+      'playEverything',
+      'mergeByMistake',
+    ],
     rules: ['loss', 'protection'],
   },
   people: {

@@ -48,6 +48,21 @@ export const LISTENING_ACTIONS = {
     },
   }),
 
+  mergeByMistake: action({
+    weight: 0,
+    choices: (model) =>
+      withEach(playable(model), 'other', ({ computer, song }) =>
+        model.playableOn(computer).filter((one) => one !== song),
+      ),
+    tell: ({ computer, song, other }) => `On ${computer}, "${song}" is merged with "${other}", and that is undone.`,
+    async run({ house, model }, { computer, song, other }) {
+      const client = house.client(computer);
+      const [id, otherId] = idsOf(model, [song, other]) as [SongId, SongId];
+      await client.api('POST /api/versions/:id/merge', { params: { id }, body: { profile, other: otherId } });
+      await client.api('POST /api/versions/:id/undo', { params: { id }, body: { profile } });
+    },
+  }),
+
   like: action({
     weight: 3,
     followUps: ['deleteSong', 'retag', 'backUp'],

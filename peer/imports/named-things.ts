@@ -1,14 +1,15 @@
 // Finds the albums and artists that an export names. A name may fit several: versions of an album, or namesakes.
 import type { Album, Artist } from '../../storage/library/album-artist-genre.ts';
-import { artistIdOf, plainName, withoutEdition } from '../../storage/library/names.ts';
+import { artistIdOf, withoutEdition } from '../../storage/library/names.ts';
+import { matchName } from '../user-data/playlists/files/match-name.ts';
 import { latinKeysOf, latinName, namesIn } from '../user-data/playlists/files/artist-names.ts';
 import type { PlanOptions } from './step.ts';
 
 type Among = Pick<PlanOptions, 'library' | 'artistsByKey'>;
 
 export function artistsNamed(name: string, { library, artistsByKey }: Among): Artist[] {
-  const [key, exact] = [plainName(name), library.artist(artistIdOf(name))];
-  const others = artistsByKey(key).filter((one) => plainName(one.name) === key || latinKeysOf(one).includes(key));
+  const [key, exact] = [matchName(name), library.artist(artistIdOf(name))];
+  const others = artistsByKey(key).filter((one) => matchName(one.name) === key || latinKeysOf(one).includes(key));
   return [...new Set(exact ? [exact, ...others] : others)];
 }
 
@@ -27,6 +28,6 @@ export function albumsNamed(
   ]);
   const find = (key: (text: string) => string): Album[] =>
     spellings.flatMap(({ of, text }) => (text !== '' && key(text) === key(album) ? of : []));
-  const exact = find(plainName);
-  return [...new Set(exact.length > 0 ? exact : find((text) => plainName(withoutEdition(text))))];
+  const exact = find(matchName);
+  return [...new Set(exact.length > 0 ? exact : find((text) => matchName(withoutEdition(text))))];
 }

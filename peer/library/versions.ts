@@ -59,7 +59,11 @@ export function split(whole: Grouped, { part, name }: { readonly part: SongId; r
     throw new PeerError('BAD_USAGE', 'choose one of several parts to split off');
   if (plainName(labelOf(songs[0].albumTags[field])) === plainName(name))
     throw new PeerError('BAD_USAGE', 'the new version needs another name');
-  return { field, songs, correctionOf: () => splitAs(name) };
+  // The other files get a record too, or those in the same folder would follow.
+  return {
+    ...whole,
+    correctionOf: (song) => (songs.includes(song) ? splitAs(name) : (song.albumTags[field] ?? splitAs(''))),
+  };
 }
 
 /** An album keeps the name and artist of `id`. @throws PeerError BAD_USAGE, NOT_FOUND */

@@ -166,7 +166,7 @@ class CorrectionsOfPeople {
     });
   }
 
-  /** Splits or merges exactly these encodings. Without a value, it undoes that, whoever did it. */
+  /** Replaces the splits and merges of some tracks, whoever made them. @param songs all their encodings */
   group(
     who: NamedProfile,
     field: GroupingField,
@@ -177,15 +177,20 @@ class CorrectionsOfPeople {
     return this.#writer.inTurn('corrections', async () => {
       const recordings = await this.#writer.settledRecordings();
       const record = { by: who.profile, at: this.#writer.wall(), rest: [] };
-      const changes = songs.flatMap(([song, value]): Change[] => {
+      // Replaced files lose their own records, so that they follow the existing ones.
+      const changes: Change[] = songs.flatMap(([song]) =>
+        this.#within(recordings.correctionScope(song))
+          .filter((one) => one.field === field && recordings.correctedTrack(one.song, one) === recordings.trackOf(song))
+          .map((one) => ({ key: correctionKey(one), value: null })),
+      );
+      for (const [song, value] of songs) {
         const { id, madeFor = id } = recordings.correctionTarget(song);
         if (value !== undefined)
-          return [{ key: correctionKey({ song: id, field }), value: encodeCorrection({ ...record, value, madeFor }) }];
-        const stored = this.#within(recordings.correctionScope(song)).filter((one) => one.field === field);
-        return stored
-          .filter((one) => recordings.correctedTrack(one.song, one) === recordings.trackOf(song))
-          .map((one) => ({ key: correctionKey(one), value: null }));
-      });
+          changes.push({
+            key: correctionKey({ song: id, field }),
+            value: encodeCorrection({ ...record, value, madeFor }),
+          });
+      }
       return this.#writer.write([
         ...this.#writer.introduce(who),
         ...new Map(changes.map((one) => [one.key, one])).values(),

@@ -28,4 +28,5 @@ export const allLabelsOf = (value?: string): string[] =>
 
 /** An album's id contains the name of its split. A later correction remembers that name, so that likes and links follow. */
 export const withFormerLabels = (value = '', before?: string): string | undefined =>
-  [value, ...new Set(allLabelsOf(before))].slice(0, 1 + FORMER_LABELS_MAX).join(FORMERLY) || undefined;
+  [value.split(FORMERLY)[0], ...new Set(allLabelsOf(before))].slice(0, 1 + FORMER_LABELS_MAX).join(FORMERLY) ||
+  undefined;

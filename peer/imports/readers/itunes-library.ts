@@ -14,7 +14,7 @@ const POINTS_PER_STAR = 20;
 
 function songIn(track: Fields): ImportedSong | undefined {
   if (NOT_MUSIC.some((key) => track[key]) || track['Track Type'] === 'URL') return undefined;
-  return songOf({
+  const song = songOf({
     path: typeof track.Location === 'string' ? pathIn(track.Location) : undefined,
     title: track.Name,
     artist: track.Artist ?? track['Album Artist'],
@@ -22,6 +22,7 @@ function songIn(track: Fields): ImportedSong | undefined {
     track: track['Track Number'],
     durationMs: track['Total Time'],
   });
+  return song && (track.Clean || track.Explicit) ? { ...song, advisory: track.Clean ? 'clean' : 'explicit' } : song;
 }
 
 /** iTunes computes the ratings of songs and albums from each other. Those give 0, like no rating. */

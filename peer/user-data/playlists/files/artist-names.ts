@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Artist } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
-import { plainName } from '../../../../storage/library/names.ts';
+import { matchName } from './match-name.ts';
 import { remembering } from '../smart/remembering.ts';
 
 const BETWEEN_NAMES = /[,;/&]|[\s([](?:(?:and|with|x|\+|vs|feat|ft|featuring)\s|(?:vs|feat|ft)\.)/i;
@@ -11,10 +11,10 @@ const ARTISTS_PER_TURN = 1_000;
 
 /** The plain names in a credit, the main artist first. */
 export const namesIn = (credit: string): readonly string[] =>
-  credit.split(BETWEEN_NAMES).flatMap((name) => plainName(name) || []);
+  credit.split(BETWEEN_NAMES).flatMap((name) => matchName(name) || []);
 
 /** The whole credit and its names, since a band's own name may have a comma or a slash. */
-export const keysOf = (credit: string): ReadonlySet<string> => new Set([plainName(credit), ...namesIn(credit)]);
+export const keysOf = (credit: string): ReadonlySet<string> => new Set([matchName(credit), ...namesIn(credit)]);
 
 const OTHER_SCRIPT = /(?!\p{Script=Latin})\p{Letter}/u;
 const BETWEEN_SORT_NAMES = /[;/&]|\s(?:feat|ft)\.?\s/i;
@@ -29,7 +29,7 @@ export const latinKeysOf = (artist: Artist): readonly string[] =>
   latinName(artist.name, () => artist.sortName)
     .split(BETWEEN_SORT_NAMES)
     .flatMap((name) => (name.trim() === '' ? [] : [name, name.split(',').reverse().join(' ')]))
-    .map((name) => plainName(name.trim()));
+    .map((name) => matchName(name.trim()));
 
 const allKeysOf = (artist: Artist): readonly string[] => [...keysOf(artist.name), ...latinKeysOf(artist)];
 

@@ -17,6 +17,7 @@ export interface KnownSong {
   readonly album: string;
   /** The Latin spelling of an album name in another script. */
   readonly latinAlbum?: string;
+  readonly advisory?: string | undefined;
   readonly durationMs: number;
 }
 
@@ -96,6 +97,7 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
           artist: one === exact ? artist : creditLike(artist, song),
           album: song.album?.text ?? '',
           latinAlbum: latinName(song.albumTags.name, () => song.albumTags.sort),
+          advisory: song.isExplicit ? 'explicit' : song.albumTags.explicit,
           durationMs: song.durationMs,
         })),
       );

@@ -1,5 +1,6 @@
 // Comparisons of known songs with an entry of a playlist file.
 import { plainName, splitDisc, withoutEdition } from '../../../../storage/library/names.ts';
+import { matchName } from './match-name.ts';
 import { isBy } from '../../../../storage/scanner/tags/path-words.ts';
 import { namesIn } from './artist-names.ts';
 import type { Credit } from './credit.ts';
@@ -15,14 +16,14 @@ export const isSameTitle = (a: string, b: string): boolean => readTitle(a).name 
 /** Whether two artists may be the same: "Nora Feld & Ivo Stern" fits "Nora Feld". An unknown artist fits everybody. */
 export const isSameArtist = (a: string, b: string): boolean => a === '' || b === '' || isBy(a, b) || isBy(b, a);
 
-const albumName = (album: string): string => plainName(withoutEdition(splitDisc(album).album));
+const albumName = (album: string): string => matchName(withoutEdition(splitDisc(album).album));
 
 /** Whether the song is on the entry's album, in any edition. */
 const isOnAnyEdition = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
   album !== '' && [song.album, song.latinAlbum].some((name) => name && albumName(name) === albumName(album));
 
 const isOnAlbum = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
-  album !== '' && plainName(splitDisc(album).album) === plainName(splitDisc(song.album).album);
+  album !== '' && matchName(splitDisc(album).album) === matchName(splitDisc(song.album).album);
 
 /** Difference of the lengths in whole seconds, since most playlists have no fractions. 0 when a length is unknown. */
 const secondsBetween = ({ durationMs = 0 }: PlaylistEntry, song: KnownSong): number =>
@@ -44,7 +45,7 @@ export function isGenericNamesake(entry: PlaylistEntry, song: KnownSong): boolea
 
 /** Whether one credit is the other with more artists. "A, B" fits "A" and "B & A", but neither "B" nor "A & C". */
 function isSameCredit(wanted: string, known: string): boolean {
-  if (wanted === '' || known === '' || plainName(wanted) === plainName(known)) return true;
+  if (wanted === '' || known === '' || matchName(wanted) === matchName(known)) return true;
   const [ours, theirs] = [namesIn(wanted), namesIn(known)];
   return (
     ours.every((name) => theirs.includes(name)) ||

@@ -121,7 +121,10 @@ function certainArtist({ artist, path = '' }: PlaylistEntry, guesses: PathGuesse
 
 function byName(meaning: Meaning, songs: KnownSongs): KnownSong | undefined {
   for (const reading of readingsOf(meaning)) {
-    const found = recordingAmong(meaning.entry, reading, songs.titled(reading));
+    const { entry } = meaning;
+    const all = songs.titled(reading);
+    const fitting = entry.advisory && all.filter(({ advisory = entry.advisory }) => advisory === entry.advisory);
+    const found = (fitting && recordingAmong(entry, reading, fitting)) ?? recordingAmong(entry, reading, all);
     if (found) return found;
   }
   return undefined;

@@ -2,6 +2,7 @@
 
 /** A song, as the file describes it. Fields that the file does not have are missing. */
 export interface PlaylistEntry {
+  readonly advisory?: 'clean' | 'explicit';
   /** Path of the song, absolute or relative to the playlist's folder. The separators are those of the computer that
    *  wrote the file. */
   readonly path?: string;

@@ -1,9 +1,9 @@
 // Reads the notes that stores and taggers add to a title, in brackets or after a dash. Some say nothing about the
 // recording ("2011 Remaster"), and some do ("Live"). Unknown notes stay part of the title, so a remix or a demo never
 // matches the original.
-import { plainName } from '../../../../storage/library/names.ts';
+import { matchName } from './match-name.ts';
 
-/** All texts are in the form of `plainName`. */
+/** All texts are in the form of `matchName`. */
 export interface StoreTitle {
   /** The title without the notes below, guests and editions. */
   readonly name: string;
@@ -40,7 +40,7 @@ const isEdit = noteOf('(?:radio|single|mono|stereo)(?: mix)?|edit|edited|clean',
 const withParts = (title: string): string => title.replace(/\bpt\b\.?(?= ?[\divx]+\b)/gi, 'part');
 
 export function readTitle(title: string): StoreTitle {
-  if (!MAY_HAVE_NOTES.test(title)) return { name: plainName(title), edit: '', live: '' };
+  if (!MAY_HAVE_NOTES.test(title)) return { name: matchName(title), edit: '', live: '' };
   let [edit, live] = ['', ''];
   const unknownIn = (note: string): string =>
     note
@@ -48,8 +48,8 @@ export function readTitle(title: string): StoreTitle {
       .map((part) => part.trim())
       .filter((part) => {
         if (GUESTS.test(part) || FILM.test(part) || isEdition(part)) return false;
-        if (LIVE.test(part)) live += plainName(part);
-        else if (isEdit(part)) edit += plainName(part);
+        if (LIVE.test(part)) live += matchName(part);
+        else if (isEdit(part)) edit += matchName(part);
         else return true;
         return false;
       })
@@ -59,7 +59,7 @@ export function readTitle(title: string): StoreTitle {
     .replace(NOTE, (whole, note: string, at: number) => (at === 0 ? whole : ` - ${unknownIn(note)} - `))
     .split(DASH);
   const parts = [first, ...notes.map(unknownIn)].map((part) => part.replace(TRAILING_GUESTS, ''));
-  return { name: plainName(withParts(parts.join(' '))), edit, live };
+  return { name: matchName(withParts(parts.join(' '))), edit, live };
 }
 
 const GENERIC_NAMES = [

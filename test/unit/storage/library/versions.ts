@@ -64,3 +64,23 @@ t.test('an artist splits when a namesake arrives, joins again when it leaves, an
     [1, artistIdOf('Ida Marsh'), 2],
   );
 });
+
+t.test('the id of a name stays with the version and the artist that were here first', async (t) => {
+  const by = (id: string, addedMs: number, options: FileOptions) =>
+    file(String(addedMs), {
+      title: 'Heron',
+      addedMs,
+      musicBrainz: { ...NO_DETAILS.musicBrainz, artists: [contentId<string>(id)] },
+      ...options,
+    });
+  const first = by('a', 1_000, { explicit: 'clean' });
+  const { id } = libraryWith([first]).albums('name')[0]!;
+  const library = libraryWith([
+    first,
+    by('a', 2_000, { explicit: 'explicit' }),
+    by('a', 3_000, { explicit: 'clean', codec: 'flac' }),
+    ...[4, 5, 6].map((track) => by('b', track * 1_000, { album: 'Other', track })),
+  ]);
+  const { album, artists } = library.song(first.song)!;
+  t.strictSame([library.album(id)?.id, library.artist(artistIdOf('Ida Marsh'))?.id], [album!.of.id, artists[0]!.of.id]);
+});

@@ -491,3 +491,6 @@ export const RENDERERS_PER_HOST_MAX = 16;
 export const RENDERERS_PENDING_MAX = 64;
 /** A UPnP device's unique name is "uuid:" and 36 characters, to which some makers add a suffix. */
 export const UDN_CHARACTERS_MAX = 128;
+
+/** A player that needs byte ranges waits until a song is transcoded, if the song is no longer than this. */
+export const TRANSCODED_WHOLE_MS_MAX = 15 * 60_000;

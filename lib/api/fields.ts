@@ -49,3 +49,8 @@ export const OkSchema = object({ ok: alwaysTrue });
 
 export const ErrorSchema = object({ error: object({ code: text, message: text }) });
 export type ErrorJson = Infer<typeof ErrorSchema>;
+
+export const networkTag = {
+  ...id,
+  description: "One of the session's `networkTags`. Other networks refuse the request.",
+};

@@ -201,27 +201,31 @@ const lateMs = integer({
   maximum: SOUND_LATE_MS_MAX,
   description: 'Output latency: the delay between the clock time and audible sound',
 });
+const hasFixedVolume = { ...flag, description: "Whether only the device's own buttons change its volume" };
 const known = { name: { ...nullable(text), description: 'Null until the device is named' }, volume, lateMs };
 
 const KnownDeviceSchema = object(known);
 
 const DevicesSchema = array(
-  object({
-    id,
-    type: oneOf(DEVICE_TYPES),
-    person: { ...text, description: 'Name of the person using it; empty for a speaker' },
-    machine: { ...id, description: 'Computer that it is connected to, or that controls a network speaker' },
-    offMs: {
-      ...nullable(number()),
-      description: 'Offset from the expected playback position, while several devices are playing in sync',
+  object(
+    {
+      id,
+      type: oneOf(DEVICE_TYPES),
+      person: { ...text, description: 'Name of the person using it; empty for a speaker' },
+      machine: { ...id, description: 'Computer that it is connected to, or that controls a network speaker' },
+      offMs: {
+        ...nullable(number()),
+        description: 'Offset from the expected playback position, while several devices are playing in sync',
+      },
+      ...known,
+      isNetworkSpeaker: {
+        ...flag,
+        description: "Whether it is a UPnP/DLNA renderer. Its volume is the device's own, or null if it has none.",
+      },
+      problem: { ...nullable(text), description: 'Why a network speaker failed to play, in English' },
     },
-    ...known,
-    isNetworkSpeaker: {
-      ...flag,
-      description: "Whether it is a UPnP/DLNA renderer. Its volume is the device's own, or null if it has none.",
-    },
-    problem: { ...nullable(text), description: 'Why a network speaker failed to play, in English' },
-  }),
+    { hasFixedVolume },
+  ),
 );
 export type DeviceJson = Infer<typeof DevicesSchema>[number];
 
@@ -318,6 +322,7 @@ export const playbackRoutes = {
           description: 'For a network speaker, send it without other fields. It goes to the device and is not stored.',
         }),
         lateMs,
+        hasFixedVolume,
         isHidden: { ...flag, description: 'Hides a network speaker from everyone, and stops the music on it' },
       },
     ),

@@ -1,6 +1,6 @@
 // Plays, skips, bookmarks and listening history.
 import { HISTORY_ITEMS_MAX } from '../limits.ts';
-import { count, id, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
+import { count, id, networkTag, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import { AlbumSchema, ArtistSchema } from './library.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, integer, nullable, object, oneOf } from './schema.ts';
@@ -94,6 +94,8 @@ const HeardBodySchema = input(
       ...time,
       description: 'When the listener started the song, in milliseconds since the Unix epoch. Default: now.',
     },
+    once: { ...flag, description: 'Counts reports with the same song and `at` once, so that they can be repeated' },
+    networkTag,
   },
 );
 

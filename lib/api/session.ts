@@ -2,7 +2,7 @@
 import { PROFILE_CHARACTERS_MAX } from '../limits.ts';
 import { count, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { choice, extend, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { array, choice, extend, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
 import { RANKS } from './users.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
@@ -29,6 +29,7 @@ const SessionSchema = object(
       ...RefusalReasonSchema,
       description: 'Why the open network is not open to this client; absent if it is',
     },
+    networkTags: array(text, { description: 'Two computers are in one network if they have one of these in common' }),
     indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },
   },
 );

@@ -1,6 +1,18 @@
 // Starred songs, albums and artists.
 import { HTTP_BODY_BYTES_MAX } from '../limits.ts';
-import { albumIds, artistIds, count, id, paging, profile, songIds, text, time, WrittenSchema } from './fields.ts';
+import {
+  albumIds,
+  artistIds,
+  count,
+  id,
+  networkTag,
+  paging,
+  profile,
+  songIds,
+  text,
+  time,
+  WrittenSchema,
+} from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, object } from './schema.ts';
 import { missing, song } from './songs.ts';
@@ -40,7 +52,16 @@ export const starRoutes = {
   'POST /api/stars': {
     summary: 'Like or unlike songs, albums and artists',
     audience: 'member',
-    body: input({ profile, starred: flag }, { songs: songIds, albums: albumIds, artists: artistIds }),
+    body: input(
+      { profile, starred: flag },
+      {
+        songs: songIds,
+        albums: albumIds,
+        artists: artistIds,
+        networkTag,
+        at: { ...time, description: 'When this was done. Default: now.' },
+      },
+    ),
     bodyBytesMax: 3 * HTTP_BODY_BYTES_MAX,
     response: WrittenSchema,
   },

@@ -8,10 +8,12 @@ import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
 import { type FormatName, type Target, targetOf, transcoded, type Transcoding } from '../streaming/ffmpeg/formats.ts';
 import type { Transcoder } from '../streaming/transcoding/transcoder.ts';
-import { goneSignal } from './audio.ts';
+import { goneSignal, sendAudio } from './audio.ts';
 import { urlOf } from './listen.ts';
 import type { RouteCall } from './route.ts';
 import { found } from './shared.ts';
+import { TRANSCODED_WHOLE_MS_MAX } from '../../lib/limits.ts';
+import { audioIdOf } from '../streaming/cue/format.ts';
 
 type Call = Pick<RouteCall<unknown>, 'core' | 'playUrls' | 'request' | 'reply'>;
 
@@ -20,6 +22,10 @@ export function inputUrlOf({ playUrls, request }: Pick<Call, 'playUrls' | 'reque
   const { address, port } = request.server.server.address() as AddressInfo;
   return urlOf({ host: address, port }) + playUrls.create({ song, original: false, exact: true }).url;
 }
+
+/** A player that asks for a part wants to seek, which takes a whole file. */
+export const waitsForFile = ({ method, headers }: Call['request'], durationMs: Millis): boolean =>
+  method === 'GET' && !/^(bytes=0-)?$/.test(headers.range ?? '') && durationMs <= TRANSCODED_WHOLE_MS_MAX;
 
 interface Parameters {
   readonly transcode?: FormatName | undefined;
@@ -73,6 +79,11 @@ export async function sendTranscoding(
   const headers = { 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': contentType };
   if (request.method === 'HEAD') return reply.headers(headers).send(Readable.from([]));
   const input = { url: (): string => inputUrlOf(call, encoding.id) };
+  if (transcoding.fromMs === 0 && waitsForFile(request, durationMs)) {
+    const original = { ...input, song: audioIdOf(encoding.shown.description), durationMs };
+    const file = transcoder.file(original.song, transcoding) ?? (await transcoder.whole(original, transcoding, signal));
+    if (file) return sendAudio(request, reply, file, { download: false, gone: signal });
+  }
   const parts = transcoder.part(input, { fromSeconds: transcoding.fromMs / 1_000, output }, signal);
   // Wait for the first bytes, so that a song that ffmpeg cannot read gets an error instead of an empty stream.
   const first = await parts.next();

@@ -1,7 +1,8 @@
 // Devices: names of phones, browsers and loudspeakers, how loud each is, and how late its sound comes out.
 // Shared data does not tell if a device is on: the machine that it is connected to knows that (playback/open-devices.ts).
 //
-// `device/<device>` -> [name or null, volume in percent or null, ms that its sound is late, 1 if it is hidden, …]
+// `device/<device>` -> [name or null, volume in percent or null, ms that its sound is late, 1 if it is hidden or 2 if its
+// volume is fixed, …]
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { contentId, type DeviceId, isId } from '../../lib/ids.ts';
@@ -22,6 +23,8 @@ export interface Device {
   readonly lateMs: Millis;
   /** Only network speakers can be hidden. Earlier versions don't write this element, but they preserve it. */
   readonly isHidden: boolean;
+  /** Only browsers report this. */
+  readonly hasFixedVolume?: boolean;
   /** Further elements that a newer version wrote. An edit keeps them. */
   readonly rest: readonly unknown[];
 }
@@ -41,20 +44,23 @@ function parseDeviceKey(key: string): { readonly device: DeviceId } | undefined 
   return kind === 'device' && isId(device) && more === undefined ? { device: device as DeviceId } : undefined;
 }
 
-export const encodeDevice = ({ name, volume, lateMs, isHidden, rest }: Device): Value =>
-  encode([name ?? null, volume ?? null, lateMs, ...(isHidden || rest.length > 0 ? [Number(isHidden), ...rest] : [])]);
+export function encodeDevice({ name, volume, lateMs, isHidden, hasFixedVolume, rest }: Device): Value {
+  const mark = Number(isHidden) || (hasFixedVolume ? 2 : 0);
+  return encode([name ?? null, volume ?? null, lateMs, ...(mark || rest.length > 0 ? [mark, ...rest] : [])]);
+}
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeDevice(value: Value): Device {
   const elements = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
-  const [name, volume, lateMs, isHidden, ...rest] = elements;
+  const [name, volume, lateMs, mark, ...rest] = elements;
   if (volume !== null && check.count(volume) > 100) check.fail('a volume');
   if (!Number.isSafeInteger(lateMs) || Math.abs(lateMs as number) > SOUND_LATE_MS_MAX) check.fail('a delay');
   return {
     name: name === null ? undefined : check.text(name, DEVICE_NAME_CHARACTERS_MAX),
     volume: volume === null ? undefined : (volume as number),
     lateMs: lateMs as number,
-    isHidden: isHidden === 1,
+    isHidden: mark === 1,
+    ...(mark === 2 && { hasFixedVolume: true }),
     rest,
   };
 }

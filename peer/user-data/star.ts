@@ -45,9 +45,14 @@ export const stars = defineMarks({
 
     /** Stars some things. A thing that has a star already keeps its date, and the star is written again.
      *  @throws PeerError NOT_FOUND for songs that nobody has */
-    star: (who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> =>
-      marks.put(who, things, (now, before) => before ?? now),
+    star: (who: NamedProfile, things: readonly Thing[], at = Infinity): Promise<Acknowledgement> =>
+      marks.put(who, things, (now, before) => before ?? Math.min(at, now)),
 
-    unstar: (who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> => marks.remove(who, things),
+    /** @param at stars that were given later stay */
+    unstar: (who: NamedProfile, things: readonly Thing[], at = Infinity): Promise<Acknowledgement> =>
+      marks.remove(
+        who,
+        things.filter(({ id }) => (marks.get(who.profile, id)?.number ?? 0) <= at),
+      ),
   }),
 });

@@ -91,9 +91,21 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/devices': async ({ core }) =>
     (await core.remote.devices()).map(
-      ({ id, name = null, type, person, machine, offMs = null, volume = null, lateMs, network }) => {
+      ({ id, name = null, type, person, machine, offMs = null, volume = null, lateMs, hasFixedVolume, network }) => {
         const kind = { isNetworkSpeaker: network !== undefined };
-        return { id, name, type, person, machine, offMs, volume, lateMs, ...kind, problem: network?.problem ?? null };
+        return {
+          id,
+          name,
+          type,
+          person,
+          machine,
+          offMs,
+          volume,
+          lateMs,
+          ...(hasFixedVolume && { hasFixedVolume }),
+          ...kind,
+          problem: network?.problem ?? null,
+        };
       },
     ),
 

@@ -12,6 +12,7 @@ import { recentSources } from '../../playback/recent-sources.ts';
 import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import { coverOf } from './playlists.ts';
 import { visibleMixes } from './recommendations.ts';
+import { checkNetworkTag } from '../network-tags.ts';
 
 const HISTORY_LIMIT_DEFAULT = 20;
 
@@ -29,11 +30,15 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     return { total: all.length, plays: await withSongs(core, page) };
   },
 
-  'POST /api/plays': ({ body: { song, listenedMs, at }, who, core }) =>
-    written(core.people(({ plays }) => plays.played(who, song, { listenedMs, at }))),
+  'POST /api/plays': async ({ body, who, core }) => {
+    await checkNetworkTag(core, body.networkTag);
+    return written(core.people(({ plays }) => plays.played(who, body.song, body)));
+  },
 
-  'POST /api/skips': ({ body: { song, listenedMs, at }, who, core }) =>
-    written(core.people(({ plays }) => plays.skipped(who, song, { listenedMs, at }))),
+  'POST /api/skips': async ({ body, who, core }) => {
+    await checkNetworkTag(core, body.networkTag);
+    return written(core.people(({ plays }) => plays.skipped(who, body.song, body)));
+  },
 
   'GET /api/bookmarks': async (call) => {
     const who = await readableProfile(call, call.query.profile);

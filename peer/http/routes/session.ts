@@ -5,6 +5,7 @@ import type { Handlers } from '../route.ts';
 import { command, DEFAULT_COMMAND } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { EXPIRED_LINK } from '../../../lib/http-address.ts';
+import { networkTagsOf } from '../network-tags.ts';
 
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
 
@@ -53,6 +54,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       owner,
       user,
       ...(command() !== DEFAULT_COMMAND && { command: command() }),
+      ...(session && !refused && { networkTags: await networkTagsOf(core).catch(() => []) }),
       ...(machine && { machine }),
       ...(refused && { refused }),
       ...(indexingPercent !== null && { indexingPercent }),

@@ -6,6 +6,7 @@ import type { NamedStar } from '../../user-data/star.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, thingsOf, withNames, withSongsOrTags, written } from '../shared.ts';
+import { checkNetworkTag } from '../network-tags.ts';
 
 const toJson = ({ id: thing, name, at }: NamedStar) => ({ id: thing, name, starredAtMs: at });
 
@@ -47,8 +48,9 @@ export const starHandlers: Handlers<typeof starRoutes> = {
       ...thingsOf('artist', body.artists),
     ];
     if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song, an album or an artist');
-    if (!body.starred) return written(core.people(({ stars }) => stars.unstar(who, things)));
+    await checkNetworkTag(core, body.networkTag);
+    if (!body.starred) return written(core.people(({ stars }) => stars.unstar(who, things, body.at)));
     const named = await withNames(core, things);
-    return written(core.people(({ stars }) => stars.star(who, named)));
+    return written(core.people(({ stars }) => stars.star(who, named, body.at)));
   },
 };

@@ -38,6 +38,8 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 const APP = '/index.html';
+/** Opens the app or the downloads, whichever is within reach (web/offline/launcher.ts). */
+const LAUNCHER = '/launcher.html';
 /** Vite puts a hash of the content into the names of these files. */
 const HASHED = '/assets/';
 /** Addresses that no page of the app has. A script that is missing must not be answered with the app either. */
@@ -72,6 +74,16 @@ async function readFiles(folder: string): Promise<ReadonlyMap<string, File>> {
   return new Map(await Promise.all(files));
 }
 
+/** The launcher has its script inline, and runs a player from the browser's storage. */
+function launcherHeaders({ bytes }: File): Record<string, string> {
+  const [, script = ''] = /<script type="module">(.*)<\/script>/s.exec(String(bytes)) ?? [];
+  const sources = `script-src 'sha256-${createHash('sha256').update(script).digest('base64')}' blob:; style-src blob:`;
+  return {
+    'cache-control': 'private, max-age=31536000',
+    'content-security-policy': `${SECURITY_HEADERS['content-security-policy']}; ${sources}`,
+  };
+}
+
 /** Serves the files, and the app at every address that is none of them and no API. */
 export function registerPage(app: FastifyInstance): void {
   let reading: Promise<ReadonlyMap<string, File>> | undefined;
@@ -84,6 +96,9 @@ export function registerPage(app: FastifyInstance): void {
   app.get('/*', async (request, reply) => {
     const path = `/${(request.params as { readonly '*': string })['*']}`;
     const files = await read();
+    // `Vary` leaves this header out on purpose: the browser's cache is meant to open the launcher in place of the app.
+    const launcher = path === '/' && request.headers['x-launcher'] ? files.get(LAUNCHER) : undefined;
+    if (launcher) return reply.headers(launcherHeaders(launcher)).type(launcher.type).send(launcher.bytes);
     const file = files.get(path) ?? (NO_PAGE.test(path) ? undefined : files.get(APP));
     if (file === undefined) return reply.callNotFound();
     const { type, etag, bytes, zipped } = file;

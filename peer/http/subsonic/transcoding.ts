@@ -3,7 +3,6 @@
 import { Readable } from 'node:stream';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import type { Millis } from '../../../lib/time.ts';
 import { containerOf, isMatroska } from '../../../storage/scanner/formats/formats.ts';
 import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { audioIdOf } from '../../streaming/cue/format.ts';
@@ -19,7 +18,7 @@ import {
 } from '../../streaming/ffmpeg/formats.ts';
 import type { Original } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
-import { inputUrlOf } from '../transcoded-audio.ts';
+import { inputUrlOf, waitsForFile } from '../transcoded-audio.ts';
 import { Refusal } from './response.ts';
 import { found } from './browsing.ts';
 import { decisionOf, targetOfDecision } from './decision.ts';
@@ -29,8 +28,6 @@ import { sendOriginal, streamOfCall } from './media.ts';
 
 /** For an app that only limits the bit rate: all of them play it. */
 const USUAL: FormatName = 'mp3';
-/** A player waits for the file of a song that is no longer than this. Longer ones are only streamed at first. */
-const WAITS_MS: Millis = 15 * 60_000;
 const ZEROS = Buffer.alloc(64 * 1024);
 
 interface Wish {
@@ -72,11 +69,9 @@ async function sendTranscoded(call: Call, song: Source, target: Target): Promise
   const gone = goneSignal(reply);
   const original = originalOf(call, song);
   const transcoder = (await peer.session()).streaming.transcoder;
-  // a player that begins with a part wants to seek, which takes a whole file
-  const isPart = request.method === 'GET' && !/^(bytes=0-)?$/.test(request.headers.range ?? '');
   const make = async () => transcoder.whole(original, target, gone).catch(() => undefined);
   const file =
-    transcoder.file(original.song, target) ?? (isPart && song.durationMs <= WAITS_MS ? await make() : undefined);
+    transcoder.file(original.song, target) ?? (waitsForFile(request, song.durationMs) ? await make() : undefined);
   if (file) {
     await sendAudio(request, reply, file, { download: false, gone });
     return null;

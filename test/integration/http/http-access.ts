@@ -86,7 +86,7 @@ t.test('on a closed network everything takes the token, but for health and login
   const { core, ids } = closed;
   const { ask, own } = await serve(t, core);
   t.equal((await ask('/healthz')).status, 200);
-  t.same((await ask('/api/session')).json, { open: false, owner: false, user: null });
+  t.hasStrict((await ask('/api/session')).json, { open: false, owner: false, user: null });
   for (const path of [
     '/metrics',
     '/api/status',

@@ -14,13 +14,13 @@ t.test('a login on one machine counts on all, also while that machine is off, un
   const there = await joined(t, here);
   const anna = new Browser(here.httpUrl);
   t.equal((await anna.send('/')).status, 200, 'the app is for everybody, and shows the login');
-  t.same((await anna.ask('/api/session')).json, { open: false, owner: false, user: null });
+  t.hasStrict((await anna.ask('/api/session')).json, { open: false, owner: false, user: null });
 
   const answer = await anna.send('/api/login', { name: 'anna', password: PASSWORD });
   t.match(answer.headers.getSetCookie()[0], /^spotify-peer-login-[0-9a-f]{8}=.*; HttpOnly; SameSite=Lax; Max-Age=\d+$/);
   const elsewhere = anna.at(there.httpUrl);
   const session = { open: false, owner: true, user: { name: 'Anna', rank: 'owner' } };
-  t.same([(await anna.ask('/api/session')).json, (await elsewhere.ask('/api/session')).json], [session, session]);
+  t.hasStrict([(await anna.ask('/api/session')).json, (await elsewhere.ask('/api/session')).json], [session, session]);
   await here.stop();
   t.equal((await elsewhere.ask('/')).status, 200);
   t.equal((await elsewhere.ask('/api/search')).status, 200);
@@ -149,7 +149,7 @@ t.test('a login link of an owner is no login of the machine, and ends with the a
   t.equal((await phone.ask(json.url)).status, 303);
   t.same((await phone.ask('/api/session')).json.user, { name: 'Ben', rank: 'owner' });
   await (await browserOf(peer, 'Anna')).ask('/api/users/remove', { user: 'Ben' });
-  t.same((await phone.ask('/api/session')).json, { open: false, owner: false, user: null });
+  t.hasStrict((await phone.ask('/api/session')).json, { open: false, owner: false, user: null });
 });
 
 t.test('a change that ends the own login is answered all the same', async (t) => {

@@ -34,7 +34,7 @@ const PEER_ORDER = [
 ];
 
 /** The layers of web/, from the top down. Each may import only those after it. app.tsx and main.tsx are above them. */
-const WEB_ORDER = ['pages', 'widgets', 'state', 'components', 'locales', 'api'];
+const WEB_ORDER = ['offline', 'pages', 'widgets', 'state', 'components', 'locales', 'api', 'storage'];
 /** The folders of web/ that hold no code. */
 const WEB_ASSETS = ['public', 'style'];
 

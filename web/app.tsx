@@ -3,7 +3,7 @@ import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
 import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
-import { frame as words } from './locales/texts.ts';
+import { common, frame as words } from './locales/texts.ts';
 import { isConnected } from './api/live.ts';
 import { needsLogin, session } from './api/session.ts';
 import { lazyModule } from './components/lazy-module.ts';
@@ -42,6 +42,7 @@ const Search = page(() => import('./pages/songs/search.tsx'), 'Search');
 const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres');
 const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre');
 const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked');
+const Downloads = page(() => import('./pages/downloads/downloads.tsx'), 'Downloads');
 const History = page(() => import('./pages/listening/history.tsx'), 'History');
 const Log = page(() => import('./pages/log/log.tsx'), 'Log');
 const Playlists = page(() => import('./pages/playlists/playlists.tsx'), 'Playlists');
@@ -89,7 +90,7 @@ function Page() {
     <main id="main" tabIndex={-1}>
       {!isConnected.value && (
         <div class="no-answer" role="alert">
-          <strong>{words.noAnswer}</strong> {words.noAnswerMore}
+          <strong>{words.noAnswer}</strong> {words.noAnswerMore} <a href="/downloads">{common.downloadsPage}</a>
         </div>
       )}
       <ExpiredLink />
@@ -114,6 +115,7 @@ function Page() {
           <Route path="/liked" component={Liked} />
           <Route path="/history" component={History} />
           <Route path="/history/top" component={History} />
+          <Route path="/downloads" component={Downloads} />
           <Route path="/log" component={Log} />
           <Route path="/playlists" component={Playlists} />
           <Route path="/playlists/:id" component={Playlist} />

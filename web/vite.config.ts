@@ -1,13 +1,45 @@
 // Builds the web app into build/web, from where every peer serves it. For work on the app, `npm run web` serves it with
 // live reloading and asks the peer on this machine.
+import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type Plugin } from 'vite';
+import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import { notices } from '../scripts/notices.mjs';
 
 const PEER = process.env['SPOTIFY_PEER_URL'] ?? 'http://127.0.0.1:7700';
 
 /** The peer only accepts changes from its own origin, so the proxy sends that. */
 const peer = { target: PEER, changeOrigin: true, headers: { origin: PEER } };
+
+// Phones of the last five years. Lightning CSS writes plain colours beside `light-dark()` for them.
+const BROWSERS = ['chrome109', 'firefox115', 'safari16'];
+const TARGETS = { target: ['es2022', ...BROWSERS], cssTarget: BROWSERS };
+const oxc = { jsx: { runtime: 'automatic', importSource: 'preact' } } as const;
+
+/** Bundles a module of offline/ into a script that needs no other file. */
+async function standalone(name: string): Promise<string> {
+  const entry = fileURLToPath(new URL(`offline/${name}`, import.meta.url));
+  const [{ output }] = (await build({
+    configFile: false,
+    logLevel: 'warn',
+    oxc,
+    build: { ...TARGETS, write: false, lib: { entry, formats: ['es'] }, rolldownOptions: { output: { minify: true } } },
+  })) as [Rolldown.RolldownOutput];
+  return output[0].code;
+}
+
+const offlineFiles: Plugin = {
+  name: 'offline-files',
+  async generateBundle() {
+    const page = await readFile(new URL('index.html', import.meta.url), 'utf8');
+    const launcher = `<script type="module">${await standalone('launcher.ts')}</script>`;
+    const files = {
+      'launcher.html': page.replace(/<script.*<\/script>/, () => launcher),
+      'offline-player.js': await standalone('player.tsx'),
+      'service-worker.js': await standalone('service-worker.ts'),
+    };
+    for (const [fileName, source] of Object.entries(files)) this.emitFile({ type: 'asset', fileName, source });
+  },
+};
 
 /** Lists the app's first scripts and style in the page, so that they download while boot.ts loads the language. */
 const preloadApp: Plugin = {
@@ -38,13 +70,11 @@ export default defineConfig({
   root: fileURLToPath(new URL('.', import.meta.url)),
   publicDir: 'public',
   logLevel: 'warn',
-  plugins: [notices(), preloadApp],
+  plugins: [notices(), preloadApp, offlineFiles],
   build: {
     outDir: '../build/web',
     emptyOutDir: true,
-    // Phones of the last five years. Lightning CSS writes plain colours beside `light-dark()` for them.
-    target: ['es2022', 'chrome109', 'firefox115', 'safari16'],
-    cssTarget: ['chrome109', 'firefox115', 'safari16'],
+    ...TARGETS,
     // The policy of the page allows no `data:` addresses.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
@@ -66,6 +96,6 @@ export default defineConfig({
       },
     },
   },
-  oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
+  oxc,
   server: { proxy: { '/api': peer, '/play/': peer } },
 });

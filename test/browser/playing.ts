@@ -4,3 +4,4 @@ import './app-parts/playback.ts';
 import './app-parts/audiobooks.ts';
 import './app-parts/next.ts';
 import './app-parts/explicit.ts';
+import './app-parts/downloads.ts';

@@ -1,7 +1,7 @@
 // A person with a browser on a host of the lab, who hears every silence.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { type Browser, type BrowserContextOptions, chromium, type LaunchOptions, type Page } from 'playwright-core';
 import type { Host } from './lab.ts';
 import { PATIENCE_MS } from './patience.ts';
 
@@ -14,14 +14,17 @@ const FLAGS = [
 
 /** @param program path of a Chromium
  *  @param loudspeaker environment that leads to one. Default: the browser is mute */
-export function openBrowser(host: Host, program: string, loudspeaker?: NodeJS.ProcessEnv): Promise<Browser> {
+export function launchOptions(host: Host, program: string, loudspeaker?: NodeJS.ProcessEnv): LaunchOptions {
   const executablePath = join(host.directory, 'chromium');
   writeFileSync(executablePath, `#!/bin/sh\nexec nsenter --target ${host.pid} --net --uts --mount ${program} "$@"\n`, {
     mode: 0o755,
   });
   const sound = loudspeaker && { env: loudspeaker as Record<string, string>, ignoreDefaultArgs: ['--mute-audio'] };
-  return chromium.launch({ executablePath, args: FLAGS, timeout: PATIENCE_MS, ...sound });
+  return { executablePath, args: FLAGS, timeout: PATIENCE_MS, ...sound };
 }
+
+export const openBrowser = (...where: Parameters<typeof launchOptions>): Promise<Browser> =>
+  chromium.launch(launchOptions(...where));
 
 export interface Heard {
   /** Longest silence. */

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { seededRandom } from '../../lib/random.ts';
-import { RATE } from './sound-card.ts';
+import { RATE, type SoundCard } from './sound-card.ts';
 
 const SONGS_MAX = 12;
 /** The position at which both channels are equally loud. No song may be longer. */
@@ -83,6 +83,14 @@ export class Transcript {
     return this.#passages
       .filter(({ startMs, endMs }) => endMs > sinceMs && endMs - startMs > 2 * WINDOW_MS)
       .map((passage) => ({ ...passage }));
+  }
+
+  follow(card: SoundCard): void {
+    let rest = Buffer.alloc(0);
+    card.monitor().stdout.on('data', (part: Buffer) => {
+      rest = Buffer.concat([rest, part]);
+      for (; rest.byteLength >= WINDOW_BYTES; rest = rest.subarray(WINDOW_BYTES)) this.add(rest);
+    });
   }
 
   add(window: Buffer): void {

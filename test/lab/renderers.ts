@@ -1,7 +1,7 @@
 // Real UPnP renderers on lab hosts. Each has its own sound card, and what it plays is decoded as a coded album.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Passage, Transcript, WINDOW_BYTES } from './coded-album.ts';
+import { type Passage, Transcript } from './coded-album.ts';
 import { curl } from './curl.ts';
 import type { Host } from './lab.ts';
 import { PATIENCE_MS } from './patience.ts';
@@ -53,11 +53,7 @@ export class LabRenderer {
     const bus = `unix:path=${join(host.directory, 'bus')}`;
     this.#env = { ...card.stereo(), DBUS_SESSION_BUS_ADDRESS: bus, DBUS_SYSTEM_BUS_ADDRESS: bus };
     host.spawn('dbus-daemon', ['--session', '--nofork', `--address=${bus}`], { name: 'dbus', env: this.#env });
-    let rest = Buffer.alloc(0);
-    card.monitor().stdout.on('data', (part: Buffer) => {
-      rest = Buffer.concat([rest, part]);
-      for (; rest.byteLength >= WINDOW_BYTES; rest = rest.subarray(WINDOW_BYTES)) this.transcript.add(rest);
-    });
+    this.transcript.follow(card);
   }
 
   /** Starts a renderer and records it until `close`. */

@@ -1,6 +1,7 @@
 // Failover between the computers that can serve this page, starting with the one that it was loaded from.
 import { signal } from '@preact/signals';
-import { RequestTracker } from './requests.ts';
+import { offline } from './offline.ts';
+import { RequestTracker, SIGN } from './requests.ts';
 import { store, storedJson } from './stored.ts';
 
 export interface Machine {
@@ -41,6 +42,10 @@ export const handover = signal<Handover | null>(null);
 /** Addresses of machines that did not answer last time, the latest at the end. They are asked after all others. */
 const silent = new Set<string>();
 
+/** The tags of the page's network, and the addresses that may belong to another one since this device was offline. */
+export const networkTags = signal<readonly string[]>([]);
+const unchecked = new Set<string>();
+
 const questions = new RequestTracker();
 
 /** Updates the list of computers, keeping the current one first. */
@@ -57,7 +62,7 @@ export function learnMachines(known: readonly Machine[]): void {
     ...rest,
     ...before.filter(isKept).slice(0, REMEMBERED),
   ];
-  for (const { url } of rest) silent.delete(url);
+  for (const { url } of rest) for (const set of [silent, unchecked]) set.delete(url);
   store(STORED, JSON.stringify(machines.peek()), 'sessionStorage');
 }
 
@@ -93,12 +98,18 @@ export interface FailoverRequest extends Omit<RequestInit, 'headers' | 'signal'>
   readonly isUnable?: (refusal: Response) => Promise<boolean>;
 }
 
-function askOne(
+async function askOne(
   { url }: Machine,
   path: string,
   { headers, ...question }: FailoverRequest & { readonly isLast: boolean },
 ): Promise<Response> {
   const isElsewhere = url !== location.origin;
+  if (isElsewhere && unchecked.has(url)) {
+    // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
+    const { networkTags: theirs } = (await (await questions.ask(url, SIGN, {})).json()) as { networkTags?: string[] };
+    if (theirs?.some((tag) => networkTags.peek().includes(tag)) === false) throw new Error('another network');
+    unchecked.delete(url);
+  }
   const login: Record<string, string> =
     isElsewhere && accessToken.peek() !== null ? { authorization: `Bearer ${accessToken.peek()}` } : {};
   return questions.ask(url, path, { ...question, headers: { ...headers, ...login } });
@@ -151,5 +162,8 @@ export async function fetchWithFailover(
   if (inability !== undefined) return inability;
   // This device is probably offline, so the next request starts with the current computer again.
   silent.clear();
+  for (const url of asked) unchecked.add(url);
+  const stored = await offline.respond?.(path);
+  if (stored) return stored;
   throw new NoResponseError(failure);
 }

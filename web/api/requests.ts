@@ -11,7 +11,7 @@ const SIGNS_OF_LAST = 3;
 /** The timeout of a request to a computer that responds to probes. */
 const ANSWER_MS = 30_000;
 /** The cheapest route that needs no login. */
-const SIGN = prepare('GET /api/session').path;
+export const SIGN = prepare('GET /api/session').path;
 
 interface Asked extends RequestInit {
   readonly signal?: AbortSignal | undefined;

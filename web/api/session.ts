@@ -6,10 +6,11 @@ import type { ProfileJson } from '../../lib/api/users.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { api } from './client.ts';
 import { claimGuestActivity, NOBODY } from './guest-activity.ts';
-import { learnMachines, accessToken } from './machines.ts';
+import { learnMachines, accessToken, networkTags } from './machines.ts';
 import { updateRecentNames } from './recent-names.ts';
 import { store, stored } from './stored.ts';
 import { setCommand } from '../../lib/command.ts';
+import { offline } from './offline.ts';
 
 export { NOBODY };
 
@@ -94,6 +95,7 @@ export async function openSession(): Promise<void> {
   }
   indexingPercent.value = null;
   if (now.command !== undefined) setCommand(now.command);
+  if (now.networkTags) networkTags.value = now.networkTags;
   session.value = now;
 }
 
@@ -110,7 +112,8 @@ export async function logIn(name: string, password: string): Promise<void> {
 }
 
 export async function logOut(): Promise<void> {
-  await api('POST /api/logout');
+  const logout = api('POST /api/logout');
+  await (offline.forgetAfter?.(logout) ?? logout);
   accessToken.value = null;
   location.assign('/');
 }

@@ -12,6 +12,7 @@ export const {
   copies,
   correctPage,
   damage,
+  downloads,
   folders,
   genrePages,
   history,
@@ -26,6 +27,7 @@ export const {
   network,
   networkTrouble,
   notices,
+  offlinePlayer,
   partyPage,
   people,
   picker,
@@ -37,6 +39,7 @@ export const {
   smart,
   smartRules,
   songDetails,
+  takeover,
   unreachable,
   welcome,
 } = translate(english);

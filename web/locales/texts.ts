@@ -28,5 +28,4 @@ export const {
   songMenu,
   songs,
   storageBanner,
-  takeover,
 } = translate(english);

@@ -1,5 +1,6 @@
 // The texts that load with the rest of the app, after the first screen.
 export * from './diagnostics.ts';
+export * from './downloads.ts';
 export * from './house.ts';
 export * from './imports.ts';
 export * from './library.ts';

@@ -60,16 +60,3 @@ export const player = {
   nextFrom: (source: string): string => `Next from ${source}`,
   fromQueue: 'From your queue',
 };
-
-export const takeover = {
-  inUse: (device: string): string => `${device} is in use`,
-  pausesPerson: (person: string, device: string): string =>
-    `${person} is listening on ${device}. If you continue, their music will stop there.`,
-  pausesParty: (device: string): string => `The party is playing on ${device}. Playing now will stop it there.`,
-  partyTitle: 'Add to party, or play now?',
-  partyGoesOn: 'If you play it now, only you will hear it.',
-  add: 'Add to party',
-  playNow: 'Play now',
-  playAnyway: 'Play anyway',
-  cancel: 'Cancel',
-};

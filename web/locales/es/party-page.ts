@@ -51,3 +51,16 @@ export const partyPage: Texts['partyPage'] = {
   endedMore: 'Gracias por venir.',
   toLibrary: 'Explorar la biblioteca',
 };
+
+export const takeover: Texts['takeover'] = {
+  inUse: (device) => `${device} está en uso`,
+  pausesPerson: (person, device) =>
+    `${person} está escuchando en ${device}. Si continúas, su música dejará de sonar allí.`,
+  pausesParty: (device) => `La fiesta suena en ${device}. Si reproduces ahora, dejará de sonar allí.`,
+  partyTitle: '¿Añadir a la fiesta o reproducir ahora?',
+  partyGoesOn: 'Si reproduces ahora, solo lo oirás tú.',
+  add: 'Añadir a la fiesta',
+  playNow: 'Reproducir ahora',
+  playAnyway: 'Reproducir de todos modos',
+  cancel: 'Cancelar',
+};

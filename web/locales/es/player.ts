@@ -59,16 +59,3 @@ export const player: Texts['player'] = {
   nextFrom: (source) => `Siguiente de ${source}`,
   fromQueue: 'De tu cola',
 };
-
-export const takeover: Texts['takeover'] = {
-  inUse: (device) => `${device} está en uso`,
-  pausesPerson: (person, device) =>
-    `${person} está escuchando en ${device}. Si continúas, su música dejará de sonar allí.`,
-  pausesParty: (device) => `La fiesta suena en ${device}. Si reproduces ahora, dejará de sonar allí.`,
-  partyTitle: '¿Añadir a la fiesta o reproducir ahora?',
-  partyGoesOn: 'Si reproduces ahora, solo lo oirás tú.',
-  add: 'Añadir a la fiesta',
-  playNow: 'Reproducir ahora',
-  playAnyway: 'Reproducir de todos modos',
-  cancel: 'Cancelar',
-};

@@ -27,6 +27,7 @@ import { usePinItems } from '../../state/library/pins.ts';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 import { headingClass, withVersion } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
+import { DownloadButton } from '../../widgets/library/download-button.tsx';
 
 function Actions({ album, tracks }: AlbumPageJson) {
   const pinItems = usePinItems({ kind: 'album', id: album.id });
@@ -40,6 +41,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
     <div class="line wrap actions">
       <PlayButtons source={source} play={play} />
       <LikeButton kind="albums" id={album.id} label={words.love} />
+      <DownloadButton source={source} />
       <IconButton
         icon="plus"
         label={songMenu.addToQueue}

@@ -16,6 +16,7 @@ import { useLikedSongs } from './use-liked-songs.ts';
 import { FilterField } from '../../components/filter-field.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { viewOfLiked } from './liked-view.ts';
+import { DownloadButton } from '../../widgets/library/download-button.tsx';
 
 const source = { name: common.likedPage, href: '/liked' };
 
@@ -44,6 +45,7 @@ function Content() {
               disabled={shown.length === 0}
               play={(isShuffled) => playSongs(withoutHidden(shown), { source, isShuffled })}
             />
+            <DownloadButton source={source} />
           </div>
         </div>
       </section>

@@ -33,6 +33,7 @@ import { usePinItems } from '../../state/library/pins.ts';
 import { number } from '../../locales/format.ts';
 import { Suggested } from './suggested.tsx';
 import { headingClass } from '../../components/names.ts';
+import { DownloadButton } from '../../widgets/library/download-button.tsx';
 
 const editor = lazyModule(() => import('./smart-editor.tsx'));
 const SmartEditor = lazy(() => editor().then((module) => module.SmartEditor));
@@ -137,6 +138,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
             disabled={(about.matching ?? songs) === 0}
             play={(isShuffled) => playPlaylist(about, { isShuffled })}
           />
+          <DownloadButton source={sourceOf(about)} />
           {canEdit(about) && !isSmart && (
             <Button icon="plus" onClick={() => openSheet(<FindSheet playlist={about} />)}>
               {words.addSongs}

@@ -4,23 +4,28 @@ import { Section } from '../../components/forms/section.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { OwnExplicit } from './explicit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
+import { hasFixedVolume } from '../../api/platform.ts';
 
 export const Playback = () => (
   <Section id="playback" title={words.playback}>
-    <label class="line">
-      <input
-        type="checkbox"
-        role="switch"
-        class="switch"
-        aria-describedby="levelling-about"
-        checked={isLevelled.value}
-        onChange={({ currentTarget }) => setLevelling(currentTarget.checked)}
-      />
-      {words.levelling}
-    </label>
-    <p id="levelling-about" class="soft">
-      {words.levellingMore}
-    </p>
+    {!hasFixedVolume() && (
+      <>
+        <label class="line">
+          <input
+            type="checkbox"
+            role="switch"
+            class="switch"
+            aria-describedby="levelling-about"
+            checked={isLevelled.value}
+            onChange={({ currentTarget }) => setLevelling(currentTarget.checked)}
+          />
+          {words.levelling}
+        </label>
+        <p id="levelling-about" class="soft">
+          {words.levellingMore}
+        </p>
+      </>
+    )}
     <OwnExplicit />
     <StreamingQuality />
   </Section>

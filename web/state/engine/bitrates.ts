@@ -1,6 +1,6 @@
 // Applies the streaming quality setting. For Automatic, it watches the buffer and measures the connection when needed.
 import { ApiError } from '../../api/client.ts';
-import { needsConversion } from './conversion.ts';
+import { needsConversion, storedAudioOf } from './conversion.ts';
 import { measureLink } from './link-speed.ts';
 import { bitrateFor, isStarving, type Progress, type Quality, WINDOW_SECONDS } from './quality.ts';
 import type { Playable } from './types.ts';
@@ -24,6 +24,7 @@ export class Bitrates {
 
   /** @returns the bitrate at which to request a song now, or undefined for the original */
   of(song: Playable): number | undefined {
+    if (storedAudioOf(song)) return undefined;
     const now = Date.now();
     if ((song.id === this.#failed.song && now < this.#failed.until) || now < this.#noFfmpegUntil) return undefined;
     const kbps = Math.round((song.bitrate ?? 0) / 1_000);

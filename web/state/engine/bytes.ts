@@ -2,8 +2,10 @@
 // falls silent, the next one goes on at the byte reached.
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { machines, markUnresponsive } from '../../api/machines.ts';
-import { fetchAudio } from './conversion.ts';
+import { fetchAudio, storedAudioOf } from './conversion.ts';
 import { type Bytes, joined } from './cutters/cutter.ts';
+import { offline } from '../../api/offline.ts';
+import type { Playable } from './types.ts';
 
 /** Only another file or encoding of this song is left, in which the same second lies at another byte. */
 export class OtherFile extends Error {}
@@ -26,6 +28,8 @@ interface SongBytesOptions {
   /** Another reading of the same file, which must not have changed. */
   readonly same?: SongBytes | undefined;
   readonly isConverted?: boolean;
+  /** The song whose stored audio is read instead, as soon as the browser has it. */
+  readonly of?: Playable;
   /** Reads a transcoded stream instead of a file. Its size is known only at its end, and it cannot be resumed. */
   readonly stream?: { readonly kbps: number; readonly fromMs: number } | undefined;
 }
@@ -36,6 +40,8 @@ export class SongBytes implements Bytes {
   readonly #isConverted: boolean;
   readonly #stream: SongBytesOptions['stream'];
   readonly #life = new AbortController();
+  readonly #of: Playable | undefined;
+  #blob: Blob | undefined;
   #etag: string | null = null;
   /** Set when the machine in use would choose another file by itself. */
   #file = '';
@@ -50,7 +56,8 @@ export class SongBytes implements Bytes {
   #attempts = 0;
   #refusals = 0;
 
-  constructor(song: string, { same, isConverted = false, stream }: SongBytesOptions = {}) {
+  constructor(song: string, { same, isConverted = false, stream, of }: SongBytesOptions = {}) {
+    this.#of = of;
     this.#stream = stream;
     this.#song = song;
     this.#isConverted = isConverted;
@@ -58,6 +65,7 @@ export class SongBytes implements Bytes {
     this.size = same.size;
     this.#etag = same.#etag;
     this.#file = same.#file;
+    this.#blob = same.#blob;
   }
 
   get isClosed(): boolean {
@@ -87,8 +95,33 @@ export class SongBytes implements Bytes {
     this.#start = this.#end = start;
   }
 
+  /** Another file than the one that is being streamed would make a seam, so it waits until the stream breaks off. */
+  async #moreFromStorage(): Promise<boolean> {
+    const stored = this.#of && !this.#blob && storedAudioOf(this.#of);
+    if (stored) {
+      const isSameFile = !this.#stream && (this.#etag === null || this.#etag === stored.etag);
+      if (!isSameFile && this.#body) return false;
+      if (!isSameFile) throw new OtherFile('the song is stored now');
+      void this.#body?.cancel().catch(() => undefined);
+      [this.#blob, this.size] = [stored.blob, stored.blob.size];
+    }
+    if (!this.#blob) return false;
+    const part = await this.#blob
+      .slice(this.#end, this.#end + SKIP_BYTES)
+      .arrayBuffer()
+      .catch(() => undefined);
+    if (!part?.byteLength && this.#end < this.size) {
+      offline.audio.delete(this.#of?.id ?? '');
+      throw new OtherFile('the browser has deleted the song');
+    }
+    this.#parts.push(new Uint8Array(part ?? new ArrayBuffer(0)));
+    this.#end += part?.byteLength ?? 0;
+    return true;
+  }
+
   /** Reads the next piece of the answer. Asks anew if the answer broke off. */
   async #more(): Promise<void> {
+    if (await this.#moreFromStorage()) return;
     const isNew = this.#body === undefined;
     let isSilent = false;
     try {

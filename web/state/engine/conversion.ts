@@ -4,10 +4,15 @@ import { ApiError, readApiError } from '../../api/client.ts';
 import { fetchWithFailover, type FailoverRequest } from '../../api/machines.ts';
 import type { Playable } from './types.ts';
 import { isUnsupported } from './versions.ts';
+import { offline } from '../../api/offline.ts';
+import type { StoredAudio } from '../../storage/downloads.ts';
+
+export const storedAudioOf = (song: Playable): StoredAudio | undefined =>
+  song.isConverted ? undefined : offline.audio.get(song.id);
 
 /** Conversion is the last resort: other versions of the song are tried first. */
 export const needsConversion = (song: Playable): boolean =>
-  song.isConverted === true || (isUnsupported(song) && !song.versions?.length);
+  song.isConverted === true || (isUnsupported(song) && !song.versions?.length && !storedAudioOf(song));
 
 /** Sends a request for audio. If that takes ffmpeg, the computers are asked in turn until one has it.
  *  @throws ApiError NEEDS_FFMPEG if none has */

@@ -4,10 +4,15 @@ import { prepare } from '../../../lib/api/request.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { machines, markUnresponsive } from '../../api/machines.ts';
 import type { Bitrates } from './bitrates.ts';
-import { fetchAudio, needsConversion } from './conversion.ts';
+import { fetchAudio, needsConversion, storedAudioOf } from './conversion.ts';
 import type { Wanted } from './in-step.ts';
 import type { Conversion, Emit, Playable, PlayOptions, State, Backend } from './types.ts';
 import { idsToTry } from './versions.ts';
+import { signal } from '@preact/signals';
+import { TRANSCODED_WHOLE_MS_MAX } from '../../../lib/limits.ts';
+import { offline } from '../../api/offline.ts';
+import { isWebKit } from '../../api/platform.ts';
+import { prepareForIos } from './ios-audio.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */
 const SILENCE_MS = 2_500;
@@ -27,6 +32,11 @@ const SPEED_CHANGE = 0.02;
 const MISSING_SECONDS = 3;
 /** Extra time for a transcoded stream's first bytes, on a small or busy computer. */
 const FFMPEG_START_MS = 5_000;
+/** WebKit needs byte ranges, so it waits for the whole transcoded file. */
+const FFMPEG_WHOLE_MS = 60_000;
+
+/** Counts the times that the browser refused to play without a tap. */
+export const refusals = signal(0);
 
 interface Stream {
   readonly kbps: number;
@@ -61,6 +71,9 @@ export class ElementBackend implements Backend {
   /** The version of the song that is being tried, and those left to try. */
   #ids: readonly [string, ...string[]] = [''];
   #isWanted = false;
+  /** Whether the system has paused the element. Pausing or loading it now would keep it from resuming. */
+  #isInterrupted = false;
+  #next: Playable | undefined;
   #state: State = 'idle';
   #volume = 1;
   /** Second at which the song has to begin, until the element is there. */
@@ -87,19 +100,36 @@ export class ElementBackend implements Backend {
     const on = (name: string, react: () => void): void => audio.addEventListener(name, () => this.#song && react());
     on('loadedmetadata', () => {
       const at = this.#wanted() ?? this.#startAt;
-      if (at > 0 && !this.#stream) audio.currentTime = at;
+      if (at > 0 && (!this.#stream || isWebKit())) audio.currentTime = at;
     });
-    on('playing', () => this.#become('playing'));
-    on('waiting', () => this.#isWanted && this.#become('waiting'));
-    // The headphones were pulled, or a key of the keyboard paused the element.
-    on('pause', () => audio.paused && !audio.ended && audio.error === null && this.#isWanted && this.pause());
+    on('playing', () => {
+      if (audio.paused) return;
+      [this.#isWanted, this.#isInterrupted] = [true, false];
+      this.#become('playing');
+    });
+    on('waiting', () => {
+      const hasRunOut = audio.readyState > 0 && !audio.src.startsWith('blob:');
+      if (hasRunOut && this.#song && storedAudioOf(this.#song)) this.#restart(this.position);
+      else if (this.#isWanted) this.#become('waiting');
+    });
+    // The headphones were pulled, a call came in, or a key of the keyboard paused the element.
+    on('pause', () => {
+      if (!audio.paused || audio.ended || audio.error || !this.#isWanted) return;
+      [this.#isWanted, this.#isInterrupted] = [false, true];
+      this.#become('paused');
+    });
+    prepareForIos(audio, () => this.#next && this.#end());
     on('ended', () => this.#end());
     on('error', () => void this.#goOn({ isStalled: audio.error?.code === MediaError.MEDIA_ERR_NETWORK }));
     // On a slow link, a large cover at the start of a file can take many seconds before the first sound.
     on('progress', () => (this.#moved.time = Math.max(this.#moved.time, performance.now())));
   }
 
-  play(song: Playable, { atSeconds = 0, paused = false }: PlayOptions = {}): void {
+  play(song: Playable, { atSeconds = 0, paused = false, next }: PlayOptions = {}): void {
+    this.next(next);
+    if (this.#isInterrupted && paused && song.id === this.#song?.id && Math.abs(atSeconds - this.position) < 1) return;
+    this.#isInterrupted = false;
+    URL.revokeObjectURL(this.#audio.src);
     this.#song = song;
     this.#ids = idsToTry(song);
     this.#isWanted = !paused;
@@ -109,7 +139,9 @@ export class ElementBackend implements Backend {
     this.#attempts = this.#stalls = this.#silences = 0;
     this.volume = this.#volume;
     this.#become(paused ? 'paused' : 'loading');
-    if (isSafeHere() && !needsConversion(song) && !this.#stream)
+    const stored = storedAudioOf(song);
+    if (stored) this.#open(URL.createObjectURL(stored.blob));
+    else if (isSafeHere() && !needsConversion(song) && !this.#stream)
       this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
     else {
       // Until the new address is known, the element would keep the sound and position of the previous song.
@@ -135,7 +167,7 @@ export class ElementBackend implements Backend {
   }
 
   seek(seconds: number): void {
-    if (this.#song && (this.#stream || this.#bitrateOf(this.#song))) return this.#restart(seconds);
+    if (this.#song && !isWebKit() && (this.#stream || this.#bitrateOf(this.#song))) return this.#restart(seconds);
     this.#startAt = seconds;
     this.#moved = { at: seconds, time: performance.now() };
     if (this.#audio.readyState > 0) this.#audio.currentTime = seconds;
@@ -153,16 +185,19 @@ export class ElementBackend implements Backend {
 
   /** Keeping step with other devices takes exact jumps, which an element can only make in a file. */
   #bitrateOf(song: Playable): number | undefined {
+    if (isWebKit() && song.durationMs > TRANSCODED_WHOLE_MS_MAX) return undefined;
     return this.#wanted() === undefined ? this.#bitrates.of(song) : undefined;
   }
 
   #streamOf(song: Playable): Stream | undefined {
     const kbps = this.#bitrateOf(song);
-    return kbps ? { kbps, fromMs: Math.min(song.durationMs, Math.round(this.#startAt * 1000)) } : undefined;
+    return kbps
+      ? { kbps, fromMs: isWebKit() ? 0 : Math.min(song.durationMs, Math.round(this.#startAt * 1000)) }
+      : undefined;
   }
 
   #restart(atSeconds: number): void {
-    if (this.#song) this.play(this.#song, { atSeconds, paused: !this.#isWanted });
+    if (this.#song) this.play(this.#song, { atSeconds, paused: !this.#isWanted, next: this.#next });
   }
 
   /** An element can only be synchronised by changing its speed or seeking. */
@@ -181,13 +216,16 @@ export class ElementBackend implements Backend {
   }
 
   /** The engine starts the next song when this one is over. */
-  next(): void {}
+  next(song: Playable | undefined): void {
+    this.#next = song;
+  }
 
   stop(): void {
     clearInterval(this.#watch);
     this.#song = undefined;
     this.#isWanted = false;
     this.#audio.pause();
+    URL.revokeObjectURL(this.#audio.src);
     this.#audio.removeAttribute('src');
     this.#state = 'idle';
   }
@@ -230,7 +268,8 @@ export class ElementBackend implements Backend {
   }
 
   #open(address: string): void {
-    this.#moved = { at: this.#startAt - this.#offset, time: performance.now() + (this.#stream ? FFMPEG_START_MS : 0) };
+    const ffmpegMs = isWebKit() ? FFMPEG_WHOLE_MS : FFMPEG_START_MS;
+    this.#moved = { at: this.#startAt - this.#offset, time: performance.now() + (this.#stream ? ffmpegMs : 0) };
     this.#audio.src = address;
     if (this.#isWanted) this.#start();
   }
@@ -238,7 +277,9 @@ export class ElementBackend implements Backend {
   #start(): void {
     this.#audio.play().catch((error: unknown) => {
       // Without a press before it, the browser starts no sound. Other failures arrive as an event.
-      if (error instanceof DOMException && error.name === 'NotAllowedError') this.pause();
+      if (!(error instanceof DOMException && error.name === 'NotAllowedError')) return;
+      this.pause();
+      refusals.value += 1;
     });
   }
 
@@ -261,6 +302,8 @@ export class ElementBackend implements Backend {
     const song = this.#song;
     if (song === undefined) return;
     this.#startAt = this.position;
+    if (this.#audio.error && this.#audio.src.startsWith('blob:')) offline.audio.delete(song.id);
+    if (storedAudioOf(song)) return this.#restart(this.#startAt);
     if (this.#isWanted) this.#become('waiting');
     // No second question is asked before this one is answered.
     this.#moved = { at: this.#audio.currentTime, time: Infinity };
@@ -304,7 +347,7 @@ export class ElementBackend implements Backend {
 
   #end(): void {
     if (this.#stream && this.position < this.duration - MISSING_SECONDS) return void this.#goOn();
-    this.stop();
+    if (!this.#next) this.stop();
     this.#emit({ kind: 'ended' });
   }
 }

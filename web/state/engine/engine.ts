@@ -1,6 +1,6 @@
 // The audio engine: plays songs one after the other. The player tells it what to play and listens to its events.
 import { Bitrates } from './bitrates.ts';
-import { needsConversion } from './conversion.ts';
+import { needsConversion, storedAudioOf } from './conversion.ts';
 import { ElementBackend } from './element.ts';
 import type { Wanted } from './in-step.ts';
 import type { Quality } from './quality.ts';
@@ -9,16 +9,11 @@ import { SilentBackend } from './silent.ts';
 import { canPlayOpus } from './transcoded.ts';
 import type { Conversion, Emit, Engine, EngineEvent, Playable, PlayOptions, State, Backend } from './types.ts';
 import { idsToTry } from './versions.ts';
+import { isIos } from '../../api/platform.ts';
 
 const SLICED = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
 /** Containers that have no cutter, whatever their codec. */
 const NOT_SLICED = ['oga', 'mka', 'webm'];
-
-/** iPhones and iPads stop Web Audio when they are locked. An iPad says that it is a Mac, but Macs have no touch
- *  screen. */
-const isLockedSilent = (): boolean =>
-  /iPhone|iPad|iPod/.test(navigator.userAgent) ||
-  (/Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1);
 
 class AudioEngine implements Engine {
   readonly #listeners = new Set<Emit>();
@@ -41,7 +36,8 @@ class AudioEngine implements Engine {
     this.#bitrates,
   );
   readonly #silent: Backend = new SilentBackend((event) => this.#hear(event));
-  readonly #always = isLockedSilent() ? this.#element : undefined;
+  /** iPhones and iPads stop Web Audio when they are locked. */
+  readonly #always = isIos() ? this.#element : undefined;
   #way = this.#element;
   #isSilent = false;
   #song: Playable | undefined;
@@ -101,7 +97,12 @@ class AudioEngine implements Engine {
   }
 
   get conversion(): Conversion | undefined {
-    return this.#way.conversion;
+    const kbps = this.#song && !this.#isSilent && storedAudioOf(this.#song)?.kbps;
+    return this.#way.conversion ?? (kbps ? { codec: 'mp3', kbps } : undefined);
+  }
+
+  get linkKbpsMax(): number | undefined {
+    return this.#song && this.#bitrates.of({ ...this.#song, id: '' });
   }
 
   get isSilent(): boolean {
@@ -205,6 +206,8 @@ class AudioEngine implements Engine {
     if (event.kind === 'song') [this.#song, this.#next] = [event.song, undefined];
     if (event.kind === 'song') this.#bitrates.reset();
     if (event.kind === 'state' && event.state === 'playing') this.#comes = () => undefined;
+    // After a phone call, the system resumes the element by itself.
+    if (event.kind === 'state' && event.state === 'playing' && this.#way === this.#element) this.#isPaused = false;
     if (event.kind !== 'ended') this.#tell(event);
     // The player may have chosen something else when it heard of the trouble.
     if (event.kind === 'state' || event.kind === 'song' || orders !== this.#orders) return;

@@ -188,8 +188,8 @@ export class WebAudioBackend implements Backend {
     track.conversion = conversion;
     const start = startOf(ready);
     const bytes = (track.bytes = kbps
-      ? new SongBytes(song.id, { stream: { kbps, fromMs: start * 1000 } })
-      : new SongBytes(idsToTry(song)[0], { same: known?.cut && known.bytes, isConverted }));
+      ? new SongBytes(song.id, { stream: { kbps, fromMs: start * 1000 }, of: song })
+      : new SongBytes(idsToTry(song)[0], { same: known?.cut && known.bytes, isConverted, of: song }));
     track.cut = undefined;
     try {
       // A stream is of no use for a later seek, so its cut isn't kept.

@@ -60,6 +60,8 @@ export interface Engine {
   quality: Quality;
   /** The format that is heard, unless it is the song's own. */
   readonly conversion: Conversion | undefined;
+  /** The bitrate that a slow connection limits songs to. */
+  readonly linkKbpsMax: number | undefined;
   /** True if other devices make the sound. The song goes on at the same second when this changes. */
   isSilent: boolean;
   /** Tells the second of the current song that other devices play now. The sound keeps step with them. */
@@ -76,7 +78,7 @@ export interface Engine {
 }
 
 /** A playback backend. The engine chooses one for each song. */
-export interface Backend extends Omit<Engine, 'isSilent' | 'on' | 'wanted' | 'quality' | 'conversion'> {
+export interface Backend extends Omit<Engine, 'isSilent' | 'on' | 'wanted' | 'quality' | 'conversion' | 'linkKbpsMax'> {
   readonly conversion?: Conversion | undefined;
   /** Continues the song at a lower bitrate, if one is called for now. */
   lower?(): void;

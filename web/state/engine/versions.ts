@@ -11,7 +11,7 @@ const TYPES: Readonly<Partial<Record<string, string>>> = {
   'ec-3': 'audio/mp4; codecs="ec-3"',
 };
 
-export function isUnsupported({ codec }: Playable): boolean {
+export function isUnsupported({ codec }: Pick<Playable, 'codec'>): boolean {
   const type = TYPES[codec];
   return type === undefined ? NEVER_PLAYED.includes(codec) : new Audio().canPlayType(type) === '';
 }

@@ -9,6 +9,7 @@ import { showToast, showError } from '../../components/toast.tsx';
 import { marks as words } from '../../locales/texts.ts';
 import { isExplicitOff } from '../player/explicit.ts';
 import { likedIdsFromPages } from './compat/liked-ids.ts';
+import { offline } from '../../api/offline.ts';
 
 const loved = signal<ReadonlySet<string>>(new Set());
 const hidden = signal<ReadonlySet<string>>(new Set());
@@ -86,7 +87,8 @@ export async function setLiked(kind: Likable, ids: readonly string[], isWanted: 
   loved.value = now;
   try {
     for (const some of inGroups(ids))
-      await api('POST /api/stars', { body: { profile: profile.value, [kind]: some, starred: isWanted } });
+      if (!(await offline.report?.({ kind, ids: some, starred: isWanted, at: Date.now() })))
+        await api('POST /api/stars', { body: { profile: profile.value, [kind]: some, starred: isWanted } });
   } catch (error) {
     loved.value = before;
     showError(error);

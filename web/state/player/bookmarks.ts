@@ -14,6 +14,10 @@ const bookmarks = signal<ReadonlyMap<string, BookmarkJson>>(new Map());
  *  bookmarks. */
 export const resumeSeconds = (song: SongJson): number => (bookmarks.value.get(song.id)?.resumeMs ?? 0) / 1000;
 
+/** Known once the chapter has a bookmark. */
+export const isAudiobook = (song: SongJson | undefined): boolean =>
+  bookmarks.value.get(song?.id ?? '')?.audiobook === true;
+
 /** The chapter and position at which an audiobook resumes. Undefined for music, and for a book not yet begun. */
 export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
   const ids = songs.map(({ id }) => id);

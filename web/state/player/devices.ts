@@ -13,6 +13,7 @@ import { isAtParty } from './party.ts';
 import { onlineDevices, playsHere, isMine, shown, activeDevices } from './shared-queue.ts';
 import { number } from '../../locales/format.ts';
 import { devices as words } from '../../locales/texts.ts';
+import { hasFixedVolume } from '../../api/platform.ts';
 
 /** Devices that are on. */
 export const devices = signal<readonly DeviceJson[]>([]);
@@ -47,6 +48,7 @@ export const refreshDevices = oneAtATime(async () => {
   // A slider that is being dragged must not jump back to the level that the device had a moment ago.
   devices.value = (await api('GET /api/devices')).map((one) => ({ ...one, ...untold.get(one.id) }));
   onlineDevices.value = devices.value.map(({ id }) => id);
+  if (hasFixedVolume() && deviceWith(here) && !deviceWith(here)?.hasFixedVolume) change(here, { hasFixedVolume: true });
 });
 
 /** Time after which all machines know a device that has just come. */
@@ -62,7 +64,7 @@ effect(() => {
   return () => clearTimeout(timer);
 });
 
-type Wish = Pick<BodyOf<'POST /api/devices/:id'>, 'lateMs' | 'volume'>;
+type Wish = Pick<BodyOf<'POST /api/devices/:id'>, 'lateMs' | 'volume' | 'hasFixedVolume'>;
 
 /** Changes that haven't been sent yet. A moving slider sends its next value once the previous one has arrived. */
 const untold = new Map<string, Wish>();
@@ -101,9 +103,10 @@ export function setLatency(device: string, late: number): void {
 
 /** @returns 0 to 1, or undefined if the device is offline or has no volume control */
 export function volumeOf(id: string): number | undefined {
-  if (id === here) return volume.value;
+  if (id === here) return hasFixedVolume() ? undefined : volume.value;
   const device = deviceWith(id);
-  if (device === undefined || (device.isNetworkSpeaker && device.volume === null)) return undefined;
+  if (device === undefined || device.hasFixedVolume || (device.isNetworkSpeaker && device.volume === null))
+    return undefined;
   return (device.volume ?? 100) / 100;
 }
 

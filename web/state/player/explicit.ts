@@ -6,6 +6,7 @@ import { api, isNotFound } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { showError, showToast } from '../../components/toast.tsx';
 import { marks as words } from '../../locales/texts.ts';
+import { NoResponseError } from '../../api/machines.ts';
 
 /** Arrives with the hidden songs. Undefined until the peer has answered for this profile. */
 export const isExplicitOff = signal<boolean | undefined>(undefined);
@@ -20,8 +21,8 @@ export function withAllowed(
   if (!(isExplicitOff.peek() ?? songs.some(({ explicit }) => explicit === 'explicit'))) return use(songs, at);
   const check = (ids: string[]) =>
     api('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }).catch((error: Error) => {
-      // After a failover, the page may be talking to an older computer.
-      if (isNotFound(error))
+      // After a failover, the page may be talking to an older computer. Downloads play without any.
+      if (isNotFound(error) || (error instanceof NoResponseError && isExplicitOff.peek()))
         return songs.flatMap(({ id, explicit }) =>
           isExplicitOff.peek() && explicit === 'explicit' ? { id, clean: null } : [],
         );

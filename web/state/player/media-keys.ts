@@ -6,8 +6,10 @@ import { AudioFocus } from '../engine/audio-focus.ts';
 import { current, isPlaying, jumps, position } from './now.ts';
 import { next, previous, seek, seekBy, toggle } from './player.ts';
 import { playsHere } from './shared-queue.ts';
+import { isAndroid } from '../../api/platform.ts';
+import { setMediaActions } from '../engine/media-actions.ts';
+import { isAudiobook } from './bookmarks.ts';
 
-const STEP_SECONDS = 10;
 /** The size of artwork in Android's media notification. */
 const ARTWORK_PIXELS = 512;
 
@@ -30,24 +32,17 @@ function holdAudioFocus(): void {
 export function followMediaKeys(): void {
   const { mediaSession } = navigator;
   if (mediaSession === undefined) return;
-  if (navigator.userAgent.includes('Android')) holdAudioFocus();
-  const actions: readonly [MediaSessionAction, MediaSessionActionHandler][] = [
-    // Headphones that are switched off say "pause" to silence too.
-    ['play', () => isPlaying.value || toggle()],
-    ['pause', () => isPlaying.value && toggle()],
-    ['nexttrack', next],
-    ['previoustrack', previous],
-    ['seekbackward', ({ seekOffset = STEP_SECONDS }) => seekBy(-seekOffset)],
-    ['seekforward', ({ seekOffset = STEP_SECONDS }) => seekBy(seekOffset)],
-    ['seekto', ({ seekTime = 0 }) => seek(seekTime)],
-  ];
-  for (const [action, act] of actions) {
-    try {
-      mediaSession.setActionHandler(action, act);
-    } catch {
-      // The browser does not know the action.
-    }
-  }
+  if (isAndroid()) holdAudioFocus();
+  // Headphones that are switched off say "pause" to silence too.
+  const controls = {
+    play: () => isPlaying.value || toggle(),
+    pause: () => isPlaying.value && toggle(),
+    next,
+    previous,
+    seek,
+    seekBy,
+  };
+  effect(() => setMediaActions(controls, isAudiobook(current.value)));
   effect(() => {
     const song = current.value;
     if (song === undefined) return void (mediaSession.metadata = null);

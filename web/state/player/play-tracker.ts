@@ -4,6 +4,7 @@ import { HeardSong } from '../../../lib/music/play-rule.ts';
 import { ListeningTime } from '../../../lib/music/listened.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
+import { offline } from '../../api/offline.ts';
 
 /** Tracks how much of each song was played. */
 export class PlayTracker {
@@ -41,13 +42,10 @@ export class PlayTracker {
 
   #record(kind: 'plays' | 'skips', listenedMs: number): void {
     if (this.#song === undefined) return;
-    api(`POST /api/${kind}`, {
-      body: {
-        profile: profile.peek(),
-        song: this.#song.id,
-        listenedMs: Math.round(listenedMs),
-        at: Math.round(Date.now() - listenedMs),
-      },
-    }).catch(console.warn);
+    const heard = { song: this.#song.id, listenedMs: Math.round(listenedMs), at: Math.round(Date.now() - listenedMs) };
+    const body = { ...heard, profile: profile.peek() };
+    const send = async (): Promise<unknown> =>
+      (await offline.report?.({ kind, ...heard })) || api(`POST /api/${kind}`, { body });
+    send().catch(console.warn);
   }
 }

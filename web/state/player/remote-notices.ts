@@ -8,6 +8,7 @@ import { isPlaying } from './now.ts';
 import { playsHere, isMine, isSame, isSameName, queues, shown, activeDevices } from './shared-queue.ts';
 import { namesOf } from './devices.ts';
 import { devices as words } from '../../locales/texts.ts';
+import { refusals } from '../engine/element.ts';
 
 /** A party has a queue of its own, but it carries on the music of the person who started it. */
 async function reportTakeover(other: QueueJson, devices: string): Promise<void> {
@@ -35,3 +36,5 @@ effect(() => {
   const isBlocked = navigator.userActivation?.hasBeenActive === false;
   if (isPlaying.value && playsHere.value && isBlocked) showToast(words.pressPlay(shown.peek().person));
 });
+
+refusals.subscribe((count) => count > 0 && showToast(words.pressPlay(shown.peek().person)));

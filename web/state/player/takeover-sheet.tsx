@@ -6,7 +6,7 @@ import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { namesOf } from './devices.ts';
-import { takeover as words } from '../../locales/texts.ts';
+import { takeover as words } from '../../locales/later-texts.ts';
 import { addToParty, party } from './party.ts';
 import { isSame } from './shared-queue.ts';
 

@@ -29,8 +29,9 @@ const HOME: Place = ['/', 'home', common.home];
 const SEARCH: Place = ['/search', 'search', common.search];
 const PLAYLISTS: Place = ['/playlists', 'list', common.playlistsPage];
 const LIKED: Place = ['/liked', 'heart', common.likedPage];
+const DOWNLOADS: Place = ['/downloads', 'download', common.downloadsPage];
 const HISTORY: Place = ['/history', 'clock', common.historyPage];
-const LIBRARY_PATHS = [...LIBRARY, PLAYLISTS, LIKED].map(([path]) => path);
+const LIBRARY_PATHS = [...LIBRARY, PLAYLISTS, LIKED, DOWNLOADS].map(([path]) => path);
 const TAB_PATHS = new Set(['/', '/search', '/house', ...LIBRARY_PATHS]);
 const LAST_LIBRARY_PAGE = 'library-page';
 
@@ -47,6 +48,7 @@ const places = (): readonly Place[] => [
   PLAYLISTS,
   ...liked(),
   HISTORY,
+  DOWNLOADS,
   ...(party.value.queue === null ? [] : [['/party', 'spark', partyWords.title] as const]),
 ];
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
@@ -142,7 +144,7 @@ export function LibraryTabs() {
   const { path } = useLocation();
   return (
     <nav class="shelves slim" aria-label={words.library}>
-      {[PLAYLISTS, ...liked(), ...LIBRARY].map(([place, , name]) => (
+      {[PLAYLISTS, ...liked(), ...LIBRARY, DOWNLOADS].map(([place, , name]) => (
         <a key={place} class="chip" href={place} {...mark(isAt(path, place))}>
           {name}
         </a>

@@ -1,0 +1,120 @@
+// Downloads on localhost, where there is a service worker. test/audio/phone-offline.ts covers plain HTTP.
+import type { Page } from 'playwright-core';
+import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { machineWith, WINDOW } from './house.ts';
+import { makePrivate } from './login.ts';
+import { heardTo, PHONE, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).first().click();
+const sees = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
+
+async function download(page: Page): Promise<void> {
+  await press(page, 'Download to this device');
+  await page.locator('.actions a[href="/downloads"]').click();
+}
+
+appTest(
+  'a download follows its list, reports a full phone, resumes, and plays after a reload offline',
+  async (t, watch) => {
+    const peer = await machineWith(t, [WINDOW]);
+    const songs = (await songsOf(peer)).toSorted((a, b) => a.track - b.track).map(({ id }) => id);
+    const page = await watch.open(PHONE);
+    const like = (data: object) =>
+      page.request.post(`${peer.httpUrl}/api/stars`, { data: { profile: 'Anna', starred: true, ...data } });
+    await like({ songs: songs.slice(1) });
+    const browser = await page.context().newCDPSession(page);
+    await browser.send('Storage.overrideQuotaForOrigin', { origin: peer.httpUrl, quotaSize: 300_000 });
+    await visit(page, `${peer.httpUrl}/liked`, 'Anna');
+    await download(page);
+    await page.locator('.downloads').getByText('can’t store more music').waitFor();
+    await sees(page, '0 of 2 downloaded');
+    await browser.send('Storage.overrideQuotaForOrigin', { origin: peer.httpUrl });
+    await page.reload();
+    await sees(page, 'Downloaded · 2 songs');
+    const used = await page.getByText('on this device, including').innerText();
+    await like({ songs });
+    await sees(page, 'Downloaded · 3 songs');
+    await like({ songs: songs.slice(2), starred: false });
+    await sees(page, used);
+    await sees(page, 'Downloaded · 2 songs');
+
+    await page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+    watch.expect(UNREACHABLE);
+    await peer.stop();
+    await page.reload();
+    await press(page, /Liked Songs/);
+    await press(page, /Kettle/);
+    await press(page, 'Lyrics');
+    await sees(page, 'The kettle sings');
+    await page.locator('footer img').waitFor();
+    t.equal(await page.evaluate('navigator.mediaSession.metadata.title'), 'Kettle');
+    t.equal(await page.getByRole('button', { name: 'Like', pressed: true }).count(), 1);
+  },
+);
+
+appTest(
+  'downloads outlast going private and an expired login, are hidden from others, and end with a logout',
+  async (t, watch) => {
+    const peer = await machineWith(t, [WINDOW]);
+    const page = await watch.open(PHONE);
+    watch.expect(REFUSED);
+    await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]!.albumId}`, 'Nora');
+    await download(page);
+    await sees(page, 'Downloaded · 3 songs');
+    await page.goto('about:blank');
+    await makePrivate(peer);
+    const returnsAs = async (name: string, text: string) => {
+      await page.context().clearCookies();
+      await page.goto(`${peer.httpUrl}/downloads`);
+      await page.locator('[type=password]').waitFor();
+      await page.request.post(`${peer.httpUrl}/api/login`, { data: { name, password: PASSWORD } });
+      await page.reload();
+      await sees(page, text);
+    };
+    const opensOffline = () => page.evaluate("'offline-player' in localStorage");
+    await returnsAs('Gast', 'No downloads yet');
+    t.equal(await opensOffline(), false);
+    await returnsAs('Nora', 'Downloaded · 3 songs');
+    t.equal(...(await eventually(opensOffline, true)));
+    await page.getByRole('link', { name: 'Settings', exact: true }).click();
+    await Promise.all([page.waitForEvent('load'), press(page, 'Log out')]);
+    t.equal(await opensOffline(), false);
+    await returnsAs('Nora', 'No downloads yet');
+  },
+);
+
+appTest('an iPhone has track buttons and no volume, resumes after a call, and plays on offline', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open({ ...PHONE, userAgent: 'iPhone' });
+  await page.addInitScript(`
+    window.actions = {};
+    navigator.mediaSession.setActionHandler = (name, act) => (actions[name] = act);
+    const { play, pause } = HTMLMediaElement.prototype;
+    Audio.prototype.play = function () { return play.call((window.audio = this)); };
+    window.ring = () => { audio.pause = audio.onemptied = () => (window.isTouched = true); pause.call(audio); };`);
+  const get = async (path: string) => (await page.request.get(`${peer.httpUrl}/api/${path}`)).json();
+  await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]!.albumId}`, 'Anna');
+  await download(page);
+  await sees(page, 'Downloaded · 3 songs');
+  await press(page, 'Play');
+  await heardTo(page, 1);
+  t.strictSame(await page.evaluate('[!!actions.nexttrack, !!actions.seekforward]'), [true, false]);
+  t.equal(...(await eventually(async () => (await get('devices'))[0]?.hasFixedVolume, true)));
+  await Promise.all([
+    page.waitForResponse(
+      async (response) => response.url().endsWith('/api/queues') && !(await response.json())[0].playing,
+    ),
+    page.evaluate('ring()'),
+  ]);
+  t.notOk(await page.evaluate('window.isTouched'));
+  await page.evaluate('delete audio.pause, audio.play()');
+  t.equal(...(await eventually(async () => (await get('queues'))[0].playing, true)));
+  watch.expect(UNREACHABLE);
+  await peer.stop();
+  await page.evaluate('audio.currentTime = audio.duration - 0.2');
+  await shows(page, 'Blue Plates');
+  await heardTo(page, 1);
+});

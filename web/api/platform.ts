@@ -1,0 +1,11 @@
+// Platforms whose playback differs in ways that a page can't test for.
+
+/** Tablets claim to be a Mac or a Linux PC, but have a touch screen. */
+const runs = (name: RegExp, disguise: string): boolean =>
+  name.test(navigator.userAgent) || (navigator.userAgent.includes(disguise) && navigator.maxTouchPoints > 1);
+
+export const isIos = (): boolean => runs(/iPhone|iPad|iPod/, 'Macintosh');
+export const isAndroid = (): boolean => runs(/Android/, 'Linux');
+export const isWebKit = (): boolean => navigator.vendor.startsWith('Apple');
+/** An iPhone ignores the volume of an `<audio>` element. */
+export const hasFixedVolume = (): boolean => /iPhone|iPod/.test(navigator.userAgent);

@@ -1,0 +1,41 @@
+// Downloads and the offline player.
+import { number } from './intl.ts';
+
+export const downloads = {
+  download: 'Download to this device',
+  done: 'Downloaded',
+  progress: (done: number, total: number) => `${number(done)} of ${number(total)} downloaded`,
+  failed: (count: number) => `${number(count)} unavailable right now`,
+  retry: 'Try again',
+  remove: (name: string) => `Remove download of ${name}`,
+  removed: 'Download removed',
+  used: (size: string) => `${size} on this device, including songs stored for the queue`,
+  checking: 'Checking downloads… They don’t work if your browser blocks storage.',
+  full: 'This device can’t store more music. Free up space, remove a download or choose a lower quality.',
+  noLauncher: 'The app may not open offline. Reload this page at home to fix that.',
+  none: 'No downloads yet',
+  noneMore: 'Download an album, a playlist or Liked Songs to listen away from home.',
+  quality: 'Quality of new downloads',
+  caveat: (host: string) =>
+    `Keep this app open while it downloads. Away from home, open ${host}. Browsers may delete downloads, so check here before a trip.`,
+};
+
+/** These are stored as JSON, so they can't be functions. */
+export const offlinePlayer = {
+  title: 'Downloads',
+  offline: 'You’re offline. Plays and likes are sent when you open your library again.',
+  online: 'You’re back online. Open your library',
+  gone: 'Your browser has deleted the downloads.',
+  missing: 'Not on this device',
+  unsaved: 'This device is full, so plays and likes aren’t being saved.',
+  back: 'Back',
+  play: 'Play',
+  pause: 'Pause',
+  shuffle: 'Shuffle',
+  next: 'Next',
+  previous: 'Previous',
+  position: 'Position',
+  like: 'Like',
+  lyrics: 'Lyrics',
+  more: 'Show more',
+};

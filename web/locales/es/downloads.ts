@@ -1,0 +1,40 @@
+import type * as english from '../en/downloads.ts';
+import { number } from './intl.ts';
+
+export const downloads: typeof english.downloads = {
+  download: 'Descargar en este dispositivo',
+  done: 'Descargado',
+  progress: (done, total) => `${number(done)} de ${number(total)} descargadas`,
+  failed: (count) => `No disponibles ahora: ${number(count)}`,
+  retry: 'Reintentar',
+  remove: (name) => `Eliminar la descarga de ${name}`,
+  removed: 'Descarga eliminada',
+  used: (size) => `${size} en este dispositivo, incluidas las canciones guardadas para la cola`,
+  checking: 'Comprobando las descargas… No funcionan si tu navegador bloquea el almacenamiento.',
+  full: 'Este dispositivo no puede guardar más música. Libera espacio, elimina una descarga o elige una calidad menor.',
+  noLauncher: 'Puede que la aplicación no se abra sin conexión. Recarga esta página en casa para solucionarlo.',
+  none: 'Todavía no hay descargas',
+  noneMore: 'Descarga un álbum, una lista o tus canciones favoritas para escucharlos fuera de casa.',
+  quality: 'Calidad de las nuevas descargas',
+  caveat: (host) =>
+    `Deja la aplicación abierta mientras descarga. Fuera de casa, abre ${host}. Los navegadores pueden borrar las descargas, así que compruébalas antes de un viaje.`,
+};
+
+export const offlinePlayer: typeof english.offlinePlayer = {
+  title: 'Descargas',
+  offline: 'No tienes conexión. Las reproducciones y los me gusta se enviarán cuando vuelvas a abrir tu biblioteca.',
+  online: 'Vuelves a tener conexión. Abrir tu biblioteca',
+  gone: 'Tu navegador ha borrado las descargas.',
+  missing: 'No está en este dispositivo',
+  unsaved: 'Este dispositivo está lleno y no guarda las reproducciones ni los me gusta.',
+  back: 'Atrás',
+  play: 'Reproducir',
+  pause: 'Pausar',
+  shuffle: 'Aleatorio',
+  next: 'Siguiente',
+  previous: 'Anterior',
+  position: 'Posición',
+  like: 'Me gusta',
+  lyrics: 'Letra',
+  more: 'Mostrar más',
+};

@@ -1,0 +1,61 @@
+// The page that a browser keeps in place of the app. It opens the app on a computer that answers, or else the downloads.
+// It contains nothing of the app, so it can't keep anyone on an old version.
+import { storedJson } from '../api/stored.ts';
+import { type Launch, LAUNCH_KEY, ONLINE, type OpenPlayer, PLAYER_KEY, type StoredPlayer } from '../storage/launch.ts';
+
+const PATIENCE_MS = 500;
+const TIMEOUT_MS = 3_000;
+
+const launch = storedJson<Launch>(LAUNCH_KEY);
+
+/** Other addresses get no login. A login page of a hotel's Wi-Fi or a proxy's error is no answer. */
+async function tagsAt(url: string): Promise<readonly string[] | undefined> {
+  const response = await fetch(`${url}/api/session`, {
+    cache: 'no-store',
+    credentials: url ? 'omit' : 'same-origin',
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  const session = (await response.json()) as { open?: boolean; networkTags?: string[] };
+  if (session.open === undefined) throw new Error('not a spotify-peer');
+  return session.networkTags;
+}
+
+async function otherComputer(url: string): Promise<string> {
+  // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
+  if ((await tagsAt(url))?.some((tag) => launch?.networkTags.includes(tag)) === false)
+    throw new Error('another network');
+  return `${url}/?${ONLINE}#${new URLSearchParams(launch?.listener ? { listener: launch.listener } : {})}`;
+}
+
+const appHere = `${location.origin}${location.pathname}?${ONLINE}${location.hash}`;
+
+const findApp = (): Promise<string | undefined> =>
+  tagsAt('')
+    .then(
+      () => appHere,
+      () => Promise.any((launch?.computers ?? []).filter((url) => url !== location.origin).map(otherComputer)),
+    )
+    .catch(() => undefined);
+
+async function openOffline(): Promise<ReturnType<OpenPlayer>> {
+  try {
+    const player = storedJson<StoredPlayer>(PLAYER_KEY) as StoredPlayer;
+    const url = URL.createObjectURL(new Blob([player.script], { type: 'text/javascript' }));
+    return ((await import(/* @vite-ignore */ url)) as { default: OpenPlayer }).default(player);
+  } catch {
+    const link = Object.assign(document.createElement('a'), { href: appHere, textContent: location.host });
+    document.body.replaceChildren(launch?.unreachable ?? 'Can’t reach any of your computers.', ' ', link);
+    return (url) => url && location.replace(url);
+  }
+}
+
+const sleep = (ms: number): Promise<undefined> => new Promise((resolve) => setTimeout(resolve, ms));
+
+async function start(): Promise<void> {
+  let finding = findApp();
+  const url = await Promise.race([finding, sleep(PATIENCE_MS)]);
+  if (url) return location.replace(url);
+  for (const offer = await openOffline(); ; finding = sleep(TIMEOUT_MS).then(findApp)) offer(await finding);
+}
+
+void start();

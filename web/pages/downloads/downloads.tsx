@@ -1,0 +1,107 @@
+// The downloads on this device: their progress, their quality and the space that they use.
+import type { VNode } from 'preact';
+import { shuffle } from '../../../lib/music/queue-edits.ts';
+import { isConnected } from '../../api/live.ts';
+import { Button, IconButton } from '../../components/controls.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { showError, showToast } from '../../components/toast.tsx';
+import { size } from '../../locales/format.ts';
+import { downloads as words, settings } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { DOWNLOAD_QUALITIES, type Downloader, downloadQuality } from '../../state/downloads/downloader.ts';
+import { downloader, progressOf } from '../../state/downloads/downloads.ts';
+import { hasLaunchFailed } from '../../state/downloads/launch.ts';
+import { playSongs } from '../../state/player/player.ts';
+import type { Download } from '../../storage/downloads.ts';
+import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
+import { PlayButtons } from '../../widgets/library/play-button.tsx';
+import './downloads.css';
+
+function Row({ list, active }: { readonly list: Download; readonly active: Downloader }): VNode {
+  const { done, failed, total } = progressOf(list);
+  const source = { href: list.href, name: list.name };
+  const play = (isShuffled: boolean): void => {
+    const songs = list.songs.filter(({ id }) => active.audio.has(id));
+    // Usually a computer shuffles, but none may be in reach.
+    playSongs(isShuffled ? shuffle(songs) : songs, { source, isShuffled: false });
+  };
+  const remove = async (): Promise<void> => {
+    await active.remove(list.href);
+    showToast(words.removed, isConnected.peek() ? () => active.add(source) : undefined);
+  };
+  return (
+    <li>
+      <h2 class="cut">
+        <a class="name-link" href={list.href}>
+          {list.name}
+        </a>
+      </h2>
+      <p class="soft">
+        {done === total ? `${words.done} · ${common.songs(total)}` : words.progress(done, total)}
+        {failed > 0 && ` · ${words.failed(failed)}`}
+      </p>
+      {done < total && <progress aria-label={list.name} value={done} max={total} />}
+      <div class="line wrap">
+        <PlayButtons source={source} disabled={done === 0} play={play} />
+        {done < total && (failed > 0 || active.isFull.value) && (
+          <Button onClick={() => active.retry()}>{words.retry}</Button>
+        )}
+        <IconButton
+          icon="close"
+          class="push"
+          label={words.remove(list.name)}
+          onClick={() => void remove().catch(showError)}
+        />
+      </div>
+    </li>
+  );
+}
+
+function Content(): VNode {
+  const active = downloader.value;
+  const lists = active?.lists.value;
+  if (!lists) return <p class="soft">{words.checking}</p>;
+  void active.version.value;
+  return (
+    <>
+      {active.isFull.value && (
+        <p role="alert">
+          <strong>{words.full}</strong>
+        </p>
+      )}
+      {hasLaunchFailed.value && <p role="alert">{words.noLauncher}</p>}
+      <p class="soft">{words.used(size([...active.audio.values()].reduce((sum, { blob }) => sum + blob.size, 0)))}</p>
+      {lists.length === 0 && <EmptyState title={words.none} text={words.noneMore} />}
+      <ul>
+        {lists.map((list) => (
+          <Row key={list.href} list={list} active={active} />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+export const Downloads = (): VNode => (
+  <>
+    <LibraryTabs />
+    <section class="downloads">
+      <h1>{common.downloadsPage}</h1>
+      <Content />
+      <h2 id="download-quality">{words.quality}</h2>
+      <fieldset class="line wrap" aria-labelledby="download-quality">
+        {DOWNLOAD_QUALITIES.map((value) => (
+          <label key={value} class="chip">
+            <input
+              type="radio"
+              name="quality"
+              checked={downloadQuality.value === value}
+              onChange={() => (downloadQuality.value = value)}
+            />
+            {settings[value]}
+          </label>
+        ))}
+      </fieldset>
+      <p class="soft">{words.caveat(location.host)}</p>
+    </section>
+  </>
+);

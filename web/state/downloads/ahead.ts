@@ -1,0 +1,35 @@
+// The part of the queue that a phone stores, so that its music goes on outside the house.
+import { isAndroid } from '../../api/platform.ts';
+import { deviceType } from '../../api/this-device.ts';
+import { BITRATES } from '../engine/quality.ts';
+import { engine, quality, queue, repeat, state } from '../player/now.ts';
+import { playsHere } from '../player/shared-queue.ts';
+import type { Wanted } from './fetch-song.ts';
+
+const AHEAD_MS = 30 * 60_000;
+/** A whole audiobook in one file is too much to store unasked. */
+const SONG_BYTES_MAX = 300e6;
+const BUFFER_SECONDS_MIN = 10;
+
+export const isPortable = deviceType !== 'computer' || isAndroid();
+
+export function songsAhead(): Wanted[] {
+  if (!isPortable || !playsHere.value) return [];
+  const [{ entries, index }, chosen] = [queue.value, quality.value];
+  const kbpsMax = chosen === 'automatic' ? engine.linkKbpsMax : chosen === 'original' ? undefined : BITRATES[chosen];
+  const wanted: Wanted[] = [];
+  let leftMs = AHEAD_MS + (entries[index]?.song.durationMs ?? 0);
+  for (const { song } of [...entries.slice(index), ...(repeat.value === 'all' ? entries.slice(0, index) : [])]) {
+    if (leftMs <= 0) break;
+    leftMs -= song.durationMs;
+    if ((song.bitrate * song.durationMs) / 8_000 <= SONG_BYTES_MAX) wanted.push({ song, kbpsMax, isAhead: true });
+  }
+  return wanted;
+}
+
+/** Whether the song that is playing needs the connection for itself. */
+export const isStreamHungry = (): boolean =>
+  playsHere.peek() &&
+  state.peek() !== 'idle' &&
+  state.peek() !== 'paused' &&
+  engine.buffered < Math.min(engine.position + BUFFER_SECONDS_MIN, engine.duration - 1);

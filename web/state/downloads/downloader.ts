@@ -1,0 +1,199 @@
+// Makes the browser's storage match what one person wants in it: fetches what is missing, and deletes the rest.
+import { signal } from '@preact/signals';
+import { isConnected } from '../../api/live.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { store as remember, stored } from '../../api/stored.ts';
+import { isPlayerTab } from '../../api/this-device.ts';
+import type { Download, StoredAudio } from '../../storage/downloads.ts';
+import { BITRATES } from '../engine/quality.ts';
+import { isLiked, recordingOf } from '../library/marks.ts';
+import { current, isPlaying } from '../player/now.ts';
+import { isStreamHungry, songsAhead } from './ahead.ts';
+import { storeSong, type Wanted } from './fetch-song.ts';
+import { currentList } from './lists.ts';
+import { isAtHome, type Owner } from './owner.ts';
+
+/** One song arrives while another is being written. */
+const TRANSFERS = 2;
+const RETRY_MS = 60_000;
+const TICK_MS = 1_000;
+
+export const DOWNLOAD_QUALITIES = ['original', 'high', 'normal', 'low'] as const;
+export const downloadQuality = signal(DOWNLOAD_QUALITIES.find((each) => each === stored('download-quality')) ?? 'high');
+downloadQuality.subscribe((chosen) => remember('download-quality', chosen));
+
+/** A full disk has several names, depending on the browser and on where the write failed. */
+const isStorageError = (error: unknown): boolean =>
+  error instanceof DOMException && !['AbortError', 'TimeoutError', 'NetworkError'].includes(error.name);
+
+export class Downloader {
+  /** Undefined until the stored songs have been checked. */
+  readonly lists = signal<readonly Download[] | undefined>(undefined);
+  /** Only songs that were read back. */
+  readonly audio = new Map<string, StoredAudio>();
+  /** When each song last failed. */
+  readonly failed = new Map<string, number>();
+  /** Increases when one of those two maps changes. */
+  readonly version = signal(0);
+  readonly isFull = signal(false);
+  readonly owner: Owner;
+  readonly #transfers = new Map<string, AbortController>();
+  readonly #tabs: BroadcastChannel;
+  readonly #timer = setInterval(() => this.#advance(), TICK_MS);
+  #isStale = true;
+  #isConfirmed = false;
+  #isClosed = false;
+
+  constructor(owner: Owner) {
+    this.owner = owner;
+    this.#tabs = new BroadcastChannel(`downloads/${owner.store.name}`);
+    this.#tabs.onmessage = this.#reload;
+    this.#reload();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearInterval(this.#timer);
+    this.#tabs.onmessage = null;
+    for (const transfer of this.#transfers.values()) transfer.abort();
+  }
+
+  /** A song that was stored for the queue at a lower bitrate doesn't count. */
+  has(id: string): boolean {
+    const audio = this.audio.get(id);
+    return audio !== undefined && !(audio.isAhead && audio.kbps);
+  }
+
+  async add({ href, name }: Omit<Download, 'songs'>): Promise<void> {
+    const list = await currentList({ href, name, songs: [] });
+    await this.owner.store.set('list', href, list);
+    await this.#listsChanged();
+    this.retry();
+  }
+
+  async remove(href: string): Promise<void> {
+    await this.owner.store.delete('list', [href]);
+    await this.#listsChanged();
+    if (isPlayerTab.peek()) await this.#deleteUnwanted();
+    this.retry();
+  }
+
+  retry(): void {
+    this.failed.clear();
+    this.isFull.value = false;
+    this.version.value += 1;
+    this.#advance();
+  }
+
+  /** Call it when the songs of a list may have changed. */
+  invalidate(): void {
+    this.#isStale = true;
+  }
+
+  reconnected(): void {
+    this.#isConfirmed = false;
+    this.failed.clear();
+  }
+
+  readonly #reload = oneAtATime(async () => {
+    const { store } = this.owner;
+    const ids = new Set(await store.ids('audio'));
+    for (const id of this.audio.keys()) if (!ids.has(id)) this.audio.delete(id);
+    for (const id of ids) {
+      const audio = !this.has(id) && (await store.audio(id));
+      if (audio) this.audio.set(id, audio);
+    }
+    this.lists.value = await store.lists();
+    this.version.value += 1;
+  });
+
+  async #listsChanged(): Promise<void> {
+    const lists = (this.lists.value = await this.owner.store.lists());
+    const liked = lists.flatMap(({ songs }) => songs.map(recordingOf).filter(isLiked));
+    if (!this.#isClosed) await this.owner.store.set('liked', '', liked).catch(console.warn);
+    this.#tabs.postMessage('');
+  }
+
+  /** A list that can't be fetched keeps its songs, even if it was deleted: they are only removed by hand. */
+  readonly #follow = oneAtATime(async () => {
+    const { store } = this.owner;
+    if (!this.#isStale) return;
+    this.#isStale = false;
+    for (const list of this.lists.peek() ?? []) {
+      const now = await currentList(list).catch(() => list);
+      if (JSON.stringify(now) === JSON.stringify(list)) continue;
+      if (!(await isAtHome(this.owner))) return;
+      if (await store.get('list', list.href)) await store.set('list', list.href, now);
+    }
+    await this.#listsChanged();
+  });
+
+  readonly #confirm = oneAtATime(async () => {
+    this.#isConfirmed ||= await isAtHome(this.owner);
+    if (this.#isConfirmed) this.#advance();
+  });
+
+  #wanted(): Map<string, Wanted> {
+    const chosen = downloadQuality.peek();
+    const kbpsMax = chosen === 'original' ? undefined : BITRATES[chosen];
+    const wanted = new Map(songsAhead().map((one) => [one.song.id, one]));
+    for (const { songs } of this.lists.peek() ?? [])
+      for (const song of songs) wanted.set(song.id, { song, kbpsMax, isAhead: false });
+    return wanted;
+  }
+
+  #advance(): void {
+    const lists = this.lists.peek();
+    if (this.#isClosed || !lists || !isPlayerTab.peek() || !isConnected.peek()) return;
+    const wanted = this.#wanted();
+    const isHungry = isStreamHungry() && !this.audio.has(current.peek()?.id ?? '');
+    for (const [id, transfer] of this.#transfers) if (isHungry || !wanted.has(id)) transfer.abort('unwanted');
+    const missing = [...wanted.values()].filter(({ song: { id }, isAhead }) =>
+      isAhead ? isPlaying.peek() && !this.audio.has(id) : !this.has(id),
+    );
+    if (this.#transfers.size === 0 && [...this.audio.keys()].some((id) => !wanted.has(id) && id !== current.peek()?.id))
+      this.#deleteUnwanted().catch(console.warn);
+    if (lists.length + missing.length === 0) return;
+    if (!this.#isConfirmed) return this.#confirm();
+    if (this.#isStale) this.#follow();
+    for (const one of isHungry || this.isFull.peek() ? [] : missing) {
+      if (this.#transfers.size >= (one.isAhead ? 1 : TRANSFERS)) break;
+      if (!this.#transfers.has(one.song.id) && Date.now() - (this.failed.get(one.song.id) ?? 0) > RETRY_MS)
+        void this.#transfer(one);
+    }
+  }
+
+  async #transfer(wanted: Wanted): Promise<void> {
+    const [{ id }, cancel] = [wanted.song, new AbortController()];
+    this.#transfers.set(id, cancel);
+    try {
+      this.audio.set(id, await storeSong(wanted, this.owner.store, cancel));
+      this.failed.delete(id);
+      this.#tabs.postMessage('');
+    } catch (error) {
+      if (isStorageError(error)) this.isFull.value = true;
+      else if (cancel.signal.reason !== 'unwanted') this.failed.set(id, Date.now());
+      cancel.abort();
+    }
+    this.#transfers.delete(id);
+    this.version.value += 1;
+    this.#advance();
+  }
+
+  async #deleteUnwanted(): Promise<void> {
+    const { store } = this.owner;
+    for (const kind of ['audio', 'lyrics', 'covers'] as const) {
+      const ids = await store.ids(kind);
+      const songs = [current.peek(), ...Array.from(this.#wanted().values(), ({ song }) => song)];
+      const kept = new Set(songs.flatMap((song) => [song?.id, song?.cover]));
+      if (kind === 'audio') for (const id of this.audio.keys()) if (!kept.has(id)) this.audio.delete(id);
+      await store.delete(
+        kind,
+        ids.filter((id) => !kept.has(id)),
+      );
+    }
+    this.isFull.value = false;
+    this.version.value += 1;
+    this.#tabs.postMessage('');
+  }
+}

@@ -1,0 +1,87 @@
+// The current listener's downloads, connected to the player and to changes in the library.
+import { computed, effect, signal, untracked } from '@preact/signals';
+import { changes, reconnections } from '../../api/live.ts';
+import { offline } from '../../api/offline.ts';
+import { showToast } from '../../components/toast.tsx';
+import { downloads as words } from '../../locales/later-texts.ts';
+import type { Download } from '../../storage/downloads.ts';
+import { isPortable } from './ahead.ts';
+import { Downloader } from './downloader.ts';
+import { hasLaunchFailed, installLauncher, installPlayer, rememberComputers, uninstallPlayer } from './launch.ts';
+import { owner } from './owner.ts';
+import './reports.ts';
+
+export const downloader = signal<Downloader | undefined>(undefined);
+
+owner.subscribe((who) => {
+  downloader.peek()?.close();
+  downloader.value = who && new Downloader(who);
+  offline.audio = downloader.peek()?.audio ?? new Map();
+});
+
+export function progressOf({ songs }: Download): {
+  readonly done: number;
+  readonly failed: number;
+  readonly total: number;
+} {
+  const active = downloader.value;
+  void active?.version.value;
+  return {
+    done: songs.filter(({ id }) => active?.has(id)).length,
+    failed: songs.filter(({ id }) => active?.failed.has(id)).length,
+    total: songs.length,
+  };
+}
+
+effect(() => {
+  for (const topic of ['catalog', 'playlists', 'smartSongs', 'ownStars', 'ownHidden', 'privacy'] as const)
+    void changes[topic].value;
+  downloader.peek()?.invalidate();
+});
+reconnections.subscribe(() => downloader.peek()?.reconnected());
+
+const hasDownloads = computed(() => downloader.value?.lists.value && downloader.value.lists.value.length > 0);
+
+effect(() => {
+  if (downloader.value?.isFull.value && hasDownloads.peek()) untracked(() => showToast(words.full));
+});
+
+effect(() => owner.value && rememberComputers());
+
+effect(() => {
+  void reconnections.value;
+  const who = downloader.value?.owner;
+  if (!who || hasDownloads.value === undefined) return;
+  if (hasDownloads.value) {
+    void navigator.storage?.persist?.();
+    Promise.all([installLauncher(), installPlayer(who)]).then(
+      () => (hasLaunchFailed.value = false),
+      () => (hasLaunchFailed.value = true),
+    );
+    return;
+  }
+  uninstallPlayer();
+  if (isPortable && !isSecureContext) installLauncher().catch(console.warn);
+});
+
+offline.respond = async (path) => {
+  const [, cover, song] = /^\/api\/(?:covers\/([^/?]+)|songs\/(\w+)\/lyrics)/.exec(path) ?? [];
+  const id = cover ?? song;
+  const blob =
+    id &&
+    (await owner
+      .peek()
+      ?.store.get(cover ? 'covers' : 'lyrics', id)
+      .catch(() => undefined));
+  return blob ? new Response(blob) : undefined;
+};
+
+offline.forgetAfter = async (logout) => {
+  // The owner is gone as soon as the page hears of the logout.
+  const who = owner.peek();
+  await logout;
+  owner.value = undefined;
+  uninstallPlayer();
+  for (const report of who?.outbox.all() ?? []) who?.outbox.remove(report);
+  await who?.store.clear().catch(console.warn);
+};

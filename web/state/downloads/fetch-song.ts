@@ -1,0 +1,77 @@
+// Stores one song in a format that this browser can play, with its cover and lyrics.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { ApiError, readApiError, urlOf } from '../../api/client.ts';
+import { fetchWithFailover } from '../../api/machines.ts';
+import type { DownloadStore, StoredAudio } from '../../storage/downloads.ts';
+import { fetchAudio } from '../engine/conversion.ts';
+import { BITRATES } from '../engine/quality.ts';
+import { isUnsupported } from '../engine/versions.ts';
+
+/** A lost connection gives no error. */
+const SILENCE_MS = 10_000;
+/** Bytes that are collected before they go into a blob, which the browser may keep on disk. */
+const PIECE_BYTES = 4 * 2 ** 20;
+
+export interface Wanted {
+  readonly song: SongJson;
+  /** Undefined for the original. */
+  readonly kbpsMax: number | undefined;
+  readonly isAhead: boolean;
+}
+
+async function readAll(response: Response, cancel: AbortController): Promise<Blob> {
+  const reader = (response.body as ReadableStream<Uint8Array<ArrayBuffer>>).getReader();
+  const [pieces, parts]: [Blob[], BlobPart[]] = [[], []];
+  for (let bytes = 0; ;) {
+    const timer = setTimeout(() => cancel.abort(), SILENCE_MS);
+    const { value } = await reader.read().finally(() => clearTimeout(timer));
+    if (!value) break;
+    parts.push(value);
+    if ((bytes += value.length) > PIECE_BYTES * (pieces.length + 1)) pieces.push(new Blob(parts.splice(0)));
+  }
+  return new Blob([...pieces, ...parts], { type: response.headers.get('content-type') ?? '' });
+}
+
+async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredAudio> {
+  const { song, kbpsMax = Infinity, isAhead } = wanted;
+  const kbps =
+    isUnsupported(song) || Math.round(song.bitrate / 1_000) > kbpsMax ? Math.min(kbpsMax, BITRATES.high) : undefined;
+  const path = urlOf('GET /api/songs/:id/audio', {
+    params: { id: song.id },
+    query: kbps ? { transcode: 'mp3', kbps } : {},
+  });
+  try {
+    // Songs in the HTTP cache would push the launcher out of it.
+    const response = await fetchAudio(path, { signal: cancel.signal, cache: 'no-store' }, kbps !== undefined);
+    if (!response.ok) throw await readApiError(response);
+    const blob = await readAll(response, cancel);
+    if (blob.size < Number(response.headers.get('content-length') ?? 1)) throw new Error('the download broke off');
+    return { blob, etag: response.headers.get('etag'), kbps, isAhead };
+  } catch (error) {
+    if (error instanceof ApiError && kbps && !isUnsupported(song))
+      return audioOf({ ...wanted, kbpsMax: undefined }, cancel);
+    throw error;
+  }
+}
+
+async function storeExtras({ id, cover }: SongJson, store: DownloadStore, signal: AbortSignal): Promise<void> {
+  const keep = async (kind: 'covers' | 'lyrics', key: string, path: string): Promise<void> => {
+    if (await store.get(kind, key)) return;
+    const response = await fetchWithFailover(path, { signal });
+    const blob = response.ok && (await response.blob());
+    if (blob && !signal.aborted) await store.set(kind, key, blob);
+  };
+  await keep('lyrics', id, urlOf('GET /api/songs/:id/lyrics', { params: { id } }));
+  if (cover) await keep('covers', cover, urlOf('GET /api/covers/:id', { params: { id: cover }, query: { size: 320 } }));
+}
+
+/** @returns the audio as it was read back from the store */
+export async function storeSong(wanted: Wanted, store: DownloadStore, cancel: AbortController): Promise<StoredAudio> {
+  const { song } = wanted;
+  const [audio] = await Promise.all([audioOf(wanted, cancel), storeExtras(song, store, cancel.signal)]);
+  cancel.signal.throwIfAborted();
+  await store.set('audio', song.id, audio);
+  const stored = await store.audio(song.id);
+  if (!stored) throw new DOMException('the browser did not keep the song', 'DataError');
+  return stored;
+}

@@ -1,0 +1,68 @@
+// Decides whose downloads this page may use. Two houses can have the same address, and two people the same browser.
+import { effect, signal } from '@preact/signals';
+import { machines } from '../../api/machines.ts';
+import { hasAccess, NOBODY, openSession, permanentName, profileIdOf, session } from '../../api/session.ts';
+import { store, storedJson } from '../../api/stored.ts';
+import { DownloadStore } from '../../storage/downloads.ts';
+import { Outbox } from '../../storage/outbox.ts';
+
+const OWNERS = 'download-owners';
+
+interface Known {
+  readonly store: string;
+  readonly networkTag: string;
+  readonly person: string;
+}
+
+export interface Owner {
+  readonly networkTag: string;
+  readonly store: DownloadStore;
+  readonly outbox: Outbox;
+}
+
+/** Undefined while nobody is logged in, and if the network can't be identified. */
+export const owner = signal<Owner | undefined>(undefined);
+
+const allKnown = (): readonly Known[] => storedJson(OWNERS) ?? [];
+
+export const knownHere = (): readonly Known[] =>
+  allKnown().filter(({ networkTag }) => session.peek()?.networkTags?.includes(networkTag));
+
+function recordOf(person: string, networkTag: string): Known {
+  const named = (name: string): Known | undefined =>
+    knownHere().find((one) => profileIdOf(one.person) === profileIdOf(name));
+  // The first name that is entered gets what this browser downloaded without one.
+  const known = {
+    ...(named(person) ?? named(NOBODY) ?? { store: String(Math.random()).slice(2), networkTag }),
+    person,
+  };
+  const all = new Map([...allKnown(), known].map((one) => [one.store, one]));
+  store(OWNERS, JSON.stringify([...all.values()]));
+  return known;
+}
+
+let person = '';
+
+effect(() => {
+  const [tag] = session.value?.networkTags ?? [];
+  const isAtOlderComputer = tag === undefined && machines.peek()[0]?.url !== location.origin;
+  const before = person;
+  person = hasAccess.value ? permanentName.value : '';
+  if (isAtOlderComputer && person === before) return;
+  const known = person && tag ? recordOf(person, tag) : undefined;
+  if (known?.store !== owner.peek()?.store.name)
+    owner.value = known && {
+      networkTag: known.networkTag,
+      store: new DownloadStore(known.store),
+      outbox: new Outbox(known.store),
+    };
+});
+
+/** Asks the computer that answers now, since the phone may have been carried to another house. */
+export async function isAtHome(expected: Owner): Promise<boolean> {
+  const hasAnswered = await openSession().then(
+    () => true,
+    () => false,
+  );
+  return hasAnswered && owner.peek() === expected;
+}

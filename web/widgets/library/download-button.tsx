@@ -1,0 +1,26 @@
+// Downloads an album, a playlist or Liked Songs to this device, and then links to its progress.
+import type { VNode } from 'preact';
+import { IconButton } from '../../components/controls.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { showError } from '../../components/toast.tsx';
+import { downloads as words } from '../../locales/later-texts.ts';
+import { downloader, progressOf } from '../../state/downloads/downloads.ts';
+import type { Source } from '../../state/player/queue.ts';
+
+export function DownloadButton({ source }: { readonly source: Source }): VNode | null {
+  const active = downloader.value;
+  const lists = active?.lists.value;
+  if (!lists) return null;
+  const list = lists.find(({ href }) => href === source.href);
+  if (!list)
+    return (
+      <IconButton icon="download" label={words.download} onClick={() => void active.add(source).catch(showError)} />
+    );
+  const { done, total } = progressOf(list);
+  const label = done === total ? words.done : words.progress(done, total);
+  return (
+    <a class="icon-button small" href="/downloads" aria-label={label} title={label}>
+      {done === total ? <Icon name="check" /> : `${Math.floor((100 * done) / total)}%`}
+    </a>
+  );
+}

@@ -86,7 +86,7 @@ t.test('opting out of recommendations keeps the history, and clearing it empties
   await ask('/api/history', { profile: 'Anna', counts: false });
   t.equal((await ask('/api/history/top?profile=Anna')).plays, 5);
   await ask('/api/history/forget', { profile: 'Anna' });
-  t.same(await ask('/api/history/recent?profile=Anna'), { firstPlayedAtMs: null, songs: [], albums: [] });
+  t.same(await ask('/api/history/recent?profile=Anna'), { firstPlayedAtMs: null, songs: [], albums: [], sources: [] });
   t.same(await ask('/api/history/top?profile=Anna'), { plays: 0, durationMs: 0, songs: [], artists: [], albums: [] });
   t.equal((await ask('/api/history/top?profile=Ben')).plays, 1);
 });

@@ -58,4 +58,5 @@ async function start(): Promise<void> {
   for (const offer = await openOffline(); ; finding = sleep(TIMEOUT_MS).then(findApp)) offer(await finding);
 }
 
-void start();
+// In a frame, it is only being put into the cache.
+if (window === top) void start();

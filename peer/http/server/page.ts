@@ -74,13 +74,14 @@ async function readFiles(folder: string): Promise<ReadonlyMap<string, File>> {
   return new Map(await Promise.all(files));
 }
 
-/** The launcher has its script inline, and runs a player from the browser's storage. */
+/** The launcher has its script inline, and runs a player from the browser's storage. The app may load it in a frame. */
 function launcherHeaders({ bytes }: File): Record<string, string> {
   const [, script = ''] = /<script type="module">(.*)<\/script>/s.exec(String(bytes)) ?? [];
   const sources = `script-src 'sha256-${createHash('sha256').update(script).digest('base64')}' blob:; style-src blob:`;
   return {
     'cache-control': 'private, max-age=31536000',
-    'content-security-policy': `${SECURITY_HEADERS['content-security-policy']}; ${sources}`,
+    'content-security-policy': `${SECURITY_HEADERS['content-security-policy']}; ${sources}`.replace("ancestors 'none'", "ancestors 'self'"),
+    'x-frame-options': 'SAMEORIGIN',
   };
 }
 
@@ -96,8 +97,9 @@ export function registerPage(app: FastifyInstance): void {
   app.get('/*', async (request, reply) => {
     const path = `/${(request.params as { readonly '*': string })['*']}`;
     const files = await read();
-    // `Vary` leaves this header out on purpose: the browser's cache is meant to open the launcher in place of the app.
-    const launcher = path === '/' && request.headers['x-launcher'] ? files.get(LAUNCHER) : undefined;
+    // `Vary` leaves these headers out on purpose: the browser's cache is meant to open the launcher in place of the app.
+    const { 'x-launcher': isAsked = request.headers.cookie?.includes('spotify-peer-launcher=') } = request.headers;
+    const launcher = request.url === '/' && isAsked ? files.get(LAUNCHER) : undefined;
     if (launcher) return reply.headers(launcherHeaders(launcher)).type(launcher.type).send(launcher.bytes);
     const file = files.get(path) ?? (NO_PAGE.test(path) ? undefined : files.get(APP));
     if (file === undefined) return reply.callNotFound();

@@ -37,6 +37,11 @@ t.test('late reports count once, with their times, and only in their own network
 t.test('only a browser that asks gets the launcher, and proxies may not keep it', async (t) => {
   const { headers } = await fetch(peer.httpUrl, { headers: { 'x-launcher': '1' } });
   t.equal(headers.get('cache-control'), 'private, max-age=31536000');
+  const framing = async (path: string) =>
+    (await fetch(peer.httpUrl + path, { headers: { cookie: 'spotify-peer-launcher=1' } })).headers.get(
+      'x-frame-options',
+    );
+  t.strictSame([await framing('/'), await framing('/?online')], ['SAMEORIGIN', 'DENY']);
   t.equal((await fetch(peer.httpUrl)).headers.get('cache-control'), 'no-cache');
 });
 

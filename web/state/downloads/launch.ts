@@ -1,6 +1,7 @@
 // Prepares this browser to open the app while its computer is out of reach.
 import { signal } from '@preact/signals';
 import { machines, networkTags } from '../../api/machines.ts';
+import { isWebKit } from '../../api/platform.ts';
 import { hasName, isGuest, profile, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { language } from '../../locales/language.ts';
@@ -21,13 +22,24 @@ export function rememberComputers(): void {
   store(LAUNCH_KEY, JSON.stringify(launch));
 }
 
+/** WebKit only opens a cached page that was loaded as a page. A frame can't send a header, so a cookie asks for the launcher. */
+function cacheAsPage(): void {
+  document.cookie = 'spotify-peer-launcher=1; path=/; max-age=5; samesite=strict';
+  const page: HTMLElement = Object.assign(document.createElement('iframe'), {
+    src: '/',
+    hidden: true,
+    onload: () => page.remove(),
+  });
+  document.head.append(page);
+}
+
 /** Plain HTTP has no service workers, so there the launcher only takes the app's place in the HTTP cache. */
 export async function installLauncher(): Promise<void> {
   const { serviceWorker } = navigator as Partial<Navigator>;
   const response = await fetch('/', { cache: serviceWorker ? 'no-store' : 'reload', headers: { 'x-launcher': '1' } });
   if (!response.ok || !(await response.clone().text()).includes(PLAYER_KEY))
     throw new Error('this computer has no launcher');
-  if (!serviceWorker) return;
+  if (!serviceWorker) return isWebKit() ? cacheAsPage() : undefined;
   await (await caches.open('launcher')).put('/', response);
   await serviceWorker.register('/service-worker.js');
 }

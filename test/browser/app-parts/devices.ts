@@ -95,7 +95,12 @@ appTest('somebody else listens along, and plays other music without taking that 
   await sofa.locator('.player .source', { hasText: 'from attic' }).waitFor();
   await shows(laptop, 'Blue Plates');
   t.ok(await laptop.locator('.player .lamp[aria-label=Pause]').isVisible());
-  await laptop.locator('.player .lamp').click();
+  // Until Ben's page knows of the pause, it asks before it takes her computer.
+  const isPause = (queues: any[]) => queues.some(({ person, playing }) => person === 'Anna' && !playing);
+  await Promise.all([
+    sofa.waitForResponse(async (response) => response.url().endsWith('/api/queues') && isPause(await response.json())),
+    laptop.locator('.player .lamp').click(),
+  ]);
 
   const move = async (where: string): Promise<void> => {
     await sofa.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();

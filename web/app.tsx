@@ -90,7 +90,10 @@ function Page() {
     <main id="main" tabIndex={-1}>
       {!isConnected.value && (
         <div class="no-answer" role="alert">
-          <strong>{words.noAnswer}</strong> {words.noAnswerMore} <a href="/downloads">{common.downloadsPage}</a>
+          <strong>{words.noAnswer}</strong> {words.noAnswerMore}{' '}
+          <a class="link" href="/downloads">
+            {common.downloadsPage}
+          </a>
         </div>
       )}
       <ExpiredLink />

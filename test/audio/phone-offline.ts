@@ -161,7 +161,6 @@ t.test(
     const sent: string[] = [];
     page.on('request', (request) => sent.push(`${request.method()} ${request.url()}`));
     await page.getByRole('link', { name: 'Open your library' }).click();
-    await page.getByRole('link', { name: 'Library' }).click();
     await page.getByRole('link', { name: 'Downloads' }).click();
     await page.getByText('No downloads yet').waitFor();
     t.strictSame(

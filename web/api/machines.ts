@@ -104,9 +104,11 @@ async function askOne(
   { headers, ...question }: FailoverRequest & { readonly isLast: boolean },
 ): Promise<Response> {
   const isElsewhere = url !== location.origin;
-  if (isElsewhere && unchecked.has(url)) {
+  if (unchecked.has(url) && networkTags.peek().length > 0) {
     // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
-    const { networkTags: theirs } = (await (await questions.ask(url, SIGN, {})).json()) as { networkTags?: string[] };
+    const { networkTags: theirs } = (await (await questions.ask(url, SIGN, { isLast: question.isLast })).json()) as {
+      networkTags?: string[];
+    };
     if (theirs?.some((tag) => networkTags.peek().includes(tag)) === false) throw new Error('another network');
     unchecked.delete(url);
   }

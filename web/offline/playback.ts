@@ -12,6 +12,8 @@ import type { DownloadStore } from '../storage/downloads.ts';
 import { Outbox, type Report } from '../storage/outbox.ts';
 
 const RESTART_SECONDS = 3;
+/** WebKitGTK sometimes fails to open a blob that is intact. */
+const RETRIES_MAX = 2;
 
 export class Playback {
   readonly song = signal<SongJson | undefined>(undefined);
@@ -32,6 +34,7 @@ export class Playback {
   #songs: readonly SongJson[] = [];
   #index = 0;
   #starts = 0;
+  #retries = 0;
 
   constructor(store: DownloadStore) {
     this.store = store;
@@ -42,6 +45,12 @@ export class Playback {
     audio.ontimeupdate = () => this.#count();
     audio.onended = this.next;
     audio.onerror = () => {
+      if (this.#retries++ < RETRIES_MAX) {
+        const { currentTime } = audio;
+        audio.load();
+        this.seek(currentTime);
+        return this.play();
+      }
       this.missing.value = new Set([...this.missing.value, this.song.value?.id ?? '']);
       this.isPlaying.value = false;
       this.next();
@@ -79,6 +88,7 @@ export class Playback {
       if (!blob) continue;
       [this.#songs, this.#index, this.#heard] = [songs, index, new HeardSong()];
       this.song.value = song;
+      this.seconds.value = this.#retries = 0;
       URL.revokeObjectURL(this.#audio.src);
       this.#audio.src = URL.createObjectURL(blob);
       this.#audio.volume =

@@ -109,7 +109,7 @@ function NowPlaying({ playback, words, mayLike }: Props): VNode | null {
       )}
       <Label playback={playback} song={song} title={song.title} detail={song.artist} />
       <div class="line small number">
-        {formatDuration(seconds * 1_000)}
+        {formatDuration(seconds * 1_000 || 1)}
         <input
           type="range"
           aria-label={words.position}

@@ -117,4 +117,15 @@ appTest('an iPhone has track buttons and no volume, resumes after a call, and pl
   await page.evaluate('audio.currentTime = audio.duration - 0.2');
   await shows(page, 'Blue Plates');
   await heardTo(page, 1);
+
+  await sees(page, 'Can’t reach any of your computers');
+  const answered: string[] = [];
+  page.on('response', (response) => answered.push(new URL(response.url()).pathname));
+  await machineWith(t, [], { http: { host: '127.0.0.1', port: Number(new URL(peer.httpUrl).port) } });
+  for (const _ of [1, 2, 3]) await page.waitForResponse('**/api/session');
+  t.strictSame(
+    new Set(answered.filter((path) => path.startsWith('/api/'))),
+    new Set(['/api/session']),
+    'another house at this address is told nothing',
+  );
 });

@@ -13,7 +13,6 @@ import { downloader, progressOf } from '../../state/downloads/downloads.ts';
 import { hasLaunchFailed } from '../../state/downloads/launch.ts';
 import { playSongs } from '../../state/player/player.ts';
 import type { Download } from '../../storage/downloads.ts';
-import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import './downloads.css';
 
@@ -82,26 +81,23 @@ function Content(): VNode {
 }
 
 export const Downloads = (): VNode => (
-  <>
-    <LibraryTabs />
-    <section class="downloads">
-      <h1>{common.downloadsPage}</h1>
-      <Content />
-      <h2 id="download-quality">{words.quality}</h2>
-      <fieldset class="line wrap" aria-labelledby="download-quality">
-        {DOWNLOAD_QUALITIES.map((value) => (
-          <label key={value} class="chip">
-            <input
-              type="radio"
-              name="quality"
-              checked={downloadQuality.value === value}
-              onChange={() => (downloadQuality.value = value)}
-            />
-            {settings[value]}
-          </label>
-        ))}
-      </fieldset>
-      <p class="soft">{words.caveat(location.host)}</p>
-    </section>
-  </>
+  <section class="downloads">
+    <h1>{common.downloadsPage}</h1>
+    <Content />
+    <h2 id="download-quality">{words.quality}</h2>
+    <fieldset class="line wrap" aria-labelledby="download-quality">
+      {DOWNLOAD_QUALITIES.map((value) => (
+        <label key={value} class="chip">
+          <input
+            type="radio"
+            name="quality"
+            checked={downloadQuality.value === value}
+            onChange={() => (downloadQuality.value = value)}
+          />
+          {settings[value]}
+        </label>
+      ))}
+    </fieldset>
+    <p class="soft">{words.caveat(location.host)}</p>
+  </section>
 );

@@ -16,6 +16,8 @@ import { isAtHome, type Owner } from './owner.ts';
 /** One song arrives while another is being written. */
 const TRANSFERS = 2;
 const RETRY_MS = 60_000;
+/** After giving way to the music, so that a slow connection doesn't carry the same bytes again and again. */
+const REST_MS = 15_000;
 const TICK_MS = 1_000;
 
 export const DOWNLOAD_QUALITIES = ['original', 'high', 'normal', 'low'] as const;
@@ -40,6 +42,7 @@ export class Downloader {
   readonly #transfers = new Map<string, AbortController>();
   readonly #tabs: BroadcastChannel;
   readonly #timer = setInterval(() => this.#advance(), TICK_MS);
+  #restUntil = 0;
   #isStale = true;
   #isConfirmed = false;
   #isClosed = false;
@@ -147,6 +150,7 @@ export class Downloader {
     if (this.#isClosed || !lists || !isPlayerTab.peek() || !isConnected.peek()) return;
     const wanted = this.#wanted();
     const isHungry = isStreamHungry() && !this.audio.has(current.peek()?.id ?? '');
+    if (isHungry && this.#transfers.size > 0) this.#restUntil = Date.now() + REST_MS;
     for (const [id, transfer] of this.#transfers) if (isHungry || !wanted.has(id)) transfer.abort('unwanted');
     const missing = [...wanted.values()].filter(({ song: { id }, isAhead }) =>
       isAhead ? isPlaying.peek() && !this.audio.has(id) : !this.has(id),
@@ -156,7 +160,7 @@ export class Downloader {
     if (lists.length + missing.length === 0) return;
     if (!this.#isConfirmed) return this.#confirm();
     if (this.#isStale) this.#follow();
-    for (const one of isHungry || this.isFull.peek() ? [] : missing) {
+    for (const one of isHungry || Date.now() < this.#restUntil || this.isFull.peek() ? [] : missing) {
       if (this.#transfers.size >= (one.isAhead ? 1 : TRANSFERS)) break;
       if (!this.#transfers.has(one.song.id) && Date.now() - (this.failed.get(one.song.id) ?? 0) > RETRY_MS)
         void this.#transfer(one);

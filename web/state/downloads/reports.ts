@@ -5,11 +5,12 @@ import { isConnected, reconnections } from '../../api/live.ts';
 import { NoResponseError } from '../../api/machines.ts';
 import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isGuest, profile, session } from '../../api/session.ts';
+import { profile, session } from '../../api/session.ts';
 import type { Report } from '../../storage/outbox.ts';
 import { isAtHome, type Owner, owner } from './owner.ts';
 
 const RETRY_MS = 30_000;
+const TOO_MANY_REQUESTS = 429;
 
 /** @param isLate whether a like has waited. Otherwise it gets the computer's time, as the phone's clock may be wrong. */
 function send(report: Report, { networkTag }: Owner, isLate: boolean): Promise<unknown> {
@@ -26,16 +27,17 @@ function send(report: Report, { networkTag }: Owner, isLate: boolean): Promise<u
 /** Releases before 0.4 would count a repeated play twice. */
 const isOlderComputer = (): boolean => session.peek()?.networkTags === undefined;
 
+const canSend = async (who: Owner): Promise<boolean> => (await isAtHome(who)) && !isOlderComputer();
+
 const sendWaiting = oneAtATime(async () => {
   const who = owner.peek();
-  if (!who?.outbox.all().length || !isConnected.peek() || !(await isAtHome(who)) || isOlderComputer()) return;
+  if (!who?.outbox.all().length || !isConnected.peek() || !(await canSend(who))) return;
   for (const report of who.outbox.all()) {
     if (owner.peek() !== who) return;
-    await send(report, who, true).catch((error: unknown) => {
-      // A like of a deleted song, or by someone who has become a guest, must not hold up the rest.
-      const isHopeless =
-        error instanceof ApiError && (error.code === 'NOT_FOUND' || ('ids' in report && isGuest.peek()));
-      if (!isHopeless) throw error;
+    await send(report, who, true).catch(async (error: unknown) => {
+      // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
+      const isRefused = error instanceof ApiError && error.status < TOO_MANY_REQUESTS;
+      if (!isRefused || !(await canSend(who))) throw error;
     });
     who.outbox.remove(report);
   }

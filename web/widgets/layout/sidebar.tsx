@@ -31,7 +31,7 @@ const PLAYLISTS: Place = ['/playlists', 'list', common.playlistsPage];
 const LIKED: Place = ['/liked', 'heart', common.likedPage];
 const DOWNLOADS: Place = ['/downloads', 'download', common.downloadsPage];
 const HISTORY: Place = ['/history', 'clock', common.historyPage];
-const LIBRARY_PATHS = [...LIBRARY, PLAYLISTS, LIKED, DOWNLOADS].map(([path]) => path);
+const LIBRARY_PATHS = [...LIBRARY, PLAYLISTS, LIKED].map(([path]) => path);
 const TAB_PATHS = new Set(['/', '/search', '/house', ...LIBRARY_PATHS]);
 const LAST_LIBRARY_PAGE = 'library-page';
 
@@ -103,6 +103,9 @@ export function Sidebar() {
       <header class="top slim">
         {TAB_PATHS.has(path) ? <Logo /> : <IconButton icon="back" label={words.back} onClick={goBack} />}
         <SettingsButton />
+        <a class="icon-button" href="/downloads" aria-label={common.downloadsPage}>
+          <Icon name="download" />
+        </a>
         <AccountButton />
       </header>
     </>
@@ -144,7 +147,7 @@ export function LibraryTabs() {
   const { path } = useLocation();
   return (
     <nav class="shelves slim" aria-label={words.library}>
-      {[PLAYLISTS, ...liked(), ...LIBRARY, DOWNLOADS].map(([place, , name]) => (
+      {[PLAYLISTS, ...liked(), ...LIBRARY].map(([place, , name]) => (
         <a key={place} class="chip" href={place} {...mark(isAt(path, place))}>
           {name}
         </a>

@@ -1,0 +1,63 @@
+// Measures downloads in Chromium beside plain HTTP on a 100 Mbit/s link, and how soon the offline player opens.
+//   node build/bench/downloads.js
+import '../test/lab/world.ts'; // first: it runs this file again in its own namespaces
+import { join } from 'node:path';
+import { chromium, type Page } from 'playwright-core';
+import { findChromium } from '../test/fixtures/chromium.ts';
+import { launchOptions } from '../test/lab/browser.ts';
+import { type Host, Lab } from '../test/lab/lab.ts';
+import { musicFolder } from '../test/lab/music.ts';
+import { apiOf, startPeer } from '../test/lab/peers.ts';
+import { SMALL_BYTES, writeMusic } from './scale/music-folder.ts';
+
+const LARGE = { count: 20, soundBytes: 6e6 };
+const SMALL = { first: LARGE.count, count: 1_980, soundBytes: SMALL_BYTES };
+const TIMEOUT_MS = 300_000;
+
+const lab = await Lab.create({ name: 'downloads', hosts: 2 });
+const [computer, phone] = lab.hosts as [Host, Host];
+const url = `http://${computer.address}:7700`;
+for (const range of [LARGE, SMALL]) writeMusic(musicFolder(computer), range);
+const peer = await startPeer(computer, { folders: [musicFolder(computer)] });
+await peer.process.event('scanned', TIMEOUT_MS);
+const api = await apiOf(peer);
+const ids = (await api.catalog()).sort((a, b) => b.durationMs - a.durationMs).map(({ id }) => id);
+const options = launchOptions(phone, (await findChromium()) as string);
+
+async function openBrowser(): Promise<Page> {
+  const context = await chromium.launchPersistentContext(join(phone.directory, 'profile'), options);
+  context.setDefaultTimeout(TIMEOUT_MS);
+  return context.pages()[0] as Page;
+}
+
+async function msOf(work: () => Promise<unknown>): Promise<number> {
+  const start = performance.now();
+  await work();
+  return Math.round(performance.now() - start);
+}
+
+async function downloadMs(page: Page, songs: readonly string[]): Promise<number> {
+  const { id } = await api.post<{ id: string }>('/api/playlists', { profile: 'Anna', name: `Trip ${songs[0]}`, songs });
+  await page.goto(`${url}/playlists/${id}#listener=Anna`);
+  await page.getByLabel('Download to this device').click();
+  return msOf(() => page.locator('[title=Downloaded]').waitFor());
+}
+
+await lab.rate(phone, '100mbit');
+const large = ids.splice(0, LARGE.count);
+const plainMs = await msOf(() =>
+  phone.run('curl', ['-sf', ...large.flatMap((id) => ['-o', '/dev/null', `${url}/api/songs/${id}/audio`])]),
+);
+const online = await openBrowser();
+console.log(
+  `downloads: ${Math.round((100 * plainMs) / (await downloadMs(online, large)))}% of curl, which took ${plainMs} ms`,
+);
+while (ids.length > 0) console.log(`up to 400 more tiny songs: ${await downloadMs(online, ids.splice(0, 400))} ms`);
+await online.context().close();
+await lab.cable(phone, 'down');
+const offline = await openBrowser();
+console.log(
+  `offline player: ${await msOf(() => offline.goto(url).then(() => offline.locator('.row').first().waitFor()))} ms`,
+);
+await offline.context().close();
+await lab.close();

@@ -148,6 +148,7 @@ t.test(
         () => window(attic, '.off').waitFor(),
       );
       const since = performance.now();
+      await page.locator('.house-roles summary').click();
       await page.locator('.work li', { hasText: 'Accounts' }).getByText(kitchen.name, { exact: true }).waitFor();
       t.comment(`its job is seen elsewhere ${Math.round(performance.now() - since)} ms later`);
       await page.getByRole('heading', { name: `3 online, 1 offline. ${LONELY} songs unavailable.` }).waitFor();

@@ -10,6 +10,8 @@ import { musicFolder } from '../test/lab/music.ts';
 import { apiOf, startPeer } from '../test/lab/peers.ts';
 import { SMALL_BYTES, writeMusic } from './scale/music-folder.ts';
 
+declare const document: { querySelector(selector: string): unknown };
+
 const LARGE = { count: 20, soundBytes: 6e6 };
 const SMALL = { first: LARGE.count, count: 1_980, soundBytes: SMALL_BYTES };
 const TIMEOUT_MS = 300_000;
@@ -21,7 +23,7 @@ for (const range of [LARGE, SMALL]) writeMusic(musicFolder(computer), range);
 const peer = await startPeer(computer, { folders: [musicFolder(computer)] });
 await peer.process.event('scanned', TIMEOUT_MS);
 const api = await apiOf(peer);
-const ids = (await api.catalog()).sort((a, b) => b.durationMs - a.durationMs).map(({ id }) => id);
+const ids = (await api.search('')).sort((a, b) => b.sizeBytes - a.sizeBytes).map(({ id }) => id);
 const options = launchOptions(phone, (await findChromium()) as string);
 
 async function openBrowser(): Promise<Page> {
@@ -57,7 +59,7 @@ await online.context().close();
 await lab.cable(phone, 'down');
 const offline = await openBrowser();
 console.log(
-  `offline player: ${await msOf(() => offline.goto(url).then(() => offline.locator('.row').first().waitFor()))} ms`,
+  `offline player: ${await msOf(() => offline.goto(url).then(() => offline.waitForFunction(() => document.querySelector('.row'))))} ms`,
 );
 await offline.context().close();
 await lab.close();

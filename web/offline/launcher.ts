@@ -3,7 +3,7 @@
 import { storedJson } from '../api/stored.ts';
 import { type Launch, LAUNCH_KEY, ONLINE, type OpenPlayer, PLAYER_KEY, type StoredPlayer } from '../storage/launch.ts';
 
-const PATIENCE_MS = 500;
+const PATIENCE_MS = 300;
 const TIMEOUT_MS = 3_000;
 
 const launch = storedJson<Launch>(LAUNCH_KEY);

@@ -8,6 +8,8 @@ export interface Download {
   readonly href: string;
   readonly name: string;
   readonly songs: readonly SongJson[];
+  /** Set while the library no longer has it. */
+  readonly isGone?: boolean;
 }
 
 export interface StoredAudio {

@@ -129,3 +129,21 @@ appTest('an iPhone has track buttons and no volume, resumes after a call, and pl
     'another house at this address is told nothing',
   );
 });
+
+appTest('the download of a deleted playlist is marked, and stays until it is removed', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open(PHONE);
+  const post = (path: string, data = {}) =>
+    page.request.post(`${peer.httpUrl}/api/${path}`, { data: { profile: 'Anna', ...data } });
+  const { id } = await (await post('playlists', { name: 'Trip', songs: [(await songsOf(peer))[0]!.id] })).json();
+  await visit(page, `${peer.httpUrl}/playlists/${id}`, 'Anna');
+  await download(page);
+  watch.expect(/status of 404/);
+  await post(`playlists/${id}/delete`);
+  await sees(page, 'No longer in your library');
+  await sees(page, 'Downloaded · 1 song');
+  await press(page, 'Remove download of Trip');
+  await sees(page, 'Download removed');
+  await sees(page, /^0 MB on this device/);
+  t.equal(await page.getByRole('button', { name: 'Undo' }).count(), 0);
+});

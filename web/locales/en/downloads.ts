@@ -6,6 +6,7 @@ export const downloads = {
   done: 'Downloaded',
   progress: (done: number, total: number) => `${number(done)} of ${number(total)} downloaded`,
   failed: (count: number) => `${number(count)} unavailable right now`,
+  gone: 'No longer in your library. This download isn’t updated, and removing it can’t be undone.',
   retry: 'Try again',
   remove: (name: string) => `Remove download of ${name}`,
   removed: 'Download removed',

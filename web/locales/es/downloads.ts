@@ -6,6 +6,7 @@ export const downloads: typeof english.downloads = {
   done: 'Descargado',
   progress: (done, total) => `${number(done)} de ${number(total)} descargadas`,
   failed: (count) => `No disponibles ahora: ${number(count)}`,
+  gone: 'Ya no está en tu biblioteca. Esta descarga no se actualiza y, si la eliminas, no podrás recuperarla.',
   retry: 'Reintentar',
   remove: (name) => `Eliminar la descarga de ${name}`,
   removed: 'Descarga eliminada',

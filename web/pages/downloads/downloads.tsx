@@ -26,7 +26,7 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
   };
   const remove = async (): Promise<void> => {
     await active.remove(list.href);
-    showToast(words.removed, isConnected.peek() ? () => active.add(source) : undefined);
+    showToast(words.removed, isConnected.peek() && !list.isGone ? () => active.add(source) : undefined);
   };
   return (
     <li>
@@ -39,6 +39,7 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
         {done === total ? `${words.done} · ${common.songs(total)}` : words.progress(done, total)}
         {failed > 0 && ` · ${words.failed(failed)}`}
       </p>
+      {list.isGone && <p>{words.gone}</p>}
       {done < total && <progress aria-label={list.name} value={done} max={total} />}
       <div class="line wrap">
         <PlayButtons source={source} disabled={done === 0} play={play} />

@@ -1,5 +1,6 @@
 // Makes the browser's storage match what one person wants in it: fetches what is missing, and deletes the rest.
 import { signal } from '@preact/signals';
+import { ApiError, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { store as remember, stored } from '../../api/stored.ts';
@@ -123,7 +124,11 @@ export class Downloader {
     if (!this.#isStale) return;
     this.#isStale = false;
     for (const list of this.lists.peek() ?? []) {
-      const now = await currentList(list).catch(() => list);
+      const now = await currentList(list).catch((error: Error) =>
+        error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
+          ? { ...list, isGone: true }
+          : list,
+      );
       if (JSON.stringify(now) === JSON.stringify(list)) continue;
       if (!(await isAtHome(this.owner))) return;
       if (await store.get('list', list.href)) await store.set('list', list.href, now);

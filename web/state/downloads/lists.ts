@@ -30,5 +30,5 @@ export async function currentList(download: Download): Promise<Download> {
       : await allowedVersions(songs, (ids) =>
           api('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }),
         );
-  return { ...download, name: pages[0]?.name ?? download.name, songs: allowed.filter((song) => song !== null) };
+  return { href: download.href, name: pages[0]?.name ?? download.name, songs: allowed.filter((song) => song !== null) };
 }

@@ -21,6 +21,7 @@ const all = [
   'library/merges',
   'library/store-titles',
   'web-app',
+  'downloads',
   'replication/replication-join',
   'coordination/coordination',
   'coordination/gateway-name',

@@ -23,7 +23,7 @@ import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
 
 const MISSING_LISTED = 1_000;
 
-/** What the files say about each recording, and the id to store it under. */
+/** The imported data of each recording, and the id to store it under. */
 type ByRecording = Map<SongId, { readonly song: SongId; readonly all: Collected[] }>;
 
 function* playEntries(song: SongId, { plays, delays: known, playCount }: Collected): Generator<PlayEntry> {

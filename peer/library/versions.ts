@@ -34,14 +34,14 @@ export function groupOf(library: Library, id: string): Grouped {
 export const isEdited = ({ field, songs }: Grouped): boolean =>
   songs.some(({ albumTags }) => labelOf(albumTags[field]) || mergeKeyOf(albumTags[field]));
 
-/** What to store for each encoding. Undefined removes its correction. */
+/** The correction of each encoding. Undefined removes it. */
 export const correctionsOf = ({ field, songs, correctionOf }: Grouped): [SongId, string | undefined][] =>
   songs.map((song) => [
     song.id,
     withFormerLabels(correctionOf?.(song), field === 'edition' ? song.albumTags.edition : undefined),
   ]);
 
-/** What can be split off: each audio of a song, or each folder and format of an album. */
+/** The parts that can be split off: each audio of a song, or each folder and format of an album. */
 export function partsOf({ field, songs }: Grouped): [LibrarySong, ...LibrarySong[]][] {
   const parts = new Map<string, [LibrarySong, ...LibrarySong[]]>();
   for (const song of songs) {

@@ -1,4 +1,4 @@
-// What a person has chosen to play lately, under its current name and as far as the viewer may see it.
+// A person's recently played sources, under their current names and as far as the viewer may see them.
 import type { RecentSourceJson } from '../../lib/api/plays.ts';
 import type { MixesJson } from '../../lib/api/recommendations.ts';
 import type { PlaylistId } from '../../lib/ids.ts';

@@ -13,13 +13,13 @@ const FLAGS = [
 ];
 
 /** @param program path of a Chromium
- *  @param loudspeaker environment that leads to one. Default: the browser is mute */
-export function launchOptions(host: Host, program: string, loudspeaker?: NodeJS.ProcessEnv): LaunchOptions {
+ *  @param speaker environment that leads to one. Default: the browser is mute */
+export function launchOptions(host: Host, program: string, speaker?: NodeJS.ProcessEnv): LaunchOptions {
   const executablePath = join(host.directory, 'chromium');
   writeFileSync(executablePath, `#!/bin/sh\nexec nsenter --target ${host.pid} --net --uts --mount ${program} "$@"\n`, {
     mode: 0o755,
   });
-  const sound = loudspeaker && { env: loudspeaker as Record<string, string>, ignoreDefaultArgs: ['--mute-audio'] };
+  const sound = speaker && { env: speaker as Record<string, string>, ignoreDefaultArgs: ['--mute-audio'] };
   return { executablePath, args: FLAGS, timeout: PATIENCE_MS, ...sound };
 }
 

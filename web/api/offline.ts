@@ -1,4 +1,4 @@
-// Where downloads plug into the first screen. They load later, and then fill this in (state/downloads/).
+// The first screen's hooks for downloads. They load later, and then fill this in (state/downloads/).
 import type { StoredAudio } from '../storage/downloads.ts';
 import type { Report } from '../storage/outbox.ts';
 

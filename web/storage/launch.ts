@@ -1,4 +1,4 @@
-// What the app leaves in `localStorage` for the launcher. A cached launcher may be a year old, so only add fields.
+// The launcher's data in `localStorage`. A cached launcher may be a year old, so only add fields.
 
 export const LAUNCH_KEY = 'launch';
 export const PLAYER_KEY = 'offline-player';

@@ -33,7 +33,7 @@ async function record({ peer, who }: Call, song: SongId, at: WallClock | undefin
   await peer.people(({ plays: all }) => all.played(who, song, { listenedMs, at, once: at !== undefined }));
 }
 
-/** As milliseconds this is in 1973, and as seconds in the year 5138. */
+/** The boundary between the two units: 1973 in milliseconds, and the year 5138 in seconds. */
 const SECONDS_BELOW = 1e11;
 
 /** The specification asks for `time` in milliseconds. Older versions of Amperfy send seconds, some as `date`. */

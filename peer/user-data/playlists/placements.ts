@@ -1,4 +1,4 @@
-// Where each person keeps a playlist in their library: pinned, in a folder, or hidden. Last write wins.
+// A playlist's placement in each person's library: pinned, in a folder, or hidden. Last write wins.
 // The key has only a hash of the playlist's id, because the log of release 0.3 shows unknown keys to everyone.
 //
 // `placement/<profile>/<hash>` -> [playlist id or "others", is pinned, is hidden, folder, …]

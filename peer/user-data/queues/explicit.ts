@@ -1,4 +1,4 @@
-// What plays for a person who has explicit songs turned off. Queues, recommendations and clients all use this rule.
+// The filter for people who have explicit songs turned off. Queues, recommendations and clients all use it.
 import type { SongId } from '../../../lib/ids.ts';
 import { newEntryId, removed } from '../../../lib/music/queue-edits.ts';
 import type { Library } from '../../../storage/library/library.ts';

@@ -44,7 +44,7 @@ export function areOtherVersions(a: Row, b: Row): boolean {
   return SONG_TRAITS.some((trait) => differ(a, b, trait));
 }
 
-/** Which of some tracks may be one recording. Where two are different versions, an untagged one must not link them.
+/** A key for each track, equal for those that may be one recording. An untagged one must not link two versions.
  *  @param tracks the encodings of each */
 export function versionKeys(tracks: readonly (readonly Row[])[]): string[] {
   const contested = SONG_TRAITS.filter((trait) => valuesOf(tracks.flat(), trait).length > 1);

@@ -1,4 +1,4 @@
-// What a computer does for phones: late reports, the launcher, and byte ranges of transcoded songs.
+// Server support for phones: late reports, the launcher, and byte ranges of transcoded songs.
 import t from 'tap';
 import { machineWith, WINDOW } from '../../browser/app-parts/house.ts';
 import { withFfmpeg } from '../../fixtures/images.ts';

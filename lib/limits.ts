@@ -475,7 +475,13 @@ export const TXT_BYTES_MAX = 255;
  */
 export const OFFSITE_RATE = { min: 12_500, default: 250_000, max: 1_250_000_000 } as const;
 
-/** Timeout for a whole request to a network speaker. Slow devices take almost 2 s to load a song. */
+/** Timeout for a command to a network speaker. Some receivers take over 10 s to answer Play. */
+export const RENDERER_COMMAND_TIMEOUT_MS = 25_000;
+
+/** The time that a network speaker has to wake up and buffer a song. Jellyfin allows the same. */
+export const RENDERER_START_MS_MAX = 30_000;
+
+/** Timeout for any other request to a network speaker, which is how one that has gone is noticed. */
 export const RENDERER_TIMEOUT_MS = 3_000;
 /** Size of a network speaker's response. This leaves room for the group list of a large Sonos system. */
 export const RENDERER_RESPONSE_BYTES_MAX = 256 * 1024;

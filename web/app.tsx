@@ -62,6 +62,7 @@ const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery')
 const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
 
 lazyModule(() => import('./state/player/remote-notices.ts'));
+lazyModule(() => import('./state/player/speaker-problem.ts'));
 lazyModule(() => import('./widgets/notices/notices.ts'));
 lazyModule(() => import('./widgets/notices/new-mixes.ts'));
 

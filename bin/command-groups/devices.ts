@@ -50,7 +50,7 @@ export function declareDevices(program: Command): void {
     .action(async (options) => (await speakersFile()).listHidden(all(options)));
   devices
     .command('discovery')
-    .description('Show or set whether your computers look for network speakers (UPnP/DLNA)')
+    .description('Show or set whether your computers look for network speakers (UPnP/DLNA and Google Cast)')
     .argument('[state]', "New setting: 'on' or 'off'")
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('devices discovery', 'devices discovery off'))

@@ -32,6 +32,23 @@ import { SongSchema } from './songs.ts';
 
 export const REPEATS = ['off', 'all', 'one'] as const;
 export const DEVICE_TYPES = ['computer', 'phone', 'tablet', 'speaker'] as const;
+export const SPEAKER_PROBLEM_CODES = [
+  'notResponding',
+  'invalidResponse',
+  'forbidden',
+  'sonosUpnpOff',
+  'refused',
+  'busy',
+  'taken',
+  'offline',
+  'hidden',
+  'notRequested',
+  'format',
+  'needsFfmpeg',
+  'songUnavailable',
+  'songFailed',
+] as const;
+export type SpeakerProblemCode = (typeof SPEAKER_PROBLEM_CODES)[number];
 
 export const person = { ...personName, description: 'Name of the profile that owns the queue' };
 
@@ -220,11 +237,11 @@ const DevicesSchema = array(
       ...known,
       isNetworkSpeaker: {
         ...flag,
-        description: "Whether it is a UPnP/DLNA renderer. Its volume is the device's own, or null if it has none.",
+        description: "Whether it is a UPnP or Cast device. Its volume is the device's own, or null if it has none.",
       },
       problem: { ...nullable(text), description: 'Why a network speaker failed to play, in English' },
     },
-    { hasFixedVolume },
+    { hasFixedVolume, problemCode: { ...oneOf(SPEAKER_PROBLEM_CODES), description: 'The kind of problem, if known' } },
   ),
 );
 export type DeviceJson = Infer<typeof DevicesSchema>[number];

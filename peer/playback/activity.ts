@@ -2,8 +2,8 @@
 // and which devices are connected to it. Earlier versions omit the devices.
 // CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if it plays on that machine, ms since]…],
 // [[device, type, person, 1 if it plays on that machine, offset in µs or null, network speaker?]…]]
-// A network speaker is [name, volume or null, 1 if this machine drives it, problem or null].
-import { DEVICE_TYPES } from '../../lib/api/playback.ts';
+// A network speaker is [name, volume or null, 1 if this machine drives it, problem or null, problem code?].
+import { DEVICE_TYPES, SPEAKER_PROBLEM_CODES } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
 import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
 import {
@@ -47,7 +47,15 @@ export const encodeActivity = ({ sends, listeners, devices }: Activity): unknown
   devices.slice(0, DEVICES_MAX).map(({ id, type, person, isHere, offMs, network }) => {
     const offMicros = offMs === undefined ? null : Math.round(offMs * 1_000);
     const speaker = network
-      ? [[network.name, network.volume ?? null, Number(network.isDriven), network.problem ?? null]]
+      ? [
+          [
+            network.name,
+            network.volume ?? null,
+            Number(network.isDriven),
+            network.problem ?? null,
+            network.problemCode ?? null,
+          ],
+        ]
       : [];
     return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros, ...speaker];
   }),
@@ -86,11 +94,13 @@ export function decodeActivity(value: unknown): Activity {
 }
 
 function parseNetworkSpeaker(value: unknown): NetworkSpeakerState {
-  const [name, volume, isDriven, problem] = check.list(value, 4);
+  const [name, volume, isDriven, problem, code] = check.list(value, 4);
+  const problemCode = SPEAKER_PROBLEM_CODES.find((known) => known === code);
   return {
     name: check.text(name, DEVICE_NAME_CHARACTERS_MAX),
     volume: volume === null ? undefined : Math.min(100, check.count(volume)),
     isDriven: isDriven === 1,
     problem: problem === null ? undefined : check.text(problem, SPEAKER_PROBLEM_CHARACTERS_MAX),
+    ...(problemCode && { problemCode }),
   };
 }

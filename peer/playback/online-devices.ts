@@ -16,8 +16,9 @@ function rankOf({ network }: OpenDevice): number {
 function merged(earlier: OnlineDevice, later: OnlineDevice): OnlineDevice {
   const [best, other] = rankOf(earlier) > rankOf(later) ? [earlier, later] : [later, earlier];
   if (best.network === undefined || other.network === undefined) return best;
-  const { volume = other.network.volume, problem = other.network.problem } = best.network;
-  return { ...best, network: { ...best.network, volume, problem } };
+  const { volume = other.network.volume } = best.network;
+  const { problem, problemCode } = best.network.problem === undefined ? other.network : best.network;
+  return { ...best, network: { ...best.network, volume, problem, problemCode } };
 }
 
 /** Lists each device once. */

@@ -3,6 +3,7 @@
 import type { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import { contentId, type DeviceId, type PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import type { SpeakerProblemCode } from '../../lib/api/playback.ts';
 
 export type DeviceType = (typeof DEVICE_TYPES)[number];
 
@@ -29,6 +30,8 @@ export interface NetworkSpeakerState {
   readonly isDriven: boolean;
   /** The reason that it last failed to play. */
   readonly problem: string | undefined;
+  /** Release 0.3 sends none. */
+  readonly problemCode?: SpeakerProblemCode | undefined;
 }
 
 export interface NetworkSpeaker {

@@ -16,7 +16,9 @@ import { DriverChoice, isSongUrl, type Server, type Sighting } from './driver-ch
 import { isCutOff } from './driver-isolation.ts';
 import { createMedia } from './renderer-media.ts';
 import { DeviceVolume } from './driver-volume.ts';
-import { type Loss, type SongMedia, RendererOutput } from './renderer-output.ts';
+import { GONE, HIDDEN, type Problem, problemOf, TAKEN } from './problem.ts';
+import { RendererOutput } from './renderer-output.ts';
+import type { Loss, SongMedia } from './renderer-startup.ts';
 import type { Renderer } from './renderer.ts';
 
 export interface DriverOptions extends SpeakerHost {
@@ -42,9 +44,6 @@ const REST_MS: Millis = 3_000;
 /** Within this time of a song's end, a driver that neither answers nor sends its heartbeat is replaced. */
 const URGENT_MS: Millis = 6_000;
 const SILENT_MS: Millis = 1_400;
-const TAKEN = 'another app has taken over this speaker';
-const GONE = 'the speaker is not on the network; check that it is switched on';
-const HIDDEN = 'this speaker is hidden';
 /** After someone presses play, another computer may still find a speaker that this one doesn't see. */
 const GONE_AFTER_MS: Millis = 6_000;
 
@@ -62,7 +61,7 @@ export class Driver implements NetworkSpeaker {
   #drive: Drive | undefined;
   #playedAt: Millis = 0;
   #restsUntil: Millis = 0;
-  #problem: { readonly text: string; readonly expiry: NodeJS.Timeout } | undefined;
+  #problem: (Problem & { readonly expiry: NodeJS.Timeout }) | undefined;
   #timer: NodeJS.Timeout | undefined;
   readonly #work = new SerialQueue();
   #isClosed = false;
@@ -92,7 +91,8 @@ export class Driver implements NetworkSpeaker {
 
   state(): NetworkSpeakerState {
     const volume = this.#isPresent ? this.#volume.read() : undefined;
-    return { name: this.#renderer.name, volume, isDriven: this.#drive !== undefined, problem: this.#problem?.text };
+    const { why: problem, code: problemCode } = this.#problem ?? {};
+    return { name: this.#renderer.name, volume, isDriven: this.#drive !== undefined, problem, problemCode };
   }
 
   setVolume(percent: number): Promise<void> {
@@ -105,7 +105,7 @@ export class Driver implements NetworkSpeaker {
       if (renderer.host !== this.#renderer.host) await this.#release();
       this.#renderer = renderer;
       this.#isPresent = true;
-      if (this.#problem?.text === GONE) this.#report(undefined);
+      if (this.#problem?.code === GONE.code) this.#report(undefined);
       this.#list();
     });
     this.check();
@@ -221,7 +221,7 @@ export class Driver implements NetworkSpeaker {
       const status = await this.#renderer.status();
       decision = this.#choice.decide(status, now(), this.#serverOf(status.url, members, isOnline));
     } catch (error) {
-      return this.#fail(messageOf(error));
+      return this.#fail(problemOf(error));
     }
     if (decision === 'drive') this.#start();
     else if (decision === 'leave') await this.#giveUp(TAKEN);
@@ -262,7 +262,7 @@ export class Driver implements NetworkSpeaker {
       source,
       isShared: true,
       now: () => core.house.time.now(),
-      onTrouble: (why) => this.#report(why),
+      onTrouble: (why, code) => this.#report({ why, code }),
     }).run(end.signal);
     this.#drive = { end, ended, output: () => output };
     this.#playedAt = systemClock.now();
@@ -286,25 +286,25 @@ export class Driver implements NetworkSpeaker {
   }
 
   async #lose(loss: Loss): Promise<void> {
-    if (loss.kind === 'failed') await this.#fail(loss.why);
+    if (loss.kind === 'failed') await this.#fail(loss);
     // Another computer has taken over, and the music goes on.
     else if (isSongUrl(loss.url)) await this.#release();
     else await this.#giveUp(TAKEN);
   }
 
-  async #fail(why: string): Promise<void> {
+  async #fail(problem: Problem): Promise<void> {
     // A pause written behind a pulled cable would stop the music later, when another computer is playing it.
     if (await this.#isCutOff()) {
       this.#restsUntil = systemClock.now() + REST_MS;
       await this.#release();
-    } else await this.#giveUp(why);
+    } else await this.#giveUp(problem);
     this.#options.onFailure();
   }
 
   /** The queue is paused first, or another computer would step in. */
-  async #giveUp(why: string): Promise<void> {
+  async #giveUp(problem: Problem): Promise<void> {
     // Switching a paused speaker off, or to another app, is no problem.
-    if ((await this.#queue())?.place.playing) this.#report(why);
+    if ((await this.#queue())?.place.playing) this.#report(problem);
     await this.#pauseQueue().finally(() => this.#release());
   }
 
@@ -318,12 +318,13 @@ export class Driver implements NetworkSpeaker {
     this.#wasPlaying = false;
   }
 
-  #report(why: string | undefined): void {
+  #report(problem: Problem | undefined): void {
     clearTimeout(this.#problem?.expiry);
     this.#problem = undefined;
-    if (why !== undefined) {
+    if (problem) {
+      const { why, code } = problem;
       const expiry = setTimeout(() => this.#report(undefined), PROBLEM_MS).unref();
-      this.#problem = { text: why.slice(0, SPEAKER_PROBLEM_CHARACTERS_MAX), expiry };
+      this.#problem = { why: why.slice(0, SPEAKER_PROBLEM_CHARACTERS_MAX), code, expiry };
       this.#options.onTrouble(`${this.#renderer.name}: ${why}`);
     }
     this.#list();

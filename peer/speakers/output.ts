@@ -1,6 +1,7 @@
 // The interface between a speaker, which follows a queue, and whatever makes its sound: mpv or a network speaker.
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { Millis } from '../../lib/time.ts';
+import type { Problem } from './problem.ts';
 
 export type OutputEvent =
   /** Sound comes out from now on, after a start, a seek or a pause. */
@@ -10,7 +11,7 @@ export type OutputEvent =
   /** The last track is over, or could not be played. */
   | { readonly kind: 'ended' }
   /** The track cannot be played. The output goes on with the next one, if it has one. */
-  | { readonly kind: 'trouble'; readonly why: string }
+  | ({ readonly kind: 'trouble' } & Problem)
   /** No sound card takes the sound. The track is not to blame, and the output waits for another `play()`. */
   | { readonly kind: 'mute' }
   /** The output has ended by itself, and has to be opened again. */
@@ -39,13 +40,15 @@ export interface Output<Track> {
   readonly toleranceSeconds: number;
   /** Without one, the output keeps its own volume and can't play in sync with others. */
   readonly mixer?: Mixer;
+  /** True while a slow output is still on its way to the position that `place()` gives. */
+  readonly isLoading?: boolean;
   /** Plays this instead of the current track, and forgets the next one. */
   play(track: Track, start: { readonly atSeconds: number; readonly paused: boolean }): void;
   next(track: Track | undefined): void;
   pause(): void;
   resume(): void;
   seek(seconds: number): void;
-  /** Undefined while it is loading or seeking. */
+  /** May be undefined while it is loading or seeking. */
   place(): Promise<Place | undefined>;
   close(): Promise<void>;
 }

@@ -5,10 +5,11 @@ import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
+import { dlnaFeatures } from '../streaming/dlna.ts';
 import type { Playable, PlayUrls } from '../streaming/play-urls.ts';
 import type { RendererFormat } from '../streaming/renderer-format.ts';
 import type { SpeakerHost } from './outputs.ts';
-import type { SongMedia } from './renderer-output.ts';
+import type { SongMedia } from './renderer-startup.ts';
 import type { Renderer } from './renderer.ts';
 
 /** Bandwidth is no concern on a LAN. */
@@ -28,7 +29,7 @@ export async function createRendererPaths(
   core: Core,
   playUrls: PlayUrls,
   { song, client, contentTypes, fromMs, signal }: MediaRequest,
-): Promise<Output<'POST /api/renderer-media'>> {
+): Promise<{ readonly paths: Output<'POST /api/renderer-media'>; readonly format: RendererFormat }> {
   const known = await core.songs.get(song);
   const { streaming } = await core.session();
   const encoding = known && (await streaming.encoding(song, { signal }));
@@ -38,12 +39,13 @@ export async function createRendererPaths(
   // The renderer is told the content type in advance, so the URL must stay with this encoding.
   const playable = { song: encoding.id, requested: song, exact: true, original: false };
   const { url } = playUrls.create({ ...playable, ...conversionTo(format), renderer: { format, cover } }, client);
-  return {
+  const paths = {
     path: `${url}.${format.suffix}`,
     coverPath: cover === null ? null : `${url}/cover.jpg`,
     contentType: format.contentType,
     startMs: format.startMs,
   };
+  return { paths, format };
 }
 
 /** @throws PeerError NEEDS_FFMPEG, NOT_FOUND */
@@ -53,17 +55,20 @@ export async function createMedia(
   song: SongJson,
   fromSeconds: number,
 ): Promise<SongMedia> {
-  const { path, coverPath, contentType, startMs } = await createRendererPaths(core, http.playUrls, {
+  const { paths, format } = await createRendererPaths(core, http.playUrls, {
     song: song.id as SongId,
     client: renderer.host,
     contentTypes,
     fromMs: Math.round(fromSeconds * 1_000),
   });
+  const { path, coverPath, contentType, startMs } = paths;
   // Renderers can't resolve .local names.
   const origin = Object.assign(new URL(http.url), { hostname: renderer.localHost }).origin;
   return {
     url: origin + path,
     contentType,
+    dlnaFeatures: dlnaFeatures(format),
+    wasRequested: () => http.playUrls.wasUsed(path),
     startSeconds: startMs / 1_000,
     durationMs: Math.max(0, song.durationMs - startMs),
     title: song.title,

@@ -1,25 +1,18 @@
 // Plays songs on a renderer. Commands only record what is wanted. One loop polls the device and brings it in line,
 // because devices handle overlapping requests badly, and many never send events.
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { codeOf, messageOf } from '../../lib/errors.ts';
-import { type Millis, systemClock } from '../../lib/time.ts';
+import { codeOf } from '../../lib/errors.ts';
+import { RENDERER_START_MS_MAX, RENDERER_TIMEOUT_MS } from '../../lib/limits.ts';
+import { type Clock, type Millis, sleep, systemClock } from '../../lib/time.ts';
 import type { Output, OutputEvent, Place } from './output.ts';
+import { NOT_REQUESTED, NOT_STARTED, type Problem, problemOf, songProblemOf, STALLED } from './problem.ts';
 import { Position } from './renderer-position.ts';
-import type { Media, Renderer, RendererStatus } from './renderer.ts';
-
-export interface SongMedia extends Media {
-  /** The position in the song at which the stream starts. */
-  readonly startSeconds: number;
-}
-
-/** The reason that the output has stopped controlling the device. */
-export type Loss =
-  /** Something else is playing on it. */
-  { readonly kind: 'taken'; readonly url: string } | { readonly kind: 'failed'; readonly why: string };
+import { isUrlOf, type Loss, SETTLE_MS, type SongMedia, Startup } from './renderer-startup.ts';
+import type { Renderer, RendererStatus } from './renderer.ts';
 
 export interface RendererOutputOptions {
   readonly renderer: Renderer;
+  readonly clock?: Clock;
   /** Whether the device has already played the first song up to the position that is asked for. */
   readonly isTakeover?: boolean;
   /** The stream may start earlier than `fromSeconds`. */
@@ -33,9 +26,20 @@ interface Stream {
   readonly media: SongMedia;
 }
 
+/** A song and position that the device has yet to be told about. */
+interface Jump {
+  readonly song: SongJson;
+  readonly seconds: number;
+  /** Seeking or resuming has failed. */
+  readonly needsLoad?: boolean;
+}
+
 /** A position that the device is to reach. */
 interface Aim {
   readonly seconds: number;
+  /** The time of the first command. A device may be playing long before it answers. */
+  readonly sentAt: Millis;
+  /** The time of the answer. */
   readonly since: Millis;
   /** Whether the stream was loaded for it, so that loading again would not help. */
   readonly isFresh: boolean;
@@ -55,9 +59,8 @@ const OVERRUN_SECONDS_MAX = 4;
 /** Devices ignore a seek that comes too soon after Play, so it is repeated. */
 const SEEK_AGAIN_MS: Millis = 1_000;
 const SEEK_MS_MAX: Millis = 3_500;
-/** A device may still report its former track or state for this long after a command. */
-const SETTLE_MS: Millis = 3_000;
-const START_MS_MAX: Millis = 15_000;
+/** The interval at which the queue is held back while the device is loading. */
+const HOLD_MS: Millis = 1_000;
 /** A device whose stream has dried up keeps saying that it is playing. */
 const STALLED_MS: Millis = 3_000;
 const STALLED_MS_MAX: Millis = 20_000;
@@ -66,10 +69,6 @@ const FAILING_MS_MAX: Millis = 5_000;
 /** After this many songs in a row, the songs are not to blame. */
 const FAILED_SONGS_MAX = 3;
 
-const now = (): Millis => systemClock.now();
-/** Devices rewrite the scheme or append parameters, but keep the path. */
-const isUrlOf = (stream: Stream | undefined, url: string): boolean =>
-  stream !== undefined && url.includes(new URL(stream.media.url).pathname);
 const isRefusal = (error: unknown): boolean => codeOf(error) === 'UNSUPPORTED';
 
 /** @returns false if the device refuses the action */
@@ -84,6 +83,7 @@ export class RendererOutput implements Output<SongJson> {
   readonly toleranceSeconds: number = 2;
   readonly #options: RendererOutputOptions;
   readonly #renderer: Renderer;
+  readonly #clock: Clock;
   readonly #position = new Position();
   readonly #running: Promise<void>;
   #wakeUp = new AbortController();
@@ -91,32 +91,39 @@ export class RendererOutput implements Output<SongJson> {
   #isTakingOver: boolean;
 
   // The desired state
-  #jump: { readonly song: SongJson; readonly seconds: number } | undefined;
+  #jump: Jump | undefined;
   #next: SongJson | undefined;
   #isPaused = false;
 
   // The device's actual state
   #stream: Stream | undefined;
   #state: 'playing' | 'paused' | 'stopped' = 'stopped';
-  #commandedAt: Millis = 0;
+  /** Until this time, sound after a pause comes from an earlier command, not from the device's play button. */
+  #silencedUntil: Millis = 0;
+  #pausedAt: Millis = 0;
   #aim: Aim | undefined;
   /** The next song as it was offered to the device. It has a stream if the device took it. */
   #offered: { readonly song: SongJson; readonly stream: Stream | undefined } | undefined;
   #wasStopped = false;
-  /** The start position of a song that follows automatically, while it is loading. */
-  #onwardSeconds: number | undefined;
+  /** The device may report these until the current stream has started. */
+  readonly #replacedUrls = new Set<string>();
   #failedSongs = 0;
 
   constructor(options: RendererOutputOptions) {
     this.#options = options;
     this.#renderer = options.renderer;
+    this.#clock = options.clock ?? systemClock;
     this.#isTakingOver = options.isTakeover ?? false;
     this.#running = this.#run();
+    this.#holdQueue(false);
+  }
+
+  get isLoading(): boolean {
+    return this.#jump !== undefined || this.#aim !== undefined;
   }
 
   play(song: SongJson, { atSeconds, paused }: { readonly atSeconds: number; readonly paused: boolean }): void {
     this.#jump = { song, seconds: atSeconds };
-    this.#onwardSeconds = undefined;
     this.#next = undefined;
     this.#isPaused = paused;
     this.#wakeUp.abort();
@@ -141,13 +148,12 @@ export class RendererOutput implements Output<SongJson> {
   seek(seconds: number): void {
     const song = (this.#jump ?? this.#stream)?.song;
     if (song) this.#jump = { song, seconds };
-    this.#onwardSeconds = undefined;
     this.#wakeUp.abort();
   }
 
   async place(): Promise<Place | undefined> {
-    const atMs = now();
-    const seconds = !this.#stream || this.#jump || this.#aim ? this.#onwardSeconds : this.#position.at(atMs);
+    const atMs = this.#clock.now();
+    const seconds = (this.#jump ?? this.#aim)?.seconds ?? (this.#stream && this.#position.at(atMs));
     return seconds === undefined ? undefined : { seconds, atMs };
   }
 
@@ -164,22 +170,30 @@ export class RendererOutput implements Output<SongJson> {
     if (this.#stream && this.#isOwn((await this.#renderer.status()).url)) await this.#renderer.stop();
   }
 
+  /** The queue's position would otherwise run on in silence, past the start of the song or past all of a short one. */
+  #holdQueue(wasWaiting: boolean): void {
+    if (this.#isClosed) return;
+    const isWaiting = this.isLoading && !this.#isPaused;
+    if (isWaiting && wasWaiting) this.#options.onEvent({ kind: 'moved' });
+    this.#clock.after(HOLD_MS, () => this.#holdQueue(isWaiting), { ref: false });
+  }
+
   async #run(): Promise<void> {
     let failingSince: Millis | undefined;
     while (!this.#isClosed) {
       const wakeUp = new AbortController();
       this.#wakeUp = wakeUp;
-      const startedAt = now();
+      const startedAt = this.#clock.now();
       try {
         await this.#step();
         failingSince = undefined;
       } catch (error) {
-        failingSince ??= startedAt;
-        const isFinal = codeOf(error) === 'FORBIDDEN' || now() - failingSince > FAILING_MS_MAX;
-        if (isFinal) this.#lose({ kind: 'failed', why: messageOf(error) });
+        failingSince ??= Math.max(startedAt, this.#clock.now() - RENDERER_TIMEOUT_MS);
+        const isFinal = codeOf(error) === 'FORBIDDEN' || this.#clock.now() - failingSince > FAILING_MS_MAX;
+        if (isFinal) this.#lose({ kind: 'failed', ...problemOf(error) });
       }
       const isUrgent = this.#aim !== undefined || this.#wasStopped || (this.#state === 'playing' && this.#isNearEnd);
-      await sleep(isUrgent ? QUICK_POLL_MS : POLL_MS, undefined, { signal: wakeUp.signal }).catch(() => undefined);
+      await sleep(this.#clock, isUrgent ? QUICK_POLL_MS : POLL_MS, wakeUp.signal).catch(() => undefined);
     }
   }
 
@@ -187,41 +201,46 @@ export class RendererOutput implements Output<SongJson> {
   async #step(): Promise<void> {
     if (this.#stream) await this.#observe(this.#stream, await this.#renderer.status());
     if (this.#isClosed) return;
-    const jump = this.#jump;
-    if (this.#isPaused) {
-      if (this.#state === 'playing') await this.#pauseDevice();
-    } else if (jump) {
-      await this.#goTo(jump.song, jump.seconds);
-      if (this.#jump === jump) this.#jump = undefined;
-    } else if (this.#stream && this.#state !== 'playing') await this.#goTo(this.#stream.song, this.#position.at(now()));
+    if (this.#isPaused) return this.#state === 'playing' ? this.#pauseDevice() : undefined;
+    if (this.#stream && this.#state !== 'playing')
+      this.#jump ??= { song: this.#stream.song, seconds: this.#position.at(this.#clock.now()) };
+    if (this.#jump) await this.#goTo(this.#jump);
     else if (this.#stream && !this.#aim && this.#next?.id !== this.#offered?.song.id) await this.#offerNext();
   }
 
   #isOwn(url: string): boolean {
-    return url === '' || isUrlOf(this.#stream, url) || isUrlOf(this.#offered?.stream, url);
+    const streams = [this.#stream, this.#offered?.stream];
+    return url === '' || this.#replacedUrls.has(url) || streams.some((stream) => isUrlOf(stream?.media, url));
   }
 
   get #isNearEnd(): boolean {
-    return this.#position.at(now()) > (this.#stream?.song.durationMs ?? 0) / 1_000 - END_SECONDS;
+    return this.#position.at(this.#clock.now()) > (this.#stream?.song.durationMs ?? 0) / 1_000 - END_SECONDS;
   }
 
   // --- commands
 
-  async #goTo(song: SongJson, seconds: number): Promise<void> {
-    const stream = this.#stream;
+  async #goTo(jump: Jump): Promise<void> {
+    const { song, seconds, needsLoad } = jump;
+    const [stream, sentAt, position] = [this.#stream, this.#clock.now(), this.#position.at(this.#clock.now())];
     const isLoaded = stream?.song.id === song.id && this.#state !== 'stopped' && seconds >= stream.media.startSeconds;
-    if (!isLoaded || this.#aim?.isFresh) return this.#load(song, seconds);
-    if (this.#state === 'paused' && !(await accepts(this.#renderer.play()))) return this.#load(song, seconds);
-    const position = this.#position.at(now());
-    const isThere = this.#state === 'paused' && !this.#aim && Math.abs(position - seconds) < this.toleranceSeconds;
-    if (!isThere && !(await accepts(this.#renderer.seek(seconds - stream.media.startSeconds))))
-      return this.#load(song, seconds);
-    this.#aimAt(isThere ? position : seconds, { isFresh: false });
+    if (!isLoaded || needsLoad || this.#aim?.isFresh || this.#replacedUrls.size > 0) return this.#load(jump);
+    const wasPaused = this.#state === 'paused';
+    this.#state = 'playing';
+    if (wasPaused && !(await accepts(this.#renderer.play()))) return this.#load(jump);
+    const isThere = wasPaused && !this.#aim && Math.abs(position - seconds) < this.toleranceSeconds;
+    if (!isThere && !(await accepts(this.#renderer.seek(seconds - stream.media.startSeconds)))) return this.#load(jump);
+    this.#aimAt(isThere ? position : seconds, { isFresh: false, sentAt });
+    if (this.#jump === jump) this.#jump = undefined;
   }
 
-  async #load(song: SongJson, seconds: number): Promise<void> {
-    if (seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REST_SECONDS)
-      return this.#end(this.#isTakingOver && seconds >= song.durationMs / 1_000 ? await this.#overrun() : 0);
+  /** The jump stays pending if this is cancelled or fails. */
+  async #load(jump: Jump): Promise<void> {
+    const { song, seconds } = jump;
+    const isCancelled = (): boolean => this.#isClosed || this.#isPaused || this.#jump !== jump;
+    if (seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REST_SECONDS) {
+      const overrun = this.#isTakingOver && seconds >= song.durationMs / 1_000 ? await this.#overrun() : 0;
+      return isCancelled() ? undefined : this.#end(overrun);
+    }
     // A song that has only just begun starts from its beginning, as the original file, unless that has been heard.
     const fromSeconds = seconds < this.toleranceSeconds && !this.#isTakingOver ? 0 : seconds;
     this.#isTakingOver = false;
@@ -229,111 +248,134 @@ export class RendererOutput implements Output<SongJson> {
     try {
       media = await this.#options.mediaOf(song, fromSeconds);
     } catch (error) {
-      if (!['NEEDS_FFMPEG', 'UNSUPPORTED', 'NOT_FOUND', 'SONG_UNAVAILABLE', 'BAD_FILE'].includes(codeOf(error) ?? ''))
-        throw error;
-      return this.#failSong(messageOf(error));
+      const problem = songProblemOf(error);
+      if (!problem) throw error;
+      return isCancelled() ? undefined : this.#failSong(problem);
     }
-    if (this.#isClosed) return;
-    // The former next track would otherwise follow this one. Devices without gapless playback refuse the request.
-    await accepts(this.#renderer.loadNext(undefined));
-    await accepts(this.#renderer.stop());
-    this.#stream = this.#offered = undefined;
-    if (!(await accepts(this.#renderer.load(media)))) return this.#failSong('the speaker refused it');
-    // Some devices start by themselves, and then refuse Play.
-    await accepts(this.#renderer.play());
-    this.#stream = { song, media };
-    this.#aimAt(fromSeconds, { isFresh: true });
+    if (isCancelled()) return;
+    this.#replaceStream({ song, media });
+    const [renderer, clock, replacedUrls, sentAt] = [
+      this.#renderer,
+      this.#clock,
+      this.#replacedUrls,
+      this.#clock.now(),
+    ];
+    this.#aimAt(fromSeconds, { isFresh: true, sentAt });
+    const outcome = await new Startup({ renderer, media, clock, replacedUrls, isCancelled }).run();
+    if (outcome.kind === 'cancelled' || isCancelled()) return;
+    if (outcome.kind === 'badSong') return this.#failSong(outcome);
+    // A device that wakes up even later must not start by itself.
+    if (outcome.kind === 'failed') await renderer.stop().catch(() => undefined);
+    if (outcome.kind !== 'playing') return this.#lose(outcome);
+    replacedUrls.clear();
+    this.#jump = undefined;
+    await this.#observeAim({ song, media }, this.#aimAt(fromSeconds, { isFresh: true, sentAt }), outcome.status);
+    this.#wakeUp.abort();
   }
 
-  #aimAt(seconds: number, { isFresh }: Pick<Aim, 'isFresh'>): void {
+  #replaceStream(stream: Stream | undefined): void {
+    for (const replaced of [this.#stream, this.#offered?.stream])
+      if (replaced) this.#replacedUrls.add(replaced.media.url);
+    this.#stream = stream;
+    this.#offered = this.#aim = undefined;
+  }
+
+  #aimAt(seconds: number, { isFresh, sentAt }: Pick<Aim, 'isFresh' | 'sentAt'>): Aim {
+    const since = this.#clock.now();
     this.#state = 'playing';
-    this.#commandedAt = now();
-    this.#aim = { seconds, since: now(), isFresh, seekedAt: isFresh ? Number.NEGATIVE_INFINITY : now() };
-    this.#position.start(seconds, now());
-    this.#position.halt(now());
+    this.#silencedUntil = 0;
+    this.#position.start(seconds, since);
+    this.#position.halt(since);
+    return (this.#aim = { seconds, sentAt, since, isFresh, seekedAt: isFresh ? Number.NEGATIVE_INFINITY : since });
   }
 
   /** Pause is optional in UPnP. */
   async #pauseDevice(): Promise<void> {
-    const canPause = !this.#aim && (await accepts(this.#renderer.pause()));
+    const canPause = !this.isLoading && (await accepts(this.#renderer.pause()));
     if (!canPause) await accepts(this.#renderer.stop());
     this.#state = canPause ? 'paused' : 'stopped';
-    this.#commandedAt = now();
+    this.#pausedAt = this.#clock.now();
+    if (this.#aim) this.#silencedUntil = this.#clock.now() + RENDERER_START_MS_MAX;
     this.#aim = undefined;
-    this.#position.halt(now());
+    this.#position.halt(this.#clock.now());
   }
 
   /** Any failure only costs a gap, because the song is loaded again when its turn comes. */
   async #offerNext(): Promise<void> {
     const song = this.#next;
     const media = song && (await this.#options.mediaOf(song, 0).catch(() => undefined));
-    const isTaken = await accepts(this.#renderer.loadNext(media));
-    this.#offered = song && { song, stream: media && isTaken ? { song, media } : undefined };
+    // This is recorded first, because a request that times out may still take effect.
+    this.#offered = song && { song, stream: media && { song, media } };
+    if (!(await accepts(this.#renderer.loadNext(media)))) this.#offered = song && { song, stream: undefined };
   }
 
   // --- observations
 
   async #observe(stream: Stream, status: RendererStatus): Promise<void> {
     const { state, url, seconds } = status;
-    const isSettled = now() - this.#commandedAt > SETTLE_MS;
-    if (!this.#isOwn(url)) return !this.#aim?.isFresh || isSettled ? this.#lose({ kind: 'taken', url }) : undefined;
+    // After a failed request, it may still be unknown which URL the first stream replaces.
+    const isUntouched = this.#jump !== undefined && this.#aim?.isFresh && this.#replacedUrls.size === 0;
+    if (!this.#isOwn(url) && !isUntouched) return this.#lose({ kind: 'taken', url });
     const next = this.#offered?.stream;
-    if (next && isUrlOf(next, url)) return this.#observeNext(next, status);
+    if (next && isUrlOf(next.media, url)) return this.#observeNext(next, status);
     // A listener's command is about to replace whatever the device is doing.
-    if (this.#jump && !this.#isPaused) return;
+    if (this.#isPaused ? this.#aim : this.#jump) return;
     if (this.#aim) return this.#observeAim(stream, this.#aim, status);
     // Between two tracks, a device may report STOPPED for a moment.
     const hasStopped = state === 'stopped' && (this.#wasStopped || !next);
     this.#wasStopped = state === 'stopped' && this.#state === 'playing' && !hasStopped;
     if (this.#state !== 'playing') {
       if (state === 'stopped') this.#state = 'stopped';
-      if (state === 'playing' && isSettled) this.#followPlay(stream, seconds);
-      return;
+      if (state !== 'playing' || this.#clock.now() - this.#pausedAt <= SETTLE_MS) return;
+      return this.#clock.now() < this.#silencedUntil ? this.#pauseDevice() : this.#followPlay(stream, seconds);
     }
-    const stalledMs = this.#position.stalledMs(now());
-    const isOverdue = this.#position.at(now()) > stream.song.durationMs / 1_000 + STALLED_MS_MAX / 1_000;
+    // This comes first, because no reports arrive during a slow command.
+    if (state === 'playing') this.#position.report(seconds, stream.media.startSeconds, this.#clock.now());
+    const stalledMs = this.#position.stalledMs(this.#clock.now());
+    const isOverdue = this.#position.at(this.#clock.now()) > stream.song.durationMs / 1_000 + STALLED_MS_MAX / 1_000;
     if (this.#isNearEnd && (hasStopped || (stream.song.durationMs > 0 && (isOverdue || stalledMs > STALLED_MS))))
       return this.#end();
-    if (stalledMs > (hasStopped ? STALLED_MS : STALLED_MS_MAX)) return this.#failSong('the stream broke off');
+    if (stalledMs > (hasStopped ? STALLED_MS : STALLED_MS_MAX))
+      return stream.media.wasRequested() ? this.#failSong(STALLED) : this.#lose({ kind: 'failed', ...NOT_REQUESTED });
     if (hasStopped || state === 'paused') return this.#followPause(hasStopped ? 'stopped' : 'paused');
     if (state !== 'playing') return;
-    this.#position.report(seconds, stream.media.startSeconds, now());
-    if (this.#position.at(now()) > stream.media.startSeconds + END_SECONDS) this.#failedSongs = 0;
-    if (this.#position.takeCorrection(now())) this.#options.onEvent({ kind: 'moved' });
+    if (this.#position.at(this.#clock.now()) > stream.media.startSeconds + END_SECONDS) this.#failedSongs = 0;
+    if (this.#position.takeCorrection(this.#clock.now())) this.#options.onEvent({ kind: 'moved' });
   }
 
   async #observeAim({ song, media }: Stream, aim: Aim, { state, seconds }: RendererStatus): Promise<void> {
-    const waitedMs = now() - aim.since;
-    if (state === 'paused' && waitedMs > SETTLE_MS) return this.#followPause('paused');
+    const waitedMs = this.#clock.now() - aim.since;
+    const loadAgain = (): void => void (this.#jump = { song, seconds: aim.seconds, needsLoad: true });
+    if (state === 'paused' && aim.isFresh && waitedMs > SETTLE_MS) return this.#followPause('paused');
     if (state !== 'playing') {
-      if (waitedMs < (state === 'stopped' ? SETTLE_MS : START_MS_MAX)) return;
-      return aim.isFresh ? this.#failSong('the speaker could not load it') : this.#load(song, aim.seconds);
+      if (waitedMs < (aim.isFresh || state === 'loading' ? RENDERER_START_MS_MAX : SETTLE_MS)) return;
+      return aim.isFresh ? this.#failSong(NOT_STARTED) : loadAgain();
     }
     const actual = media.startSeconds + (seconds ?? 0);
-    const isThere =
-      actual > aim.seconds - this.toleranceSeconds && actual < aim.seconds + this.toleranceSeconds + waitedMs / 1_000;
+    const latest = aim.seconds + (this.#clock.now() - aim.sentAt) / 1_000;
+    const isThere = actual > aim.seconds - this.toleranceSeconds && actual < latest + this.toleranceSeconds;
     if (!isThere && waitedMs < SEEK_MS_MAX) {
-      if (now() - aim.seekedAt < SEEK_AGAIN_MS) return;
-      if (await accepts(this.#renderer.seek(aim.seconds - media.startSeconds))) aim.seekedAt = now();
+      if (this.#clock.now() - aim.seekedAt < SEEK_AGAIN_MS) return;
+      if (await accepts(this.#renderer.seek(aim.seconds - media.startSeconds))) aim.seekedAt = this.#clock.now();
       return;
     }
-    if (!isThere && !aim.isFresh) return this.#load(song, aim.seconds);
-    this.#aim = this.#onwardSeconds = undefined;
-    this.#position.start(isThere ? Math.max(aim.seconds, actual) : actual, now());
+    if (!isThere && !aim.isFresh) return loadAgain();
+    this.#aim = undefined;
+    this.#position.start(isThere ? Math.max(aim.seconds, actual) : actual, this.#clock.now());
     this.#options.onEvent({ kind: isThere ? 'playing' : 'moved' });
   }
 
   #observeNext(next: Stream, { state, seconds = 0 }: RendererStatus): void {
-    const position = this.#position.at(now());
+    const position = this.#position.at(this.#clock.now());
     // gmediarender names the next track a second early, with the position in the former one.
     const isEarly = seconds > 1 && Math.abs(seconds + (this.#stream?.media.startSeconds ?? 0) - position) < END_SECONDS;
     if (isEarly && state === 'playing' && !this.#jump && !this.#isPaused) return;
     this.#stream = next;
     this.#offered = this.#aim = undefined;
     this.#wasStopped = false;
-    this.#position.start(isEarly ? 0 : seconds, now());
+    this.#position.start(isEarly ? 0 : seconds, this.#clock.now());
     if (state === 'playing') this.#state = 'playing';
-    else this.#aimAt(0, { isFresh: true });
+    else this.#aimAt(0, { isFresh: false, sentAt: this.#clock.now() });
     if (this.#jump) return;
     // The queue may have changed since the device was told, and then it names the song again.
     const isWanted = this.#next?.id === next.song.id;
@@ -345,13 +387,16 @@ export class RendererOutput implements Output<SongJson> {
     this.#state = state;
     this.#aim = undefined;
     this.#isPaused = true;
-    this.#position.halt(now());
+    this.#position.halt(this.#clock.now());
     this.#options.onEvent({ kind: 'paused' });
   }
 
   #followPlay({ media }: Stream, seconds: number | undefined): void {
-    this.#position.start(this.#state === 'stopped' ? media.startSeconds : this.#position.at(now()), now());
-    this.#position.report(seconds, media.startSeconds, now());
+    this.#position.start(
+      this.#state === 'stopped' ? media.startSeconds : this.#position.at(this.#clock.now()),
+      this.#clock.now(),
+    );
+    this.#position.report(seconds, media.startSeconds, this.#clock.now());
     this.#state = 'playing';
     this.#isPaused = false;
     this.#options.onEvent({ kind: 'resumed' });
@@ -370,27 +415,25 @@ export class RendererOutput implements Output<SongJson> {
   async #end(nextFromSeconds = 0): Promise<void> {
     const [next, jump] = [this.#next, this.#jump];
     if (!next && this.#state !== 'stopped') await accepts(this.#renderer.stop());
-    this.#stream = this.#offered = this.#aim = undefined;
+    this.#replaceStream(undefined);
     this.#state = 'stopped';
     this.#wasStopped = false;
     if (this.#jump !== jump) return;
     this.#next = undefined;
     this.#jump = next && { song: next, seconds: nextFromSeconds };
-    this.#onwardSeconds = next && nextFromSeconds;
     this.#wakeUp.abort();
     this.#options.onEvent({ kind: next ? 'next' : 'ended' });
   }
 
-  async #failSong(why: string): Promise<void> {
+  async #failSong({ why, code }: Problem): Promise<void> {
     this.#failedSongs += 1;
-    if (this.#failedSongs >= FAILED_SONGS_MAX) {
-      const advice = 'check that no firewall keeps the speaker from reaching this computer';
+    if (this.#failedSongs >= FAILED_SONGS_MAX)
       return this.#lose({
         kind: 'failed',
-        why: `${FAILED_SONGS_MAX} songs in a row could not be played (${why}); ${advice}`,
+        why: `${FAILED_SONGS_MAX} songs in a row could not be played: ${why}`,
+        code,
       });
-    }
-    this.#options.onEvent({ kind: 'trouble', why });
+    this.#options.onEvent({ kind: 'trouble', why, code });
     await this.#end();
   }
 

@@ -8,6 +8,8 @@ export interface Media {
   readonly url: string;
   /** In the renderer's own spelling. */
   readonly contentType: string;
+  /** Tells a DLNA device whether it can seek. */
+  readonly dlnaFeatures?: string;
   readonly durationMs: Millis;
   readonly title: string;
   readonly artist: string;

@@ -12,6 +12,7 @@ import { type Millis, systemClock } from '../../lib/time.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
 import { DriftCorrector } from './drift-corrector.ts';
 import type { Output, OutputEvent, OutputSource, Place } from './output.ts';
+import type { Problem } from './problem.ts';
 import type { QueueControl } from './queue-control.ts';
 
 export interface SpeakerOptions<Track> {
@@ -22,7 +23,7 @@ export interface SpeakerOptions<Track> {
   readonly isShared?: boolean;
   /** Reads the shared clock. */
   readonly now: () => Millis;
-  readonly onTrouble: (why: string) => void;
+  readonly onTrouble: (why: string, code?: Problem['code']) => void;
 }
 
 /** Pause before the next try, when the output has ended. */
@@ -75,7 +76,8 @@ export class Speaker<Track> {
 
   /** Follows the queues until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    const ticks = setInterval(() => this.#isPaused || this.#playing?.listening.tick(), TICK_MS);
+    const isSilent = (): boolean => this.#isPaused || this.#output?.isLoading === true;
+    const ticks = setInterval(() => isSilent() || this.#playing?.listening.tick(), TICK_MS);
     const { isShared } = this.#options;
     const syncTimer = isShared ? undefined : setInterval(() => void this.#keepInSync(), SYNC_INTERVAL_MS);
     let reported: string | undefined;
@@ -172,7 +174,10 @@ export class Speaker<Track> {
     const place = await output.place();
     // The output may already be in the next song. Seeking to the queue's position there would skip that song.
     if (this.#isSongOver) return {};
-    return place ? { seconds: place.seconds } : { expectedSeconds: this.#targetOf(playing) };
+    return {
+      seconds: place?.seconds,
+      expectedSeconds: place && !output.isLoading ? undefined : this.#targetOf(playing),
+    };
   }
 
   async #load(song: SongJson, queue: QueueJson, { paused }: { readonly paused: boolean }): Promise<void> {
@@ -267,7 +272,7 @@ export class Speaker<Track> {
     else if (event.kind === 'paused' || event.kind === 'resumed')
       this.#enqueueEvent(() => this.#followButton(event.kind === 'resumed'));
     else if (event.kind === 'trouble')
-      this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`);
+      this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`, event.code);
     else if (event.kind === 'mute') {
       this.#options.onTrouble('mpv found no audio output; choose one with --sound-card');
       this.#enqueue(async () => {

@@ -28,7 +28,7 @@ export interface Playable {
 }
 
 export class PlayUrls {
-  readonly #entries: LRUCache<string, { readonly playable: Playable; client: string | undefined }>;
+  readonly #entries: LRUCache<string, { readonly playable: Playable; client: string | undefined; wasUsed?: true }>;
 
   constructor(clock: Clock) {
     this.#entries = new LRUCache({ max: PLAY_URLS_MAX, ttl: PLAY_URL_LIFE_MS, perf: clock, ttlResolution: 0 });
@@ -49,7 +49,14 @@ export class PlayUrls {
     if (entry === undefined) return undefined;
     if (suffix !== undefined && suffix !== entry.playable.renderer?.format.suffix) return undefined;
     entry.client ??= client;
-    return entry.client === client ? entry.playable : undefined;
+    if (entry.client !== client) return undefined;
+    entry.wasUsed = true;
+    return entry.playable;
+  }
+
+  /** Whether the client has requested the audio at this path. */
+  wasUsed(path: string): boolean {
+    return this.#entries.peek(/^\/play\/(\w+)/.exec(path)?.[1] ?? '')?.wasUsed === true;
   }
 
   /** The id of the cover that this client may get with a key, if any. */

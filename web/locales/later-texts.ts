@@ -12,6 +12,7 @@ export const {
   copies,
   correctPage,
   damage,
+  devicePicker,
   downloads,
   folders,
   genrePages,

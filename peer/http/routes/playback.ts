@@ -105,6 +105,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
           ...(hasFixedVolume && { hasFixedVolume }),
           ...kind,
           problem: network?.problem ?? null,
+          ...(network?.problemCode && { problemCode: network.problemCode }),
         };
       },
     ),

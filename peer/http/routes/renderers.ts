@@ -5,7 +5,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { createRendererPaths } from '../../speakers/renderer-media.ts';
 import { goneSignal } from '../audio.ts';
 import { addressOf } from '../auth/origins.ts';
-import { DLNA_IMAGE_HEADERS } from '../dlna.ts';
+import { DLNA_IMAGE_HEADERS } from '../../streaming/dlna.ts';
 import type { Handlers } from '../route.ts';
 import { coverOf } from './artwork.ts';
 import { found } from '../shared.ts';
@@ -17,7 +17,8 @@ export const rendererHandlers: Handlers<typeof rendererRoutes> = {
   'POST /api/renderer-media': async ({ body, core, playUrls, reply }) => {
     const { song, contentTypes, fromMs = 0 } = body;
     const client = clientAddressOf(body.host);
-    return createRendererPaths(core, playUrls, { song, contentTypes, fromMs, client, signal: goneSignal(reply) });
+    const request = { song, contentTypes, fromMs, client, signal: goneSignal(reply) };
+    return (await createRendererPaths(core, playUrls, request)).paths;
   },
 
   'GET /play/:key/cover.jpg': async ({ params, core, playUrls, thumbnails, request, reply }) => {

@@ -6,7 +6,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf } from '../auth/origins.ts';
-import { dlnaAudioHeaders } from '../dlna.ts';
+import { dlnaAudioHeaders } from '../../streaming/dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
 import { found } from '../shared.ts';

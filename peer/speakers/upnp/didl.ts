@@ -17,6 +17,7 @@ const element = (name: string, text: string): string => (text === '' ? '' : `<${
 
 export function didlOf(media: Media, { isSonos }: { readonly isSonos: boolean }): string {
   const duration = media.durationMs > 0 ? ` duration="${formatTime(Math.round(media.durationMs / 1000))}.000"` : '';
+  const protocol = `http-get:*:${media.contentType}:${media.dlnaFeatures ?? '*'}`;
   return [
     '<DIDL-Lite xmlns="urn:schemas-upnp-org:metadata-1-0/DIDL-Lite/" xmlns:dc="http://purl.org/dc/elements/1.1/"',
     ' xmlns:upnp="urn:schemas-upnp-org:metadata-1-0/upnp/">',
@@ -28,7 +29,7 @@ export function didlOf(media: Media, { isSonos }: { readonly isSonos: boolean })
     element('upnp:album', shorten(media.album)),
     element('upnp:albumArtURI', media.coverUrl ?? ''),
     element('upnp:class', 'object.item.audioItem.musicTrack'),
-    `<res protocolInfo="http-get:*:${escapeXml(media.contentType)}:*"${duration}>${escapeXml(media.url)}</res>`,
+    `<res protocolInfo="${escapeXml(protocol)}"${duration}>${escapeXml(media.url)}</res>`,
     isSonos ? SONOS_SOURCE : '',
     '</item></DIDL-Lite>',
   ].join('');

@@ -69,7 +69,7 @@ export class SoapRenderer implements Renderer {
   }
 
   play(): Promise<void> {
-    return this.#enter(['playing', 'loading'], 'Play', { Speed: 1 });
+    return this.#enter(['playing'], 'Play', { Speed: 1 });
   }
 
   pause(): Promise<void> {

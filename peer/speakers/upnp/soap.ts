@@ -1,5 +1,6 @@
 // Calls an action of a UPnP service, and turns each kind of failure into a message for the listener.
 import { PeerError } from '../../../lib/errors.ts';
+import { type Problem, RendererError } from '../problem.ts';
 import { badResponse, type HttpResponse, send, type Target } from './http.ts';
 import { descendants, type Element, escapeXml, parseXml, textOf } from './xml.ts';
 
@@ -33,6 +34,14 @@ const REASONS: Readonly<Record<string, string>> = {
   716: "it couldn't download the song from this computer",
 };
 
+const PROBLEMS: Readonly<Record<string, Problem['code']>> = {
+  701: 'busy',
+  704: 'format',
+  705: 'busy',
+  714: 'format',
+  715: 'busy',
+};
+
 /** Devices often return other apps' metadata unescaped or cut short. Nothing here reads it, so it isn't parsed. */
 const METADATA = /<((?:Track|CurrentURI|NextURI)MetaData)>[^]*?(?:<\/\1>|$)/g;
 
@@ -50,7 +59,8 @@ function forbidden({ name, isSonos }: SoapTarget): PeerError {
   const advice = isSonos
     ? 'In the Sonos app, turn on UPnP under Account > Privacy and Security.'
     : 'Allow this computer in its network or DLNA settings.';
-  return new PeerError('FORBIDDEN', `${name} doesn't allow remote control. ${advice}`);
+  const why = `${name} doesn't allow remote control. ${advice}`;
+  return new RendererError('FORBIDDEN', { why, code: isSonos ? 'sonosUpnpOff' : 'forbidden' });
 }
 
 function refused(target: SoapTarget, action: string, fault: Element): PeerError {
@@ -58,7 +68,8 @@ function refused(target: SoapTarget, action: string, fault: Element): PeerError 
   if (code === '606') return forbidden(target);
   const reason = REASONS[code ?? ''];
   const details = code === undefined ? action : `${action}, UPnP error ${code}`;
-  return new PeerError('UNSUPPORTED', `${target.name} refused a command${reason ? `: ${reason}` : ''} (${details}).`);
+  const why = `${target.name} refused a command${reason ? `: ${reason}` : ''} (${details}).`;
+  return new RendererError('UNSUPPORTED', { why, code: PROBLEMS[code ?? ''] });
 }
 
 export async function readResults(target: SoapTarget, action: string, response: HttpResponse): Promise<Results> {
@@ -77,6 +88,7 @@ export async function call(target: SoapTarget, service: Service, action: string,
   const response = await send(target, service.controlUrl, {
     headers: { 'Content-Type': 'text/xml; charset="utf-8"', SOAPACTION: `"${service.type}#${action}"` },
     body: envelope(service, action, args),
+    isCommand: !action.startsWith('Get'),
   });
   return readResults(target, action, response);
 }

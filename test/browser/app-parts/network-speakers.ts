@@ -57,4 +57,9 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   await page.getByRole('switch', { name: 'Look for network speakers', checked: true }).click();
   const isOn = (): Promise<boolean> => peer.core.people(({ devices }) => devices.findsNetworkSpeakers());
   await until('discovery is off', SOON_MS, isOn, (on) => !on);
+
+  amplifier.update({ problem: 'another app has taken over this speaker', problemCode: 'taken' });
+  await page.evaluate("localStorage.setItem('language', 'es')");
+  await page.reload();
+  await page.locator('.toast', { hasText: 'Amplifier: Otra aplicación está usando este altavoz.' }).waitFor();
 });

@@ -19,10 +19,10 @@ const PHONE = { person: 'Anna', id: contentId<DeviceId>('phone') };
 
 t.jobs = 3;
 
-async function start(t: Test) {
+async function start(t: Test, { seconds = 60 } = {}) {
   const folders = await home(t);
   for (const [i, title] of TITLES.entries())
-    await writeFile(join(folders.music, `${i}.wav`), wav({ seconds: 60, frequency: 300 + i, tags: tags(title) }));
+    await writeFile(join(folders.music, `${i}.wav`), wav({ seconds, frequency: 300 + i, tags: tags(title) }));
   const peer = await startPeerOf(t, folders);
   const client = await Client.local(folders.data);
   const eventually = async <T>(claim: string, read: () => T | Promise<T>, holds: (value: T) => boolean = Boolean) =>
@@ -99,6 +99,7 @@ test("a party's request plays next", async (t) => {
   const metadata = (action: string) =>
     Object.values(mock.calls.findLast((call) => call.action === action)?.args ?? {}).join();
   t.match(metadata('SetAVTransportURI'), '<dc:title>Rock &amp; &lt;Roll&gt;</dc:title>');
+  t.match(metadata('SetAVTransportURI'), 'http-get:*:audio/wav:DLNA.ORG_OP=01;', 'TVs are told that they can seek');
   t.equal((await fetch(mock.url, { method: 'HEAD' })).status, 200);
   await client.api('POST /api/party/songs', { body: { profile: 'Ben', songs: [songs[3]] } as never });
   await eventually('the request is offered', () => metadata('SetNextAVTransportURI').includes('Four'));
@@ -120,7 +121,7 @@ test('after another app has taken over, pressing play takes the speaker back', a
   const before = mock.commands.length;
   [mock.url, mock.nextUrl] = ['http://127.0.0.1:9/radio', ''];
   await isPaused();
-  t.match(await listed(), { problem: /another app/i });
+  t.match(await listed(), { problem: /another app/i, problemCode: 'taken' });
   t.equal(mock.commands.length, before, 'the other app was not disturbed');
   await change({ playing: true });
   await hasNext();
@@ -158,4 +159,21 @@ test('a hidden speaker is not played on', async (t) => {
   await change({ songs, devices: [id], playing: true });
   await isPaused();
   t.same(mock.commands, []);
+});
+
+test('the queue waits for a device that takes longer to start than the song lasts', async (t) => {
+  const { mock, id, songs, eventually, listed, change, queue, hasNext } = await start(t, { seconds: 8 });
+  mock.delaysMs.set('SetAVTransportURI', 3_500);
+  mock.refusals.set('Play', 701);
+  await change({ songs, devices: [id], playing: true } as QueueUpdate);
+  for (const count of [1, 8, 16])
+    await eventually('Play is repeated', () => mock.commands.filter((name) => name === 'Play').length >= count);
+  t.ok((await queue())!.positionMs < 8_000, 'the song has not run out');
+  mock.refusals.clear();
+  await hasNext();
+  t.strictSame(
+    mock.commands.filter((name) => name === 'SetAVTransportURI' || name === 'Seek'),
+    ['SetAVTransportURI'],
+  );
+  t.strictSame([(await queue())?.index, (await listed())?.problem], [0, null]);
 });

@@ -2,7 +2,9 @@
 import t, { type Test } from 'tap';
 import type { OutputEvent } from '../../../peer/speakers/output.ts';
 import { Position } from '../../../peer/speakers/renderer-position.ts';
-import { type Loss, RendererOutput } from '../../../peer/speakers/renderer-output.ts';
+import { RendererError } from '../../../peer/speakers/problem.ts';
+import { RendererOutput } from '../../../peer/speakers/renderer-output.ts';
+import type { Loss } from '../../../peer/speakers/renderer-startup.ts';
 import type { Media, Renderer, RendererStatus } from '../../../peer/speakers/renderer.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -26,7 +28,7 @@ function start(t: Test, { refuses = [] as string[], canStartLate = true, isTakeo
     Object.assign(device, { seconds: secondsNow(), since: performance.now() }, change);
   const nameOf = (media?: Media) => media?.url.split('/').at(-1);
   const act = async (name: string, change: Partial<typeof device>, detail?: unknown) => {
-    if (refuses.includes(name)) throw new PeerError('UNSUPPORTED', 'refused');
+    if (refuses.includes(name)) throw new RendererError('UNSUPPORTED', { why: 'refused', code: 'format' });
     calls.push(detail === undefined ? name : `${name} ${detail}`);
     set(change);
   };
@@ -47,7 +49,7 @@ function start(t: Test, { refuses = [] as string[], canStartLate = true, isTakeo
     isTakeover,
     mediaOf: async ({ id }, fromSeconds) => {
       const startSeconds = canStartLate ? Math.floor(fromSeconds) : 0;
-      return { url: `http://192.0.2.1/${id}@${startSeconds}`, startSeconds } as never;
+      return { url: `http://192.0.2.1/${id}@${startSeconds}`, startSeconds, wasRequested: () => true } as never;
     },
     onEvent: ({ kind }) => kind !== 'moved' && events.push(kind),
     onLoss: (loss) => losses.push(loss),
@@ -161,7 +163,7 @@ test('a device that stops responding is reported', async (t) => {
   const { set, play, lost } = start(t);
   await play(songOf('a'));
   set({ isDead: true });
-  t.same(await lost(), [{ kind: 'failed', why: 'the speaker is not responding' }]);
+  t.same(await lost(), [{ kind: 'failed', why: 'the speaker is not responding', code: 'notResponding' }]);
 });
 
 test('a device that refuses every song does not run through the whole queue', async (t) => {

@@ -1,6 +1,6 @@
 // The Now playing page: cover, lyrics and queue.
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { openDevices } from '../../widgets/devices/devices-sheet.tsx';
+import { openDevices } from '../../widgets/devices/open-devices.ts';
 import { common, devices, player as words, songMenu } from '../../locales/texts.ts';
 import { machines } from '../../api/machines.ts';
 import { computers, nameOf } from '../../api/status.ts';

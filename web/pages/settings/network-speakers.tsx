@@ -5,7 +5,7 @@ import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import '../../widgets/devices/devices.css';
-import { devices as words } from '../../locales/texts.ts';
+import { devicePicker as words } from '../../locales/later-texts.ts';
 
 const setDiscovery = (isOn: boolean): void =>
   void api('POST /api/network-speakers', { body: { isOn } }).catch(showError);

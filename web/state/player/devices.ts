@@ -130,3 +130,6 @@ effect(() => {
   void [afterPlayingChanges.value, changes.members.value, reconnections.value];
   if (hasAccess.value) refreshDevices();
 });
+
+/** The problem of the network speaker that this page's music is on. speaker-problem.ts sets it. */
+export const speakerProblem = signal<string | undefined>(undefined);

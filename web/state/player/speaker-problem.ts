@@ -2,8 +2,8 @@
 import { computed, effect, signal } from '@preact/signals';
 import { showToast } from '../../components/toast.tsx';
 import { activeDevices } from './shared-queue.ts';
-import { refreshDevices, devices, nameOfDevice } from './devices.ts';
-import { devices as words } from '../../locales/texts.ts';
+import { refreshDevices, devices, nameOfDevice, speakerProblem } from './devices.ts';
+import { devicePicker as words } from '../../locales/later-texts.ts';
 
 /** Only the computers that see a speaker send an event when its volume or its problem changes. */
 const POLL_MS = 3_000;
@@ -19,9 +19,11 @@ const speaker = computed(() =>
 );
 const isWatching = computed(() => speaker.value !== undefined);
 
-export const speakerProblem = computed(() => {
+effect(() => {
   const device = speaker.value;
-  return device?.problem ? words.problemOn(nameOfDevice(device), device.problem) : undefined;
+  if (!device?.problem) return void (speakerProblem.value = undefined);
+  const [name, problem] = [nameOfDevice(device), words.problem(device.problem, device.problemCode)];
+  speakerProblem.value = problem.includes(name) ? problem : `${name}: ${problem}`;
 });
 
 effect(() => {

@@ -11,7 +11,8 @@ import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { titleOf } from '../../components/names.ts';
 import { isAtParty, party } from '../../state/player/party.ts';
-import { devices as words, party as partyWords } from '../../locales/texts.ts';
+import { devicePicker as words } from '../../locales/later-texts.ts';
+import { devices as deviceWords, party as partyWords } from '../../locales/texts.ts';
 import { current, isPlaying, queueSync } from '../../state/player/now.ts';
 import { transferPlayback } from '../../state/player/player.ts';
 import { isMine, isSame, isSameName, queues, shown, activeDevices } from '../../state/player/shared-queue.ts';
@@ -127,7 +128,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
               {name}
             </b>
             <span class="soft small cut" dir="auto">
-              {device.id === here && device.name !== null ? `${words.thisOne}, ${what}` : what}
+              {device.id === here && device.name !== null ? `${deviceWords.thisOne}, ${what}` : what}
             </span>
           </span>
         </button>
@@ -151,7 +152,9 @@ function Row({ device }: { readonly device: DeviceJson }) {
           />
         )}
       </div>
-      {device.problem && <p class="device-more device-problem small">{words.problem(device.problem)}</p>}
+      {device.problem && (
+        <p class="device-more device-problem small">{words.problem(device.problem, device.problemCode)}</p>
+      )}
       {isNaming.value && (
         <>
           <NameField device={device} onClose={() => (isNaming.value = false)} />
@@ -186,7 +189,7 @@ function DevicesSheet() {
   const isOffered = ({ person }: DeviceJson): boolean => !isGuest.value || isSameName(person, profile.value);
   const ordered = devices.value.filter(isOffered).sort((a, b) => Number(b.id === here) - Number(a.id === here));
   return (
-    <Sheet title={words.title} onClose={closeSheet}>
+    <Sheet title={deviceWords.title} onClose={closeSheet}>
       <ul class="devices">
         {ordered.map((device) => (
           <Row key={device.id} device={device} />
@@ -203,4 +206,4 @@ function DevicesSheet() {
   );
 }
 
-export const openDevices = (): void => openSheet(<DevicesSheet />);
+export const showDevicesSheet = (): void => openSheet(<DevicesSheet />);

@@ -2,7 +2,7 @@
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { elsewhere, volumeDevice } from '../../state/player/devices.ts';
-import { openDevices } from '../devices/devices-sheet.tsx';
+import { openDevices } from '../devices/open-devices.ts';
 import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
 import { devices, player as words } from '../../locales/texts.ts';
 import { isGuest } from '../../api/session.ts';

@@ -1,8 +1,7 @@
 // The computer from which the music comes. When another one takes over, this place tells it for some seconds.
 import { effect, signal } from '@preact/signals';
-import { elsewhere } from '../../state/player/devices.ts';
-import { openDevices } from '../devices/devices-sheet.tsx';
-import { speakerProblem } from '../../state/player/speaker-problem.ts';
+import { elsewhere, speakerProblem } from '../../state/player/devices.ts';
+import { openDevices } from '../devices/open-devices.ts';
 import { devices, player as words } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
 import { type Handover, handover, machines } from '../../api/machines.ts';

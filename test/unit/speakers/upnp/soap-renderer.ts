@@ -43,7 +43,7 @@ t.test('a refusal is an error unless the device is already in the requested stat
   await t.resolves(renderer.play());
   mock.state = 'TRANSITIONING';
   mock.refusals.set('Play', 701);
-  await t.resolves(renderer.play());
+  await t.rejects(renderer.play(), { code: 'UNSUPPORTED', problem: 'busy' } as never);
   mock.refusals.set('SetAVTransportURI', 714);
   await t.rejects(renderer.load(SONG), { code: 'UNSUPPORTED', message: /^Living room .* can't play this format/ });
 });

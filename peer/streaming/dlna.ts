@@ -1,5 +1,5 @@
-// The response headers that DLNA devices expect. Some TVs play nothing without them.
-import type { RendererFormat } from '../streaming/renderer-format.ts';
+// The response headers and stream features that DLNA devices expect. Some TVs play nothing without them.
+import type { RendererFormat } from './renderer-format.ts';
 
 const STREAMING = 1 << 24;
 const INTERACTIVE = 1 << 23;
@@ -12,16 +12,20 @@ const DLNA_1_5 = 1 << 20;
 const flagsOf = (mode: number): string =>
   (mode | BACKGROUND | STALLING | DLNA_1_5).toString(16).padStart(8, '0').padEnd(32, '0');
 
-export function dlnaAudioHeaders({ kind, suffix }: RendererFormat): Record<string, string> {
-  const features = [
+export function dlnaFeatures({ kind, suffix }: RendererFormat): string {
+  return [
     ...(suffix === 'mp3' ? ['DLNA.ORG_PN=MP3'] : []),
     // 01 promises byte ranges, which an MP3 that is still being encoded doesn't have.
     `DLNA.ORG_OP=${kind === 'mp3' ? '00' : '01'}`,
     `DLNA.ORG_CI=${kind === 'file' ? 0 : 1}`,
     `DLNA.ORG_FLAGS=${flagsOf(STREAMING)}`,
-  ];
-  return { 'contentFeatures.dlna.org': features.join(';'), 'transferMode.dlna.org': 'Streaming' };
+  ].join(';');
 }
+
+export const dlnaAudioHeaders = (format: RendererFormat): Record<string, string> => ({
+  'contentFeatures.dlna.org': dlnaFeatures(format),
+  'transferMode.dlna.org': 'Streaming',
+});
 
 export const DLNA_IMAGE_HEADERS = {
   'contentFeatures.dlna.org': `DLNA.ORG_OP=00;DLNA.ORG_FLAGS=${flagsOf(INTERACTIVE)}`,

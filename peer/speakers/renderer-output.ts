@@ -101,6 +101,8 @@ export class RendererOutput implements Output<SongJson> {
   /** Until this time, sound after a pause comes from an earlier command, not from the device's play button. */
   #silencedUntil: Millis = 0;
   #pausedAt: Millis = 0;
+  /** A device that has yet to start its stream may be waking up, and not answer until this time. */
+  #wakingUntil: Millis = 0;
   #aim: Aim | undefined;
   /** The next song as it was offered to the device. It has a stream if the device took it. */
   #offered: { readonly song: SongJson; readonly stream: Stream | undefined } | undefined;
@@ -190,7 +192,8 @@ export class RendererOutput implements Output<SongJson> {
       } catch (error) {
         failingSince ??= Math.max(startedAt, this.#clock.now() - RENDERER_TIMEOUT_MS);
         const isFinal = codeOf(error) === 'FORBIDDEN' || this.#clock.now() - failingSince > FAILING_MS_MAX;
-        if (isFinal) this.#lose({ kind: 'failed', ...problemOf(error) });
+        const mayBeWaking = codeOf(error) === 'TIMED_OUT' && this.#clock.now() < this.#wakingUntil;
+        if (isFinal && !mayBeWaking) this.#lose({ kind: 'failed', ...problemOf(error) });
       }
       const isUrgent = this.#aim !== undefined || this.#wasStopped || (this.#state === 'playing' && this.#isNearEnd);
       await sleep(this.#clock, isUrgent ? QUICK_POLL_MS : POLL_MS, wakeUp.signal).catch(() => undefined);
@@ -261,6 +264,7 @@ export class RendererOutput implements Output<SongJson> {
       this.#clock.now(),
     ];
     this.#aimAt(fromSeconds, { isFresh: true, sentAt });
+    this.#wakingUntil = sentAt + RENDERER_START_MS_MAX;
     const outcome = await new Startup({ renderer, media, clock, replacedUrls, isCancelled }).run();
     if (outcome.kind === 'cancelled' || isCancelled()) return;
     if (outcome.kind === 'badSong') return this.#failSong(outcome);
@@ -268,6 +272,7 @@ export class RendererOutput implements Output<SongJson> {
     if (outcome.kind === 'failed') await renderer.stop().catch(() => undefined);
     if (outcome.kind !== 'playing') return this.#lose(outcome);
     replacedUrls.clear();
+    this.#wakingUntil = 0;
     this.#jump = undefined;
     await this.#observeAim({ song, media }, this.#aimAt(fromSeconds, { isFresh: true, sentAt }), outcome.status);
     this.#wakeUp.abort();

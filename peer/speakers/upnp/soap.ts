@@ -88,7 +88,8 @@ export async function call(target: SoapTarget, service: Service, action: string,
   const response = await send(target, service.controlUrl, {
     headers: { 'Content-Type': 'text/xml; charset="utf-8"', SOAPACTION: `"${service.type}#${action}"` },
     body: envelope(service, action, args),
-    isCommand: !action.startsWith('Get'),
+    // Someone is waiting at the volume slider, so that fails as quickly as a query.
+    isCommand: !/^Get|Volume$/.test(action),
   });
   return readResults(target, action, response);
 }

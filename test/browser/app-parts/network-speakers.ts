@@ -61,5 +61,6 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   amplifier.update({ problem: 'another app has taken over this speaker', problemCode: 'taken' });
   await page.evaluate("localStorage.setItem('language', 'es')");
   await page.reload();
-  await page.locator('.toast', { hasText: 'Amplifier: Otra aplicación está usando este altavoz.' }).waitFor();
+  await player.getByRole('button', { name: 'Conectar a un dispositivo' }).click();
+  await sheet.getByText('Otra aplicación está usando este altavoz.').waitFor();
 });

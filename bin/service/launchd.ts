@@ -19,6 +19,7 @@ const POLL_MS: Millis = 200;
 const string = (text: string): string =>
   `<string>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}</string>`;
 
+/** Without `ProcessType`, launchd throttles the job's CPU and disk use, which slows scans and can interrupt audio. */
 export const launchAgent = ({ command, data, args, path }: Job): string => `<?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE plist PUBLIC "-//Apple//DTD PLIST 1.0//EN" "http://www.apple.com/DTDs/PropertyList-1.0.dtd">
 <!-- ${dataNote(data)} -->
@@ -35,6 +36,8 @@ export const launchAgent = ({ command, data, args, path }: Job): string => `<?xm
     <key>PATH</key>
     ${string(path)}
   </dict>
+  <key>ProcessType</key>
+  <string>Interactive</string>
   <key>RunAtLoad</key>
   <true/>
   <key>KeepAlive</key>

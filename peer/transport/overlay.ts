@@ -10,6 +10,10 @@ import { lanTest, listTunnels, type Route, type Tunnel } from '../../discovery/t
 export const isTailscaleAddress = (host: string): boolean =>
   isIPv4(host) && /^100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7])\./.test(host);
 
+/** Whether a lower-case host is one of Tailscale's names or addresses. */
+export const isTailscaleHost = (host: string): boolean =>
+  host.endsWith('.ts.net') || host.startsWith('fd7a:115c:a1e0:') || isTailscaleAddress(host);
+
 /** A tunnel's address is usually a /32, which says nothing about its neighbours, so their range has to be inferred. */
 const areNeighbours = (a: string, b: string): boolean =>
   (isTailscaleAddress(a) && isTailscaleAddress(b)) || a.replace(/\.\d+$/, '') === b.replace(/\.\d+$/, '');

@@ -12,6 +12,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { LANS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { findStored, identifiedBy, learn, matches, type StoredLan, withEvidence } from './stored-lans.ts';
+import { isTailscaleAddress } from './overlay.ts';
 
 export type { StoredLan };
 
@@ -134,6 +135,13 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   trustsAddress(local: string): boolean {
     const lan = this.#lanWith(local);
     return lan !== undefined && this.#trusts(lan);
+  }
+
+  /** Whether Tailscale's interface is trusted. Without an interface, advertising its address has the same effect. */
+  get trustsTailscale(): boolean {
+    const { watcher, advertised } = this.#options;
+    const lans = watcher.lans.filter(({ addresses }) => addresses.some(isTailscaleAddress));
+    return lans.length > 0 ? lans.every((lan) => this.#trusts(lan)) : advertised.some(isTailscaleAddress);
   }
 
   /** @param localAddress the address that the host connected to, if known */

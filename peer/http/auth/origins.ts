@@ -5,6 +5,7 @@ import { hostname } from 'node:os';
 import type { FastifyRequest } from 'fastify';
 import { type Address, isLoopback, isPrivate } from '../../../discovery/address.ts';
 import { ownAddresses } from '../../../discovery/interfaces.ts';
+import { isTailscaleHost } from '../../transport/overlay.ts';
 import { forwardedAddresses } from './proxy.ts';
 
 /**
@@ -45,8 +46,16 @@ export function addressOf(request: FastifyRequest): string {
 export const localAddressOf = (request: FastifyRequest): string =>
   (request.socket.localAddress ?? '').replace(/^::ffff:/, '');
 
+/** Whether a request from loopback is for a Tailscale host. Tailscale's userspace mode and `tailscale serve` relay
+ *  other devices that way. A client chooses its Host header, so this may restrict access but must never grant it. */
+export function isRelayed(request: FastifyRequest): boolean {
+  const host = hostnameOf(request.headers.host ?? '') ?? '';
+  return isTailscaleHost(host) && isLoopback(socketAddressOf(request));
+}
+
 /** Whether a request comes from a program on this machine. */
 export function isLocalRequest(request: FastifyRequest): boolean {
+  if (isRelayed(request)) return false;
   const address = addressOf(request);
   return isLoopback(address) || address === localAddressOf(request);
 }

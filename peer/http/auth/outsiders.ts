@@ -7,7 +7,7 @@ import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { OpenResponses } from './open-responses.ts';
-import { localAddressOf } from './origins.ts';
+import { isRelayed, localAddressOf } from './origins.ts';
 import { forwardedAddresses } from './proxy.ts';
 
 const MESSAGES: Readonly<Record<RefusalReason, () => string>> = {
@@ -39,6 +39,7 @@ export class Outsiders {
       ...forwardedAddresses(request).map((address) => lans.locate(address)),
     ];
     if (locations.includes('internet') && lans.publicHost === undefined) return 'internet';
+    if (isRelayed(request) && !lans.trustsTailscale) return 'tunnel';
     if (!locations.includes('untrusted')) return undefined;
     return listTunnels().some(({ addresses }) => addresses.includes(localAddressOf(request)))
       ? 'tunnel'
@@ -55,6 +56,7 @@ export class Outsiders {
   }
 
   #isFromHere(request: FastifyRequest): boolean {
+    if (isRelayed(request)) return false;
     const { remoteAddress = '', localAddress } = request.socket;
     return forwardedAddresses(request).length === 0 && this.#core.lans.locate(remoteAddress, localAddress) === 'here';
   }

@@ -493,6 +493,10 @@ export const RENDERER_XML_DEPTH_MAX = 32;
 export const RENDERERS_MAX = 64;
 /** Network speakers at one IP address. A bridge offers one per room, but no single host may fill the list. */
 export const RENDERERS_PER_HOST_MAX = 16;
+/** Commands remembered for each network speaker, and results of each kind of poll: about an album's worth. */
+export const SPEAKER_EXCHANGES_MAX = 60;
+/** Wait for a music folder in an access check. A disk may have to spin up, or a person to answer a prompt. */
+export const ACCESS_CHECK_MS = 30_000;
 /** Announced speakers whose description hasn't been read yet, with one open request each. The oldest is dropped. */
 export const RENDERERS_PENDING_MAX = 64;
 /** A UPnP device's unique name is "uuid:" and 36 characters, to which some makers add a suffix. */

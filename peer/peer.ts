@@ -33,6 +33,7 @@ import { damagedDatabase } from './recovery/database-health.ts';
 import { createBatteryCheck } from './recommendations/battery.ts';
 import { type OutputLoader, type SpeakerHost, startOutputs } from './speakers/outputs.ts';
 import { createQueueControl } from './speakers/queue-control.ts';
+import { SpeakerLog } from './speakers/speaker-log.ts';
 import { OwnNames } from './transport/own-names.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
 
@@ -48,6 +49,7 @@ export class Peer {
   readonly #machine: Machine;
   readonly #music: OwnMusic;
   readonly #cacheLocation: CacheLocation;
+  readonly #speakerLog: SpeakerLog;
   readonly #ownNames: OwnNames;
   readonly #migration: NetworkMigration;
   readonly #leftBehind: LeftBehind;
@@ -119,6 +121,7 @@ export class Peer {
       advertised: options.advertise.map(({ host }) => host),
     });
     lans.on('change', () => this.core.emit('network'));
+    this.#speakerLog = new SpeakerLog(clock);
     this.core = new Core({
       version: options.version,
       clock,
@@ -134,6 +137,7 @@ export class Peer {
       defaultFolder: options.defaultFolder ?? (async () => undefined),
       isOnBattery: options.isOnBattery ?? createBatteryCheck(),
       lanUrls: () => this.#lanUrls(),
+      speakerExchanges: () => this.#speakerLog.list(),
       onStopRequest: () => options.onStopRequest?.(),
     });
     this.#cacheLocation = cacheLocation;
@@ -189,6 +193,7 @@ export class Peer {
       core: this.core,
       queues: createQueueControl(this.core),
       http: this.#http as HttpServer,
+      speakerLog: this.#speakerLog,
       servesAt: (address) => ['0.0.0.0', '::', address].includes(this.httpHost ?? '::'),
       log: this.#options.log,
     };

@@ -1,4 +1,4 @@
-// Settings of the computer that serves the API: its music folders, its name and its speaker.
+// Settings and diagnostics of the computer that serves the API: its music folders, its name and its speaker.
 import { NAME_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { count, diskPath, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
@@ -59,6 +59,40 @@ const ComputerSchema = object({
 });
 export type ComputerSettingsJson = Infer<typeof ComputerSchema>;
 
+const error = { ...nullable(text), description: 'Error code, such as EPERM; null if it worked' };
+
+const AccessSchema = object({
+  sends: array(object({ interface: text, error }), { description: 'One for each local network in use' }),
+  folders: array(object({ label: text, error })),
+});
+export type AccessJson = Infer<typeof AccessSchema>;
+
+const ExchangeSchema = object(
+  {
+    action: text,
+    agoMs: { ...count, description: 'Time since the first call began' },
+    calls: { ...count, description: 'Consecutive calls with the same result' },
+    tookMs: { ...count, description: 'Duration of the slowest call' },
+    outcome: { ...text, description: 'ok, pending, or an error code' },
+  },
+  {
+    protocolError: { ...text, description: 'For example, UPnP error 701' },
+    track: { ...text, description: 'A serial number for a URL that this computer sent, or else none or other' },
+    formats: array(text),
+    state: text,
+    seconds: { ...count, description: 'Position in the track, as of the last call' },
+    percent: { ...count, description: 'Volume' },
+  },
+);
+export type ExchangeJson = Infer<typeof ExchangeSchema>;
+
+const SpeakerLogSchema = object({
+  protocol: oneOf(['upnp', 'cast', 'other']),
+  model: nullable(text),
+  exchanges: array(ExchangeSchema, { description: 'Oldest first' }),
+});
+export type SpeakerLogJson = Infer<typeof SpeakerLogSchema>;
+
 export const computerRoutes = {
   'GET /api/folders': {
     summary: "List this computer's music folders",
@@ -111,6 +145,16 @@ export const computerRoutes = {
     summary: 'List the addresses at which other devices can open the web app of this computer, the most likely first',
     audience: 'listener',
     response: array(object({ url: text })),
+  },
+  'POST /api/diagnostics/access': {
+    summary: 'Check whether the system lets spotify-peer send to the local network and read its music folders',
+    audience: 'machine',
+    response: AccessSchema,
+  },
+  'GET /api/diagnostics/speakers': {
+    summary: "List this computer's recent exchanges with network speakers, without names, addresses or songs",
+    audience: 'machine',
+    response: array(SpeakerLogSchema),
   },
   'POST /api/stop': {
     summary: 'Stop spotify-peer on this computer',

@@ -1,5 +1,6 @@
 // Everything a peer can do, independent of HTTP. The core outlives a change of networks; what belongs to one network is
 // reached through `session()`. peer/peer.ts starts and stops it.
+import type { SpeakerLogJson } from '../../lib/api/computer.ts';
 import type { ApiEvent, ApiEventKind } from '../../lib/api/events.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
@@ -63,6 +64,7 @@ export interface CoreOptions {
   readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan' | 'health'>;
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly lanUrls: () => readonly string[];
+  readonly speakerExchanges: () => readonly SpeakerLogJson[];
   readonly onStopRequest: () => void;
   readonly isOnBattery: () => Promise<boolean>;
   readonly cacheLocation: CacheLocation;
@@ -80,6 +82,7 @@ export class Core {
   readonly folders: MusicFolders;
   /** The addresses at which other devices can open the web app, the most likely first. */
   readonly lanUrls: () => readonly string[];
+  readonly speakerExchanges: () => readonly SpeakerLogJson[];
   /** Asks the program that runs this peer to stop it. */
   readonly requestStop: () => void;
   /** Who is listening, and on which devices. */
@@ -113,6 +116,7 @@ export class Core {
     const nameOf = this.nameOf;
     const folders = (): readonly string[] => this.folders.paths;
     this.lanUrls = options.lanUrls;
+    this.speakerExchanges = options.speakerExchanges;
     this.requestStop = options.onStopRequest;
     this.computer = new ComputerSettings({
       initial: machine.plan.settings,

@@ -1,9 +1,10 @@
 // Faults of this computer.
 import { interfaceTowards } from '../../discovery/interfaces.ts';
+import type { AccessJson } from '../../lib/api/computer.ts';
 import type { LanJson } from '../../lib/api/network.ts';
 import { command } from '../../lib/command.ts';
 import { quotePowerShell } from '../../lib/powershell.ts';
-import { PROBES_MIN, commandLine, isAbroad, lanOf, type Rule } from './evidence.ts';
+import { PROBES_MIN, commandLine, type Diagnosis, isAbroad, lanOf, type Rule } from './evidence.ts';
 
 /** Datagrams dropped in the life of a peer that nobody notices. */
 const DROPPED_MIN = 100;
@@ -95,12 +96,19 @@ export const sendBlocked: Rule = (evidence) => {
   const { sendErrors, echoes, platform } = evidence;
   // A VPN's kill switch blocks the LAN on purpose.
   if (isAbroad(evidence)) return undefined;
-  const lan = lanOf(evidence);
-  if (lan.length === 0 || lan.some(({ address }) => !sendErrors.has(address) || echoes.get(address))) return undefined;
-  const failures = lan.map(({ name, address }) => `${name} (${sendErrors.get(address)})`);
+  const sends = lanOf(evidence).map(({ name, address }) => ({
+    interface: name,
+    error: echoes.get(address) ? null : (sendErrors.get(address) ?? null),
+  }));
+  return blockedSends(sends, platform);
+};
+
+export const blockedSends = (sends: AccessJson['sends'], platform: NodeJS.Platform): Diagnosis | undefined => {
+  if (sends.length === 0 || sends.some(({ error }) => error === null)) return undefined;
+  const failures = sends.map((send) => `${send.interface} (${send.error})`);
   const seen = `Sending failed on ${failures.join(', ')}.`;
   // This is the error that macOS returns to a program without the Local Network permission.
-  if (platform === 'darwin' && lan.some(({ address }) => sendErrors.get(address) === 'EHOSTUNREACH')) {
+  if (platform === 'darwin' && sends.some(({ error }) => error === 'EHOSTUNREACH')) {
     return {
       cause: 'macOS is not letting spotify-peer use the local network.',
       evidence: seen,

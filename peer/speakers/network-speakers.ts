@@ -20,7 +20,7 @@ export class NetworkSpeakers implements RunningOutput {
   constructor(host: SpeakerHost, finder: RendererFinder) {
     this.#host = host;
     this.#finder = finder;
-    finder.on('found', (renderer) => this.#enqueue(() => this.#found(renderer)));
+    finder.on('found', (renderer) => this.#enqueue(() => this.#found(host.speakerLog.wrap(renderer))));
     finder.on('lost', (id) => this.#enqueue(async () => this.#drivers.get(id)?.lost()));
     this.#stopListening = host.core.onEvent(({ kind }) => {
       if (kind === 'playing' || kind === 'members') for (const driver of this.#drivers.values()) driver.check();

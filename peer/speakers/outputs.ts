@@ -4,6 +4,7 @@ import type { Log } from '../../lib/log.ts';
 import type { Core } from '../core/core.ts';
 import type { PlayUrls } from '../streaming/play-urls.ts';
 import type { QueueControl } from './queue-control.ts';
+import type { SpeakerLog } from './speaker-log.ts';
 
 /** The parts of a peer that speakers use. */
 export interface SpeakerHost {
@@ -13,6 +14,7 @@ export interface SpeakerHost {
   readonly http: { readonly url: string; readonly playUrls: PlayUrls };
   /** Whether the web server can be reached at this address of the computer. */
   readonly servesAt: (address: string) => boolean;
+  readonly speakerLog: SpeakerLog;
   readonly log: Log;
 }
 

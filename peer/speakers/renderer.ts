@@ -32,6 +32,8 @@ export interface Renderer {
   /** Unique among all kinds of renderers, and unchanged by restarts and new addresses. For UPnP it is the UDN. */
   readonly id: string;
   readonly name: string;
+  /** Its maker and model, for bug reports. Never the name that its owner gave it. */
+  readonly model?: string;
   /** Its IP address. */
   readonly host: string;
   /** This computer's address on the interface that leads to it. */

@@ -1,6 +1,8 @@
 // Opens the checks that explain why this computer can't find or reach the others.
 import { tunnelNames } from '../../../discovery/tunnels.ts';
+import type { AccessJson } from '../../../lib/api/computer.ts';
 import { lacks } from '../../../lib/protocol/features.ts';
+import { type AccessTargets, checkAccess } from '../../doctor/access-check.ts';
 import { examine } from '../../doctor/examine.ts';
 import { type Link, Reachability } from '../../doctor/reachability.ts';
 import { SelfCheck } from '../../doctor/self-check.ts';
@@ -10,6 +12,7 @@ import type { SessionContext } from './stores.ts';
 export interface Diagnostics {
   readonly selfCheck: SelfCheck;
   readonly reachability: Reachability;
+  readonly checkAccess: (targets: AccessTargets) => Promise<AccessJson>;
 }
 
 export function openDiagnostics(context: SessionContext & MemberParts): Diagnostics {
@@ -42,7 +45,7 @@ export function openDiagnostics(context: SessionContext & MemberParts): Diagnost
   });
   neighbours.on('linked', (peer) => reachability.linked(peer));
   neighbours.serve(reachability.handlers());
-  return { selfCheck, reachability };
+  return { selfCheck, reachability, checkAccess: (targets) => checkAccess(targets, { group, clock }) };
 }
 
 function controlLinks({ members, neighbours }: MemberParts): Link[] {

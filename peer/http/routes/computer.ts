@@ -1,5 +1,6 @@
-// Routes for the settings of this computer.
+// Routes for the settings and diagnostics of this computer.
 import type { computerRoutes } from '../../../lib/api/computer.ts';
+import { expandHome } from '../../../lib/home-path.ts';
 import type { Handlers } from '../route.ts';
 
 export const computerHandlers: Handlers<typeof computerRoutes> = {
@@ -21,6 +22,14 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
   'POST /api/computer': ({ core, body }) => core.computer.change(body),
 
   'GET /api/addresses': ({ core }) => core.lanUrls().map((url) => ({ url })),
+
+  'POST /api/diagnostics/access': async ({ core }) => {
+    const { neighbours, checkAccess } = await core.session();
+    const { interfaces } = neighbours;
+    return checkAccess({ interfaces, folders: core.folders.paths.map((path) => expandHome(path)) });
+  },
+
+  'GET /api/diagnostics/speakers': ({ core }) => core.speakerExchanges(),
 
   'POST /api/stop': ({ core, reply }) => {
     reply.raw.once('close', core.requestStop);

@@ -17,6 +17,7 @@ export interface Source {
 export interface Description {
   readonly udn: string;
   readonly name: string;
+  readonly model?: string;
   readonly host: string;
   readonly localHost: string;
   readonly isSonos: boolean;
@@ -36,6 +37,11 @@ function cleanName(text: string): string {
     .slice(0, DEVICE_NAME_CHARACTERS_MAX)
     .replace(/\p{Cs}/gu, '')
     .trim();
+}
+
+function modelOf(device: Element | undefined): string {
+  const parts = ['manufacturer', 'modelName', 'modelNumber'].map((tag) => cleanName(textOf(device, tag)));
+  return [...new Set(parts)].filter(Boolean).join(' ');
 }
 
 export async function readDescription(source: Source, text: string): Promise<Description> {
@@ -71,6 +77,7 @@ export async function readDescription(source: Source, text: string): Promise<Des
   return {
     udn: isUdn(udn) ? udn : source.udn,
     name: names.map(cleanName).find((name) => name !== '') ?? host,
+    model: modelOf(device) || modelOf(outer) || undefined,
     host,
     localHost,
     isSonos,
@@ -89,7 +96,7 @@ function lockedSonos({ udn, location, host, localHost }: Source): Description {
     controlUrl: new URL('/MediaRenderer/AVTransport/Control', location).href,
     descriptionUrl: undefined,
   };
-  return { udn, name: `Sonos (${host})`, host, localHost, isSonos: true, transport };
+  return { udn, name: `Sonos (${host})`, model: 'Sonos', host, localHost, isSonos: true, transport };
 }
 
 export async function fetchDescription(source: Source, signal?: AbortSignal): Promise<Description> {

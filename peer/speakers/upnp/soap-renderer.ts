@@ -23,6 +23,7 @@ const urlOf = (text = ''): string => (text === 'NOT_IMPLEMENTED' ? '' : text.rep
 export class SoapRenderer implements Renderer {
   readonly id: string;
   readonly name: string;
+  readonly model?: string;
   readonly host: string;
   readonly localHost: string;
   readonly #device: Description;
@@ -32,6 +33,7 @@ export class SoapRenderer implements Renderer {
   constructor(device: Description) {
     this.id = device.udn;
     this.name = device.name;
+    this.model = device.model;
     this.host = device.host;
     this.localHost = device.localHost;
     this.#device = device;

@@ -137,8 +137,15 @@ const REASONS: Record<string, string> = {
   ESTALE: SERVER_GONE,
   EHOSTDOWN: SERVER_GONE,
 };
+/** The privacy settings of macOS cause EPERM, whereas file permissions cause EACCES. */
+const BLOCKED_BY_MACOS =
+  'cannot be read (permission denied; allow node, or the app that starts it, under System Settings > ' +
+  'Privacy & Security > Files & Folders or Full Disk Access)';
 /** Why the operating system does not let us look at a file or folder. */
-export const reasonOf = (error: unknown): string => REASONS[codeOf(error) ?? ''] ?? `cannot be read (${codeOf(error) ?? 'unknown error'})`;
+export const reasonOf = (error: unknown, platform = process.platform): string => {
+  const code = codeOf(error) ?? 'unknown error';
+  return code === 'EPERM' && platform === 'darwin' ? BLOCKED_BY_MACOS : (REASONS[code] ?? `cannot be read (${code})`);
+};
 
 const isAudioName = (name: string): boolean =>
   isAudioExtension(extname(name).slice(1)) || unsupportedFormatOf(name) !== undefined;

@@ -85,6 +85,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/folders/rescan': ['owner'],
   'GET /api/computer': ['owner'],
   'POST /api/computer': ['owner', DRY],
+  'POST /api/diagnostics/access': ['machine'],
+  'GET /api/diagnostics/speakers': ['machine'],
   'GET /api/addresses': ['guest'],
   'POST /api/stop': ['machine', DRY],
   'POST /api/storage/folder': ['machine', DRY],

@@ -3,10 +3,12 @@ import { stat } from 'node:fs/promises';
 import { delimiter, isAbsolute, resolve } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
+import type { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { parseStart, type StartOptions } from '../../options/start.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
+import { accessProblems } from '../../service/access-problems.ts';
 import { type Account, defaultData, findAccount } from '../../service/account.ts';
 import { chooseService, findInstalled } from '../../service/choose.ts';
 import { firstStart } from '../../service/first-start.ts';
@@ -55,14 +57,27 @@ export async function install(given: readonly string[], options: InstallOptions)
     throw error;
   }
   const installation = await service.install(job);
-  print(`${earlier ? 'Replaced' : 'Installed'} the ${service.title}.`);
   const client = await startService({ service, installation });
+  await verifyAccess(client, service);
+  print(`${earlier ? 'Replaced' : 'Installed'} the ${service.title}.`);
   print(
     `spotify-peer is running at ${client.url} and starts ${startsText(await service.startsAt(), service, account)}`,
   );
   if (account.uid === 0)
     print('! It runs as root. To run it as an ordinary user, uninstall it and use --system --user NAME.');
   print(`To open the web app, run: ${program} open`);
+}
+
+/** The first start had this terminal's permissions, so only the service can say what it is allowed to do. It is left
+ *  running on failure, so that the user can grant what it has asked for. */
+async function verifyAccess(client: Client, { title }: Service): Promise<void> {
+  const access = await client.api('POST /api/diagnostics/access');
+  if (access.sends.length === 0)
+    print("! Network access wasn't checked, because the service isn't using a local network at the moment.");
+  const problems = accessProblems(access);
+  if (problems.length === 0) return;
+  const next = 'When that is fixed, run this command again.';
+  throw new PeerError('FORBIDDEN', `the ${title} is running, but lacks access. ${problems.join(' ')} ${next}`);
 }
 
 /** @returns whether it was running */

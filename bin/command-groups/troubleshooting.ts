@@ -73,9 +73,10 @@ export function declareTroubleshooting(program: Command): void {
     .command('doctor')
     .description("Diagnose why computers can't find each other")
     .option('--long', 'Also run a test of several minutes for multicast that stops arriving')
+    .option('--report [file]', 'Also save versions, findings and speaker exchanges for a bug report', filePath)
     .option('--json', 'Output findings and connection details as JSON')
     .option('--group <addr:port>', GROUP)
     .option('--interface <name>', INTERFACE, collect)
-    .addHelpText('after', examples('doctor', 'doctor --long'))
+    .addHelpText('after', examples('doctor', 'doctor --long', 'doctor --report'))
     .action(async (options) => (await import('../commands/doctor.ts')).doctor(all(options)));
 }

@@ -1,5 +1,5 @@
 // Examines the network: names the cause when machines do not find each other, and what to do. Works with or without a
-// peer running on this machine, and writes nothing.
+// peer running on this machine, and writes nothing but the report that is asked for.
 import { parseAddress } from '../../discovery/address.ts';
 import { LanWatcher } from '../../discovery/lan-watcher.ts';
 import { tunnelNames } from '../../discovery/tunnels.ts';
@@ -16,19 +16,22 @@ import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, existingSettings } from '../options/network.ts';
 import { elsewhereLines } from '../output/copies.ts';
+import { reportPath, writeReport } from '../output/doctor-report.ts';
 import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
 import { recognitionNotices } from '../output/exposure.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
-import { plural } from '../output/text.ts';
+import { plural, printable } from '../output/text.ts';
 import { rememberedMachines } from './remembered-machines.ts';
 
 export interface DoctorOptions extends DataOptions, ListenOptions {
   readonly json?: boolean;
   readonly long?: boolean;
+  readonly report?: string | true;
 }
 
-export async function doctor({ json, long, ...options }: DoctorOptions): Promise<void> {
+export async function doctor({ json, long, report, ...options }: DoctorOptions): Promise<void> {
+  const reportFile = report === undefined ? undefined : await reportPath(report);
   const folder = dataFolder(options);
   const { group, names, interfaces } = await listeningOf(folder, options);
   const settings = await existingSettings(folder);
@@ -36,7 +39,12 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   const self = settings?.identity.peer ?? randomId<PeerId>();
   const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
   say('Checking the network...');
-  const status = await (await Client.local(folder).catch(() => undefined))?.status();
+  const client = await Client.local(folder).catch(() => undefined);
+  const status = await client?.status().catch((error: unknown) => {
+    // A peer that fails is worth reporting.
+    if (reportFile === undefined) throw error;
+    return undefined;
+  });
   const usesTrust = network.open && interfaces.some(({ loopback }) => !loopback);
   const lans = usesTrust ? await currentLans(settings?.lans, names) : [];
   const { findings, mesh } = await examine({
@@ -54,6 +62,7 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
         say(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`),
     }),
   }).finally(() => say(''));
+  if (reportFile) await writeReport(reportFile, { findings, mesh, interfaces, client, status });
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
   const hints = [
@@ -62,7 +71,8 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
     status?.copies ? elsewhereLines(status.copies) : [],
   ].filter((hint) => hint.length > 0);
   if (json) {
-    process.stdout.write(`${JSON.stringify({ findings, mesh, hints: hints.map((hint) => hint.join(' ')) })}\n`);
+    const output = { findings, mesh, hints: hints.map((hint) => hint.join(' ')), report: reportFile };
+    process.stdout.write(`${JSON.stringify(output)}\n`);
     return;
   }
   const look = lookOf(process.stdout);
@@ -70,6 +80,8 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   const verdict = first ? findingLines(findings, look) : [look.colors.green(healthLine(mesh))];
   const lines = [`Network ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
   for (const hint of hints) lines.push('', ...hint);
+  if (reportFile) lines.push('', `Saved ${printable(reportFile)}. Look it over, then attach it to your bug report.`);
+  if (reportFile && !client) lines.push("It says nothing about speakers, because spotify-peer isn't running.");
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 

@@ -11,6 +11,7 @@ import { program } from '../../program.ts';
 import { accessProblems } from '../../service/access-problems.ts';
 import { type Account, defaultData, findAccount } from '../../service/account.ts';
 import { chooseService, findInstalled } from '../../service/choose.ts';
+import { notify } from '../../service/desktop.ts';
 import { firstStart } from '../../service/first-start.ts';
 import { type Job, ownCommand } from '../../service/job.ts';
 import type { Installed, Service } from '../../service/service.ts';
@@ -77,7 +78,10 @@ async function verifyAccess(client: Client, { title }: Service): Promise<void> {
   const problems = accessProblems(access);
   if (problems.length === 0) return;
   const next = 'When that is fixed, run this command again.';
-  throw new PeerError('FORBIDDEN', `the ${title} is running, but lacks access. ${problems.join(' ')} ${next}`);
+  const message = `the ${title} is running, but lacks access. ${problems.join(' ')} ${next}`;
+  // A menu entry has no terminal that could show the error.
+  if (!process.stderr.isTTY) await notify(message);
+  throw new PeerError('FORBIDDEN', message);
 }
 
 /** @returns whether it was running */

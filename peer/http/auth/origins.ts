@@ -26,6 +26,15 @@ export const PREFLIGHT = {
   'access-control-max-age': '7200',
 } as const;
 
+/**
+ * The player on a Cast device is a web page from Google, which can't load a song or a cover without these headers. They
+ * are only for a renderer's URLs, which are secret and work from its address alone.
+ */
+export const RENDERER_CORS = {
+  'access-control-allow-origin': '*',
+  'cross-origin-resource-policy': 'cross-origin',
+} as const;
+
 /** Host name or address of 'host:port' or '[v6]:port', in lower case; undefined if the text is neither. */
 export function hostnameOf(host: string): string | undefined {
   const match = /^(?:\[([0-9a-f:.%]+)\]|([^:[\]/@\s]+))(?::\d{1,5})?$/i.exec(host);

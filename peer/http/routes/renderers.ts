@@ -4,7 +4,7 @@ import type { rendererRoutes } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { createRendererPaths } from '../../speakers/renderer-media.ts';
 import { goneSignal } from '../audio.ts';
-import { addressOf } from '../auth/origins.ts';
+import { addressOf, RENDERER_CORS } from '../auth/origins.ts';
 import { DLNA_IMAGE_HEADERS } from '../dlna.ts';
 import type { Handlers } from '../route.ts';
 import { coverOf } from './artwork.ts';
@@ -23,7 +23,7 @@ export const rendererHandlers: Handlers<typeof rendererRoutes> = {
   'GET /play/:key/cover.jpg': async ({ params, core, playUrls, thumbnails, request, reply }) => {
     const id = found(playUrls.coverOf(params.key, addressOf(request)), 'cover URL, or it has expired');
     const { picture, type } = await coverOf({ core, thumbnails, reply }, id, { size: COVER_SIDE, jpeg: true });
-    return reply.headers({ ...DLNA_IMAGE_HEADERS, 'content-type': type }).send(picture);
+    return reply.headers({ ...DLNA_IMAGE_HEADERS, ...RENDERER_CORS, 'content-type': type }).send(picture);
   },
 };
 

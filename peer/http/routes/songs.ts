@@ -5,7 +5,7 @@ import type { songRoutes } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
-import { addressOf } from '../auth/origins.ts';
+import { addressOf, RENDERER_CORS } from '../auth/origins.ts';
 import { dlnaAudioHeaders } from '../dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
@@ -70,7 +70,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const playable = found(playUrls.use(params.key, addressOf(request)) ?? null, 'playback URL, or it has expired');
     const { login, transcoding, renderer } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
-    if (renderer) reply.headers(dlnaAudioHeaders(renderer.format));
+    if (renderer) reply.headers({ ...dlnaAudioHeaders(renderer.format), ...RENDERER_CORS });
     const spelling = renderer && { contentType: renderer.format.contentType };
     if (transcoding)
       return sendTranscoding({ core, playUrls, request, reply }, playable.song, { ...transcoding, ...spelling });

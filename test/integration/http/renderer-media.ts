@@ -73,6 +73,17 @@ await t.test('without ffmpeg', async (t) => {
     t.same([part.status, part.body], [206, file.subarray(100, 200)]);
   });
 
+  await t.test("a Cast device's web player may load its own song and cover, and nothing else", async (t) => {
+    const policyOf = async (path: string): Promise<unknown[]> => {
+      const { headers } = await ask(path, { headers: { origin: 'https://player.example' } });
+      return [headers['access-control-allow-origin'], headers['cross-origin-resource-policy']];
+    };
+    const { json } = await create('Flac');
+    t.strictSame(await policyOf(json.path), ['*', 'cross-origin']);
+    if (cover) t.strictSame(await policyOf(json.coverPath), ['*', 'cross-origin']);
+    t.strictSame(await policyOf((await create('Flac', { host: '127.0.0.2' })).json.path), [undefined, 'same-origin']);
+  });
+
   await t.test('a FLAC file and a cue track begin at the exact sample, with working ranges', async (t) => {
     for (const title of ['Flac', 'First', 'Second']) {
       const whole = await play(title, { contentTypes: ['audio/wav'] });

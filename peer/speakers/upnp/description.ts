@@ -1,5 +1,5 @@
 // Reads a device description: the XML document that gives a UPnP device's name and the URLs of its services.
-import { DEVICE_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { cleanName } from '../renderer-name.ts';
 import { badResponse, send, type Target, urlAt } from './http.ts';
 import type { Service } from './soap.ts';
 import { isUdn } from './ssdp.ts';
@@ -27,15 +27,6 @@ export interface Description {
   readonly groupRendering?: Service;
   /** Only on a Sonos. */
   readonly topology?: Service;
-}
-
-/** Removes control characters, including those that reverse the direction of text, and limits the length. */
-function cleanName(text: string): string {
-  const line = text.replace(/[\p{Cc}\s\u202a-\u202e\u2066-\u2069]+/gu, ' ').trim();
-  return line
-    .slice(0, DEVICE_NAME_CHARACTERS_MAX)
-    .replace(/\p{Cs}/gu, '')
-    .trim();
 }
 
 export async function readDescription(source: Source, text: string): Promise<Description> {

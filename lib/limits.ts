@@ -489,6 +489,16 @@ export const RENDERERS_MAX = 64;
 export const RENDERERS_PER_HOST_MAX = 16;
 /** Announced speakers whose description hasn't been read yet, with one open request each. The oldest is dropped. */
 export const RENDERERS_PENDING_MAX = 64;
+/** Size of a Cast message, as the protocol defines it. */
+export const CAST_FRAME_BYTES_MAX = 64 * 1024;
+/** A tag, URL or id in a Cast message. A status repeats the tags of several songs, and must fit into one message. */
+export const CAST_TEXT_CHARACTERS_MAX = 512;
+/** Apps that a Cast connection remembers having joined. A device runs one or two at a time. */
+export const CAST_APPS_MAX = 16;
+/** Timeout for reading a Cast device's status, including the TLS handshake. It decides how soon a hang is noticed. */
+export const CAST_STATUS_TIMEOUT_MS = 3_000;
+/** Timeout for a Cast command. A TV may have to wake up and download the player first. */
+export const CAST_COMMAND_TIMEOUT_MS = 30_000;
 /** A UPnP device's unique name is "uuid:" and 36 characters, to which some makers add a suffix. */
 export const UDN_CHARACTERS_MAX = 128;
 

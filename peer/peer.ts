@@ -39,6 +39,7 @@ import { TrustedLans } from './transport/trusted-lans.ts';
 const OUTPUTS: readonly OutputLoader[] = [
   () => import('./speakers/mpv/start.ts'),
   () => import('./speakers/upnp/start.ts'),
+  () => import('./speakers/cast/start.ts'),
 ];
 
 export class Peer {

@@ -26,10 +26,8 @@ export const PREFLIGHT = {
   'access-control-max-age': '7200',
 } as const;
 
-/**
- * The player on a Cast device is a web page from Google, which can't load a song or a cover without these headers. They
- * are only for a renderer's URLs, which are secret and work from its address alone.
- */
+/** The player on a Cast device is a web page from Google, which needs these headers to load a song or a cover.
+ *  They are only for a renderer's URLs, which are secret and work from its address alone. */
 export const RENDERER_CORS = {
   'access-control-allow-origin': '*',
   'cross-origin-resource-policy': 'cross-origin',

@@ -4,7 +4,6 @@ import { cleanName } from '../renderer-name.ts';
 import type { CastDevice } from './connection.ts';
 
 const SERVICE = '_googlecast._tcp.local';
-const LABEL = Buffer.from('_googlecast');
 
 /** The content of one record. A device may spread its records over several packets. */
 export interface Announcement {
@@ -20,7 +19,7 @@ export const detailsQuery = (name: string): Buffer =>
 
 function recordsOf(bytes: Buffer): Answer[] {
   // Most mDNS traffic is about other services, and isn't worth decoding.
-  if (!bytes.includes(LABEL)) return [];
+  if (!bytes.includes('_googlecast')) return [];
   try {
     const { type, answers = [], additionals = [] } = dns.decode(bytes);
     return type === 'response' ? [...answers, ...additionals] : [];

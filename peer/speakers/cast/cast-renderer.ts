@@ -63,7 +63,7 @@ export class CastRenderer implements Renderer {
 
   async load(media: Media): Promise<void> {
     this.#dismissed = undefined;
-    const deadline = this.#commandDeadline;
+    const deadline = this.#deadline();
     const { app } = await this.#askDevice(GET_STATUS);
     const player = app?.isPlayer ? app : await this.#launch(deadline);
     this.#ownUrls = [media.url];
@@ -109,7 +109,7 @@ export class CastRenderer implements Renderer {
   async setVolume(percent: number): Promise<void> {
     if ((await this.#askDevice(GET_STATUS)).percent === undefined)
       throw new PeerError('UNSUPPORTED', `${this.name} has a fixed volume. Use its own remote control.`);
-    await this.#askDevice({ type: 'SET_VOLUME', volume: { level: percent / 100 } }, this.#commandDeadline);
+    await this.#askDevice({ type: 'SET_VOLUME', volume: { level: percent / 100 } }, this.#deadline());
     this.#percent = percent;
   }
 
@@ -117,12 +117,8 @@ export class CastRenderer implements Renderer {
     this.#connection?.close();
   }
 
-  get #statusDeadline(): Millis {
-    return this.#clock.now() + CAST_STATUS_TIMEOUT_MS;
-  }
-
-  get #commandDeadline(): Millis {
-    return this.#clock.now() + CAST_COMMAND_TIMEOUT_MS;
+  #deadline(timeoutMs: Millis = CAST_COMMAND_TIMEOUT_MS): Millis {
+    return this.#clock.now() + timeoutMs;
   }
 
   #isOwn({ url }: Playback): boolean {
@@ -130,11 +126,10 @@ export class CastRenderer implements Renderer {
   }
 
   async #look(): Promise<{ readonly app: App | undefined; readonly playback?: Playback | undefined }> {
-    const deadline = this.#statusDeadline;
+    const deadline = this.#deadline(CAST_STATUS_TIMEOUT_MS);
     const { app } = await this.#askDevice(GET_STATUS, deadline);
-    return app?.isPlayer
-      ? { app, playback: playbackOf(await this.#ask(app.transportId, GET_STATUS, deadline)) }
-      : { app };
+    if (!app?.isPlayer) return { app };
+    return { app, playback: playbackOf(await this.#ask(app.transportId, GET_STATUS, deadline)) };
   }
 
   /** Leaves another sender's music alone. A refusal would make the driver load its song again. */
@@ -156,11 +151,11 @@ export class CastRenderer implements Renderer {
     return app;
   }
 
-  #command({ transportId, sessionId }: App, message: Fields, deadline = this.#commandDeadline): Promise<Fields> {
+  #command({ transportId, sessionId }: App, message: Fields, deadline = this.#deadline()): Promise<Fields> {
     return this.#ask(transportId, { ...message, sessionId }, deadline);
   }
 
-  async #askDevice(message: Fields, deadline = this.#statusDeadline): Promise<DeviceStatus> {
+  async #askDevice(message: Fields, deadline = this.#deadline(CAST_STATUS_TIMEOUT_MS)): Promise<DeviceStatus> {
     this.#askedAt = this.#clock.now();
     const status = deviceStatusOf(await this.#ask(PLATFORM, message, deadline));
     this.#percent = status.percent;

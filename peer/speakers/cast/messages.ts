@@ -79,23 +79,15 @@ export function playbackOf({ status }: Fields): Playback | undefined {
   };
 }
 
-export const mediaInformationOf = ({
-  url,
-  contentType,
-  durationMs,
-  title,
-  artist,
-  album,
-  coverUrl,
-}: Media): Fields => ({
+export const mediaInformationOf = ({ url, contentType, durationMs, coverUrl, ...tags }: Media): Fields => ({
   contentId: url,
   contentType,
   ...(durationMs > 0 ? { streamType: 'BUFFERED', duration: durationMs / 1_000 } : { streamType: 'LIVE' }),
   metadata: {
     metadataType: MUSIC_TRACK,
-    title: textOf(title),
-    artist: textOf(artist),
-    albumName: textOf(album),
+    title: textOf(tags.title),
+    artist: textOf(tags.artist),
+    albumName: textOf(tags.album),
     ...(coverUrl !== undefined && { images: [{ url: coverUrl }] }),
   },
 });

@@ -39,6 +39,7 @@ export const SPEAKER_PROBLEM_CODES = [
   'sonosUpnpOff',
   'refused',
   'busy',
+  'launchFailed',
   'taken',
   'offline',
   'hidden',

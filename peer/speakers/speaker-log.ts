@@ -24,7 +24,7 @@ type Action = keyof typeof LISTS;
 
 const FORMAT =
   /^(audio|application)\/(x-)?(aac|aiff|alac|flac|l16|l24|m4a|mp[34]|mpeg|ms-wma|ogg|opus|vorbis|wave?|webm)\b/i;
-const PROTOCOL_ERROR = /\b((UPnP|Cast) error|HTTP status) \d{1,4}(?=\))/g;
+const PROTOCOL_ERROR = /\b(UPnP error|HTTP status) \d{1,4}(?=\))/g;
 
 type Facts = Omit<ExchangeJson, 'agoMs' | 'calls' | 'tookMs'>;
 

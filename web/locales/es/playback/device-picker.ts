@@ -8,6 +8,7 @@ const PROBLEMS: Readonly<Record<SpeakerProblemCode, string>> = {
   sonosUpnpOff: 'El altavoz no permite el control remoto. Activa UPnP en la app de Sonos, en Privacidad y seguridad.',
   refused: 'El altavoz ha rechazado una orden. Inténtalo de nuevo o reinícialo.',
   busy: 'El altavoz está ocupado o tiene los controles bloqueados. Inténtalo de nuevo.',
+  launchFailed: 'El altavoz no ha podido iniciar su reproductor. Comprueba que tiene acceso a internet.',
   taken: 'Otra aplicación está usando este altavoz.',
   offline: 'El altavoz no está en la red. Comprueba que está encendido.',
   hidden: 'Este altavoz está oculto.',

@@ -5,6 +5,7 @@ import { skip } from '../test/lab/world.ts'; // first: it runs this file again i
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DeviceJson } from '../lib/api/playback.ts';
+import { CAST_DEVICE } from '../test/lab/cast-speaker.ts';
 import { breaksOf, describe } from '../test/lab/coded-album.ts';
 import { Lab } from '../test/lab/lab.ts';
 import { generate, musicFolder } from '../test/lab/music.ts';
@@ -92,6 +93,10 @@ function cpuMsOf({ process: { pid } }: Peer): number {
 async function idleCost(computers: number, isOn: boolean): Promise<number> {
   const lab = await Lab.create({ name: `idle-${computers}-${isOn}`, hosts: computers + 1 });
   const renderer = await LabRenderer.start('gmediarender', lab.host(computers + 1), 'Kitchen');
+  const { host } = renderer;
+  host.spawn(process.execPath, [CAST_DEVICE, 'Nest', host.address, '8009', `${host.directory}/cast.json`], {
+    name: 'cast',
+  });
   const hosts = lab.hosts.slice(0, computers);
   generate(hosts, { each: 100, soundBytes: 2_000 });
   const peers = await Promise.all(hosts.map((host) => startPeer(host, { folders: [musicFolder(host)] })));
@@ -102,7 +107,7 @@ async function idleCost(computers: number, isOn: boolean): Promise<number> {
   await sleep(IDLE_MINUTES * 60_000);
   const cost = (sum(peers.map(cpuMsOf)) - before) / IDLE_MINUTES;
   const { length } = await api.get<DeviceJson[]>('/api/devices');
-  if (length !== Number(isOn)) throw new Error(`${length} speakers are listed with discovery ${isOn ? 'on' : 'off'}`);
+  if (length !== (isOn ? 2 : 0)) throw new Error(`${length} speakers are listed with discovery ${isOn ? 'on' : 'off'}`);
   await lab.close();
   renderer.close();
   return cost;

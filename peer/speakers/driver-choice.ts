@@ -65,6 +65,11 @@ export class DriverChoice {
     return now - this.#vacantSince >= [...this.#seenAt].reduce((sum, seen) => sum + turnMs(seen), 0);
   }
 
+  /** Call this after stepping in at the same moment as another computer. */
+  restartTurns(): void {
+    this.#vacantSince = undefined;
+  }
+
   /** Call this when it is this computer's turn. `leave` means that another app has taken the speaker meanwhile. */
   decide({ state, url, seconds }: RendererStatus, now: Millis, server: Server = 'unknown'): 'drive' | 'wait' | 'leave' {
     const isSounding = state === 'playing' || state === 'loading';

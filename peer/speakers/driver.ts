@@ -66,6 +66,7 @@ export class Driver implements NetworkSpeaker {
   readonly #work = new SerialQueue();
   #isClosed = false;
   #isChecking = false;
+  #isClaiming = false;
 
   constructor(renderer: Renderer, options: DriverOptions) {
     const { core } = options;
@@ -92,7 +93,13 @@ export class Driver implements NetworkSpeaker {
   state(): NetworkSpeakerState {
     const volume = this.#isPresent ? this.#volume.read() : undefined;
     const { why: problem, code: problemCode } = this.#problem ?? {};
-    return { name: this.#renderer.name, volume, isDriven: this.#drive !== undefined, problem, problemCode };
+    return {
+      name: this.#renderer.name,
+      volume,
+      isDriven: this.#isClaiming || this.#drive !== undefined,
+      problem,
+      problemCode,
+    };
   }
 
   setVolume(percent: number): Promise<void> {
@@ -223,8 +230,25 @@ export class Driver implements NetworkSpeaker {
     } catch (error) {
       return this.#fail(problemOf(error));
     }
-    if (decision === 'drive') this.#start();
-    else if (decision === 'leave') await this.#giveUp(TAKEN);
+    // A claim would wait for the silent driver's answer, for which there is no time at the end of a song.
+    const hasNoTime = isUrgent && [...session.members.online()].some(isSilent);
+    if (decision === 'leave') await this.#giveUp(TAKEN);
+    else if (decision === 'drive' && hasNoTime) this.#start();
+    else if (decision === 'drive') await this.#claim();
+  }
+
+  /** Two busy computers can both believe that it is their turn. Each says that it drives before it asks the others, so
+   *  at least one of them sees the other and stands back. */
+  async #claim(): Promise<void> {
+    this.#isClaiming = true;
+    this.#list();
+    try {
+      if (!(await this.#sightings()).some(({ isDriving }) => isDriving)) this.#start();
+      else this.#choice.restartTurns();
+    } finally {
+      this.#isClaiming = false;
+      this.#list();
+    }
   }
 
   /** Someone has pressed play on a speaker that is gone. It must not start by itself when it is switched on later. */

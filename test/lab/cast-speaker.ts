@@ -10,7 +10,7 @@ import type { Running } from './running.ts';
 import { PASSWORD, type SpeakerHouse } from './speaker-house.ts';
 import { until } from './until.ts';
 
-const PROGRAM = fileURLToPath(new URL('../fixtures/cast/device.js', import.meta.url));
+export const CAST_DEVICE = fileURLToPath(new URL('../fixtures/cast/device.js', import.meta.url));
 
 interface Options {
   readonly name: string;
@@ -52,7 +52,7 @@ export class CastSpeaker {
     const { name, port } = this.#options;
     const host = this.#house.spareHost;
     this.#starts += 1;
-    this.process = host.spawn(process.execPath, [PROGRAM, name, host.address, String(port), this.#file], { name });
+    this.process = host.spawn(process.execPath, [CAST_DEVICE, name, host.address, String(port), this.#file], { name });
     await until(`${name} is on`, PATIENCE_MS, () => existsSync(this.#file), Boolean);
   }
 

@@ -177,3 +177,22 @@ test('the queue waits for a device that takes longer to start than the song last
   );
   t.strictSame([(await queue())?.index, (await listed())?.problem], [0, null]);
 });
+
+test('a computer stands back if another one steps in at the same moment', async (t) => {
+  const { peer, mock, id, songs, eventually, change, hasNext } = await start(t);
+  const { core } = await startPeerOf(t, await home(t));
+  let answersAsDriver = 0;
+  const state = () => {
+    // It starts driving once the first computer has decided that the speaker is free.
+    const isDriven = mock.calls.some(({ action }) => action === 'GetTransportInfo');
+    answersAsDriver += Number(isDriven);
+    return { name: mock.name, volume: 20, isDriven, problem: undefined };
+  };
+  core.house.devices.setNetworkSpeaker(id, { state, setVolume: async () => {} });
+  await eventually('they know each other', async () => (await peer.core.house.activities()).has(core.id));
+  await change({ songs, devices: [id], playing: true } as QueueUpdate);
+  await eventually('it has been asked a few times', () => answersAsDriver > 3 || mock.commands.length > 0);
+  t.strictSame(mock.commands, []);
+  core.house.devices.setNetworkSpeaker(id, undefined);
+  await hasNext();
+});

@@ -29,6 +29,8 @@ export type DeviceId = string & { readonly __brand: 'DeviceId' };
 
 export const ID_BYTES = 16;
 export const EPOCH_BYTES = 8;
+/** "UPnP" and two zero bytes. It identifies a network speaker even when no computer sees it. */
+export const NETWORK_SPEAKER_PREFIX = '55506e500000';
 
 const ID = /^[0-9a-f]{32}$/;
 const HALF_ID = /^[0-9a-f]{16}$/;

@@ -478,6 +478,9 @@ export const OFFSITE_RATE = { min: 12_500, default: 250_000, max: 1_250_000_000 
 /** Timeout for a command to a network speaker. Some receivers take over 10 s to answer Play. */
 export const RENDERER_COMMAND_TIMEOUT_MS = 25_000;
 
+/** Timeout for setting a network speaker's volume. It is shorter, because someone is waiting at the slider. */
+export const RENDERER_VOLUME_TIMEOUT_MS = 8_000;
+
 /** The time that a network speaker has to wake up and buffer a song. Jellyfin allows the same. */
 export const RENDERER_START_MS_MAX = 30_000;
 

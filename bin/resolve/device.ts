@@ -1,13 +1,17 @@
 // Finds a device by its name or the start of its id, as `devices` lists them.
 import type { DeviceJson } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { shortId } from '../../lib/ids.ts';
+import { NETWORK_SPEAKER_PREFIX, shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
 const ID_CHARACTERS_MIN = 4;
+
+/** The IDs of all network speakers begin alike, so theirs are shortened to the digits that follow. */
+export const shortDeviceId = (id: string): string =>
+  shortId(id.startsWith(NETWORK_SPEAKER_PREFIX) ? id.slice(NETWORK_SPEAKER_PREFIX.length) : id);
 
 export interface NamedDevice extends DeviceJson {
   /** The name that a user gave it, or else one derived from its machine or its user. */
@@ -32,12 +36,13 @@ export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
   notFound = `no online device is named '${asked}'; see: ${program} devices`,
 ): Device {
   const named = devices.filter(({ called }) => comparable(called) === comparable(asked));
-  const isMeant = ({ id }: Device): boolean => asked.length >= ID_CHARACTERS_MIN && id.startsWith(asked.toLowerCase());
+  const isMeant = ({ id }: Device): boolean =>
+    asked.length >= ID_CHARACTERS_MIN && [id, shortDeviceId(id)].some((one) => one.startsWith(asked.toLowerCase()));
   const found = named.length > 0 ? named : devices.filter(isMeant);
   const [device, another] = found;
   if (device === undefined) throw new PeerError('NOT_FOUND', printable(notFound));
   if (another) {
-    const ids = found.map(({ id }) => shortId(id)).join(', ');
+    const ids = found.map(({ id }) => shortDeviceId(id)).join(', ');
     throw new PeerError('BAD_USAGE', printable(`more than one device is named '${asked}'; use an ID instead: ${ids}`));
   }
   return device;

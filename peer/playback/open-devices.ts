@@ -1,7 +1,7 @@
 // Devices that are connected to this machine at this moment: open web pages, the machine's own loudspeaker, and
 // the network speakers that it sees.
 import type { DEVICE_TYPES } from '../../lib/api/playback.ts';
-import { contentId, type DeviceId, type PeerId } from '../../lib/ids.ts';
+import { contentId, type DeviceId, type PeerId, NETWORK_SPEAKER_PREFIX } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { SpeakerProblemCode } from '../../lib/api/playback.ts';
 
@@ -9,9 +9,6 @@ export type DeviceType = (typeof DEVICE_TYPES)[number];
 
 /** The device id of a computer's speaker. */
 export const speakerIdOf = (peer: PeerId): DeviceId => contentId<DeviceId>('device', 'loudspeaker', peer);
-
-/** "UPnP" and two zero bytes. It identifies a network speaker even when no computer sees it. */
-const NETWORK_SPEAKER_PREFIX = '55506e500000';
 
 /** The device id of a network speaker, which is the same on every computer that sees it. Ids are stored, so the
  *  'upnp' in the hash stays for all kinds of renderers. */

@@ -205,12 +205,14 @@ export class Driver implements NetworkSpeaker {
 
   async #offerToDrive(queue: HouseQueue | undefined): Promise<void> {
     const { core } = this.#options;
+    const isHidden = await core.people(({ devices }) => devices.get(this.id).isHidden);
+    if (!isHidden && this.#problem?.code === HIDDEN.code) this.#report(undefined);
     if (!queue?.place.playing) {
       this.#choice = new DriverChoice(core.id);
       return;
     }
     // Releases before 0.3 don't know that it is hidden.
-    if (await core.people(({ devices }) => devices.get(this.id).isHidden)) return this.#giveUp(HIDDEN);
+    if (isHidden) return this.#giveUp(HIDDEN);
     const [others, session] = await Promise.all([this.#sightings(), core.session()]);
     if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);
     // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.

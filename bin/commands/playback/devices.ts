@@ -1,12 +1,11 @@
 // Lists the devices of the house and what each plays, and gives them names.
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import { shortId } from '../../../lib/ids.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { titleOf } from '../../output/user-data.ts';
-import { fetchOnlineDevices, findDevice } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findDevice, shortDeviceId } from '../../resolve/device.ts';
 
 export interface DevicesOptions extends DataOptions {
   readonly json?: boolean;
@@ -69,7 +68,7 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
     const { song, person = '-' } = queue ?? pausedQueue ?? {};
     const timer = hasTimer ? [sleepText(sleep)] : [];
     const level = `${volume ?? (isNetworkSpeaker ? '-' : 100)}`;
-    return [called, song ? titleOf(song) : '-', person, level, state, ...timer, shortId(id)];
+    return [called, song ? titleOf(song) : '-', person, level, state, ...timer, shortDeviceId(id)];
   });
   process.stdout.write(`${table(columns, rows, lookOf(process.stdout)).join('\n')}\n`);
   const problems = devices.flatMap(({ called, problem }) =>

@@ -1,12 +1,11 @@
 // Hides and unhides network speakers, and turns their discovery on or off.
 import { PeerError } from '../../../lib/errors.ts';
-import { shortId } from '../../../lib/ids.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
-import { fetchOnlineDevices, findDevice } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findDevice, shortDeviceId } from '../../resolve/device.ts';
 import type { DevicesOptions } from './devices.ts';
 
 function print({ json }: DevicesOptions, value: unknown, text: string): void {
@@ -17,7 +16,7 @@ export async function hide(words: readonly string[], options: DevicesOptions): P
   const client = await Client.any(dataFolder(options));
   const { id, called: name } = findDevice(await fetchOnlineDevices(client), words.join(' '));
   await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: true } });
-  const text = `${name} is now hidden. To show it again, run: ${program} devices unhide ${shortId(id)}`;
+  const text = `${name} is now hidden. To show it again, run: ${program} devices unhide ${shortDeviceId(id)}`;
   print(options, { id, name, isHidden: true }, printable(text));
 }
 
@@ -41,7 +40,7 @@ export async function listHidden(options: DevicesOptions): Promise<void> {
     { name: 'DEVICE', share: 1 },
     { name: 'ID', share: 0 },
   ] as const;
-  const rows = hidden.map(({ id, name }) => [name, shortId(id)]);
+  const rows = hidden.map(({ id, name }) => [name, shortDeviceId(id)]);
   const lines = rows.length > 0 ? table(columns, rows, lookOf(process.stdout)) : ['No hidden speakers are online.'];
   print(options, hidden, lines.join('\n'));
 }

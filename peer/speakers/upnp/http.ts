@@ -2,7 +2,7 @@
 // address, follows no redirect, and is limited in size and time.
 import { request } from 'node:http';
 import { PeerError } from '../../../lib/errors.ts';
-import { RENDERER_COMMAND_TIMEOUT_MS, RENDERER_RESPONSE_BYTES_MAX, RENDERER_TIMEOUT_MS } from '../../../lib/limits.ts';
+import { RENDERER_RESPONSE_BYTES_MAX, RENDERER_TIMEOUT_MS } from '../../../lib/limits.ts';
 
 /** The device that a request goes to. */
 export interface Target {
@@ -20,8 +20,7 @@ export interface HttpResponse {
 interface Post {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** A command may take much longer than a query. */
-  readonly isCommand: boolean;
+  readonly timeoutMs: number;
 }
 
 /** Resolves a URL that a device sent. Returns undefined unless it is a plain HTTP URL at the device's own address. */
@@ -62,7 +61,7 @@ export function send(target: Target, url: string, post?: Post): Promise<HttpResp
     const advice = "Check that it's switched on and connected.";
     const timer = setTimeout(
       () => fail(new PeerError('TIMED_OUT', `${target.name} isn't responding. ${advice}`)),
-      post?.isCommand ? RENDERER_COMMAND_TIMEOUT_MS : RENDERER_TIMEOUT_MS,
+      post?.timeoutMs ?? RENDERER_TIMEOUT_MS,
     );
     const onError = (cause: NodeJS.ErrnoException): void =>
       fail(

@@ -1,5 +1,6 @@
 // Calls an action of a UPnP service, and turns each kind of failure into a message for the listener.
 import { PeerError } from '../../../lib/errors.ts';
+import { RENDERER_COMMAND_TIMEOUT_MS, RENDERER_TIMEOUT_MS, RENDERER_VOLUME_TIMEOUT_MS } from '../../../lib/limits.ts';
 import { type Problem, RendererError } from '../problem.ts';
 import { badResponse, type HttpResponse, send, type Target } from './http.ts';
 import { descendants, type Element, escapeXml, parseXml, textOf } from './xml.ts';
@@ -84,12 +85,16 @@ export async function readResults(target: SoapTarget, action: string, response: 
   return (name) => textOf(results, name);
 }
 
+function timeoutMsOf(action: string): number {
+  if (action.startsWith('Get')) return RENDERER_TIMEOUT_MS;
+  return action.endsWith('Volume') ? RENDERER_VOLUME_TIMEOUT_MS : RENDERER_COMMAND_TIMEOUT_MS;
+}
+
 export async function call(target: SoapTarget, service: Service, action: string, args: Arguments): Promise<Results> {
   const response = await send(target, service.controlUrl, {
     headers: { 'Content-Type': 'text/xml; charset="utf-8"', SOAPACTION: `"${service.type}#${action}"` },
     body: envelope(service, action, args),
-    // Someone is waiting at the volume slider, so that fails as quickly as a query.
-    isCommand: !/^Get|Volume$/.test(action),
+    timeoutMs: timeoutMsOf(action),
   });
   return readResults(target, action, response);
 }

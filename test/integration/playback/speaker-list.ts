@@ -1,5 +1,6 @@
 // Network speakers in the API and on the command line: listing, volume, hiding and the discovery switch.
 import t from 'tap';
+import { findDevice, shortDeviceId } from '../../../bin/resolve/device.ts';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
@@ -113,4 +114,9 @@ t.test('commands list, rename and hide network speakers', async (t) => {
   t.same(JSON.parse(await run('devices', 'discovery', 'off', '--json')), { isOn: false });
   t.notOk(await isPlaying(), 'turning discovery off pauses the music on network speakers');
   t.same(tv.volumes, []);
+});
+
+t.test('the short IDs that commands print tell network speakers apart', async (t) => {
+  const speakers = ['a', 'b'].map((udn) => ({ id: networkSpeakerIdOf(udn), called: 'TV' }));
+  for (const speaker of speakers) t.equal(findDevice(speakers, shortDeviceId(speaker.id)), speaker);
 });

@@ -154,11 +154,20 @@ test('a paused speaker may be switched off, but playing on it then says so', asy
 });
 
 test('a hidden speaker is not played on', async (t) => {
-  const { client, mock, id, songs, change, isPaused } = await start(t);
+  const { client, mock, id, songs, change, isPaused, eventually, listed } = await start(t);
   await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: true } });
   await change({ songs, devices: [id], playing: true });
   await isPaused();
   t.same(mock.commands, []);
+  await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } });
+  await eventually('unhiding clears the message', listed, (device) => device?.problem === null);
+});
+
+test('a slow change of the volume succeeds', async (t) => {
+  const { client, mock, id } = await start(t);
+  mock.delaysMs.set('SetVolume', 3_500);
+  await client.api('POST /api/devices/:id', { params: { id }, body: { volume: 25 } });
+  t.equal(mock.volume, 25);
 });
 
 test('the queue waits for a device that takes longer to start than the song lasts', async (t) => {

@@ -27,6 +27,9 @@ export type ErrorCode =
   | 'FORBIDDEN'
   | 'HANDSHAKE_FAILED'
   | 'INTERNAL'
+  /** A server outside the house failed. */
+  | 'INTERNET_FAILED'
+  | 'LOCAL_ADDRESS'
   | 'NEEDS_FFMPEG'
   | 'NO_PEER'
   | 'NO_PLAYER'

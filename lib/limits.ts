@@ -513,3 +513,32 @@ export const UDN_CHARACTERS_MAX = 128;
 
 /** A player that needs byte ranges waits until a song is transcoded, if the song is no longer than this. */
 export const TRANSCODED_WHOLE_MS_MAX = 15 * 60_000;
+
+// --- the internet and its radio stations
+
+/** Signed stream addresses reach about 1,000 characters. */
+export const URL_CHARACTERS_MAX = 2_048;
+
+/** The longest wait for a name, a response, a small file or the next bytes of a stream. */
+export const INTERNET_TIMEOUT_MS = 10_000;
+
+/** Stations pass a listener through up to four load balancers and advertising servers. */
+export const INTERNET_REDIRECTS_MAX = 8;
+
+/** The directory's names are often a slogan as well. */
+export const STATION_NAME_CHARACTERS_MAX = 200;
+
+/** Classical stations name the work, the movement and all performers. */
+export const STATION_TITLE_CHARACTERS_MAX = 400;
+
+/** An HLS playlist that can be rewound for six hours has about 500 kB. */
+export const STATION_PLAYLIST_BYTES_MAX = 2 * 1024 * 1024;
+
+/** The playlists and mirrors that are tried for one connection. Playlists may name each other. */
+export const STATION_ADDRESSES_MAX = 6;
+
+/** Each stream that a computer relays may run an ffmpeg, and each listening device needs one stream. */
+export const STATION_STREAMS_MAX = 24;
+
+/** Long enough to restart a router. A speaker that has been silent for longer must not start by itself. */
+export const STATION_OUTAGE_MS_MAX = 5 * 60_000;

@@ -92,6 +92,14 @@ export const USER_DATA_KINDS = {
     keepsNetworksApart: true,
     backup: { counts: { hidden: ['hidden song or artist', 'hidden songs or artists'] } },
   }),
+  stations: declareKind({
+    registers: ['station'],
+    privacy: 'public',
+    event: 'userData',
+    logged: [],
+    keepsNetworksApart: true,
+    backup: { omitted: 'Stations cannot be added yet.' },
+  }),
   corrections: declareKind({
     registers: ['correction'],
     privacy: 'public',

@@ -125,6 +125,7 @@ export class Peer {
     this.#speakerLog = new SpeakerLog(clock);
     this.core = new Core({
       version: options.version,
+      internet: options.internet,
       clock,
       machine,
       music,

@@ -24,6 +24,8 @@ import { sessionRoutes } from './session.ts';
 import { songListRoutes } from './song-list.ts';
 import { rendererRoutes, songRoutes } from './songs.ts';
 import { starRoutes } from './stars.ts';
+import { stationRelayRoutes } from './stations/relay.ts';
+import { stationRoutes } from './stations/stations.ts';
 import { statusRoutes } from './status.ts';
 import { userRoutes } from './users.ts';
 
@@ -56,6 +58,8 @@ export const routes = {
   ...songListRoutes,
   ...songRoutes,
   ...starRoutes,
+  ...stationRelayRoutes,
+  ...stationRoutes,
   ...statusRoutes,
   ...userRoutes,
 } as const;

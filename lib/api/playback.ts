@@ -48,6 +48,7 @@ export const SPEAKER_PROBLEM_CODES = [
   'needsFfmpeg',
   'songUnavailable',
   'songFailed',
+  'stationFailed',
 ] as const;
 export type SpeakerProblemCode = (typeof SPEAKER_PROBLEM_CODES)[number];
 

@@ -52,6 +52,7 @@ export const SongSchema = object(
     files: array(object({ id, sizeBytes: count, providers: ids })),
   },
   {
+    isStation: { ...flag, description: 'Set in queues for an internet radio station, whose name is the title' },
     recordingId: {
       ...id,
       description: 'ID under which likes, ratings and plays of this song are listed; the same on every album',

@@ -14,6 +14,7 @@ import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { rolesShown } from '../coordination/shown.ts';
 import { Imports } from '../imports/imports.ts';
+import { Internet, type InternetOptions } from '../internet/internet.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
 import { SongLookup } from '../library/song-lookup.ts';
 import { AutoBookmarks } from '../playback/auto-bookmarks.ts';
@@ -23,6 +24,7 @@ import { Party } from '../playback/party.ts';
 import { QueueRunner } from '../playback/queue-runner.ts';
 import { Remote } from '../playback/remote.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
+import { StationRelay } from '../stations/relay.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
 import type { AudioOptions } from '../streaming/audio.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
@@ -61,6 +63,7 @@ import type { NamedProfile } from '../user-data/base/profile.ts';
 export interface CoreOptions {
   readonly version: string;
   readonly clock: Clock;
+  readonly internet: InternetOptions | undefined;
   readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan' | 'health'>;
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly lanUrls: () => readonly string[];
@@ -100,6 +103,9 @@ export class Core {
   /** Playlist files, such as M3U. */
   readonly playlistFiles: PlaylistFiles;
   readonly songs: SongLookup;
+  /** All requests to servers outside the house go through this. */
+  readonly internet: Internet;
+  readonly stations: StationRelay;
   readonly restore: Restore;
   readonly verification: Verification;
   readonly backups: Backups;
@@ -134,6 +140,14 @@ export class Core {
     this.#startedAt = clock.now();
     this.eventLog = new EventLogApi({ session, nameOf });
     this.songs = new SongLookup(session);
+    this.internet = new Internet(options.version, options.internet);
+    this.stations = new StationRelay({
+      internet: this.internet,
+      stationOf: (id) => this.people(({ stations }) => stations.get(id)),
+      canConvert: async () => (await (await session()).streaming.transcoder.formats()).has('mp3'),
+      members: async () => (await session()).members,
+      clock,
+    });
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
     this.lans = lans;
     this.network = new NetworkApi({ ...machine, current, migration, leftBehind, lans, nameOf });
@@ -265,7 +279,9 @@ export class Core {
       clock,
     });
     shutdown.add(() => this.autoBookmarks.stop());
-    this.onEvent(({ kind }) => {
+    this.onEvent(({ kind, changes }) => {
+      // A queue shows its station's name, and stops when the station is removed.
+      if (changes?.some((change) => change.kind === 'stations')) this.emit('playing');
       if (kind !== 'playing') return;
       this.queueRunner.check();
       void this.autoBookmarks.changed();
@@ -275,6 +291,7 @@ export class Core {
   /** Connects the parts that outlive sessions to a new one. */
   subscribeTo(session: Session): void {
     session.neighbours.serve(this.house.handlers());
+    session.neighbours.serve(this.stations.handlers());
     session.replica.listen({
       changed: (_, winners) => {
         this.eventLog.applied(winners, () => session.settledTime);

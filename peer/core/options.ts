@@ -8,6 +8,7 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
 import type { Programs } from '../services/programs.ts';
 import type { StartRequest } from './startup/start-plan.ts';
+import type { InternetOptions } from '../internet/internet.ts';
 
 export interface PeerOptions extends StartRequest {
   readonly data: string;
@@ -40,4 +41,6 @@ export interface PeerOptions extends StartRequest {
   readonly background?: Background;
   /** Only tests set it. */
   readonly isOnBattery?: () => Promise<boolean>;
+  /** Only tests set it. */
+  readonly internet?: InternetOptions;
 }

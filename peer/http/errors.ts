@@ -15,6 +15,9 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   EXISTS: 409,
   FILE_CHANGED: 503,
   FORBIDDEN: 403,
+  // Clients take a 5xx status for a failure of this computer.
+  INTERNET_FAILED: 424,
+  LOCAL_ADDRESS: 400,
   NEEDS_FFMPEG: 503,
   SPEAKER_FAILED: 409,
   NO_PEER: 503,

@@ -4,12 +4,19 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
+import type { Station } from '../user-data/stations/station.ts';
 import { type SongDetail, type SongJsonOptions, toSongJson, toSongsJson } from './song-json.ts';
 
 export interface LookupSession {
   readonly catalog: Pick<Catalog, 'library'>;
   readonly members: Pick<Members, 'isOnline'>;
+  readonly people: { readonly stations: { get(id: SongId): Station | undefined } };
 }
+
+const asSong = ({ id, name }: Station): SongJson => ({
+  ...{ id, title: name, isStation: true, artist: '', album: '', albumArtist: '', genre: [], codec: '' },
+  ...{ track: 0, disc: 0, year: 0, durationMs: 0, bitrate: 0, sizeBytes: 0, providers: [], files: [] },
+});
 
 export class SongLookup {
   readonly #session: () => Promise<LookupSession>;
@@ -40,6 +47,14 @@ export class SongLookup {
   async getMany(ids: readonly SongId[], detail?: SongDetail): Promise<readonly (SongJson | null)[]> {
     const view = await this.#view(detail);
     return ids.map((id) => toSongJson(id, view) ?? null);
+  }
+
+  /** Like `getMany`, for the entries of a queue, which may also be internet radio stations. */
+  async getPlayable(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]> {
+    const [songs, { people }] = [await this.getMany(ids), await this.#session()];
+    return ids
+      .map((id) => people.stations.get(id))
+      .map((station, i) => (station ? asSong(station) : (songs[i] ?? null)));
   }
 
   async #view(detail?: SongDetail): Promise<SongJsonOptions> {

@@ -2,6 +2,7 @@
 // writing it every second would keep every machine's disk busy.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import { isStationId } from '../../lib/playback/station-id.ts';
 import type { OwnedQueue, Queue, QueueState } from '../user-data/queues/queue.ts';
 
 /** Length of a song: 0 if its tags don't say, and undefined if the library doesn't have it. */
@@ -26,6 +27,8 @@ export function indexAfter({ entries, index, sounding }: QueueState, lengthOf: L
 
 /** The time that a device has to report the next song. After that, the queue is assumed to have lost its devices. */
 const LOST_MS: Millis = 30_000;
+/** A station has no next song to report, so a computer that sees its device resets the position at this interval. */
+export const STATION_RENEWAL_MS: Millis = 5 * 60_000;
 
 /**
  * Devices report each new song. So a queue is either within the last reported song, or its devices have vanished and it
@@ -37,7 +40,7 @@ export function positionAt(queue: Queue, now: Millis, lengthOf: LengthOf): Queue
   const { songs, index, positionMs, playing, at, sounding } = queue;
   const passed = positionMs + now - (sounding?.placeAt ?? at);
   const song = songs[index];
-  const length = (song && lengthOf(song)) || Infinity;
+  const length = isStationId(song) ? STATION_RENEWAL_MS + LOST_MS : (song && lengthOf(song)) || Infinity;
   if (!playing || passed > length + LOST_MS) return { index, positionMs, playing: false };
   return { index, positionMs: Math.min(passed, length), playing };
 }

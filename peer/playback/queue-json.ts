@@ -10,7 +10,7 @@ import type { HouseQueue } from './remote.ts';
 import { countAdded } from '../../lib/music/queue-edits.ts';
 
 interface Songs {
-  readonly songs: Pick<SongLookup, 'getMany'>;
+  readonly songs: Pick<SongLookup, 'getPlayable'>;
 }
 
 /** The default page moves in steps of this many entries, so that most skips don't change it. */
@@ -21,7 +21,7 @@ export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]
   const json = queues.map(async ({ person, device, devices, queue, place, now }): Promise<QueueJson> => {
     const { entries, sounding, sleep } = queue;
     const current = entries[place.index];
-    const [song = null] = current ? await library.songs.getMany([current.song]) : [];
+    const [song = null] = current ? await library.songs.getPlayable([current.song]) : [];
     return {
       person,
       id: device,
@@ -64,7 +64,7 @@ export async function queuePageJson(library: Songs, house: HouseQueue, options: 
   const { entries, index, source } = house.queue;
   const { viewer, limit = LIMIT_DEFAULT, offset = Math.max(0, Math.floor(index / STEP) - 1) * STEP } = options;
   const toJson = async (some: readonly QueueEntry[]): Promise<NonNullable<QueuePageJson['entries']>> => {
-    const songs = await library.songs.getMany(some.map(({ song }) => song));
+    const songs = await library.songs.getPlayable(some.map(({ song }) => song));
     return some.map(({ id, isAdded, reason }, i) => {
       const song = songs[i] ?? null;
       return { id, song, isAdded, ...(reason && song && { reason: visibleReason(reason, song, viewer) }) };

@@ -3,15 +3,17 @@
 //
 // Every computer watches every queue. The one that the queue's device is connected to acts at once, and the others
 // only if the work is still undone a few seconds later. So there is no role to hand over when a computer dies.
-import type { DeviceId } from '../../lib/ids.ts';
+import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { isStationId } from '../../lib/playback/station-id.ts';
 import { allowedVersionOf } from '../user-data/queues/explicit.ts';
 import { isParty } from '../user-data/party.ts';
 import { queueKey } from '../user-data/queues/queues.ts';
 import type { People } from '../user-data/user-data.ts';
 import { isEndless } from './edit-queue.ts';
 import { type Extension, type MoreSongs, needsMore } from './more-songs.ts';
+import { STATION_RENEWAL_MS } from './position.ts';
 import type { HouseQueue, Remote } from './remote.ts';
 
 export interface QueueRunnerOptions {
@@ -114,6 +116,7 @@ export class QueueRunner {
     const sleep = this.#sleepTask(house);
     const explicit = await this.#explicitTask(house);
     if (explicit) return [...sleep, explicit];
+    if (isStationId(queue.songs[queue.index])) return [...sleep, ...(await this.#stationTask(house))];
     if (isParty(house) || !(place.playing || queue.source.radio?.isStale)) return sleep;
     const { moreSongs, people } = this.#options;
     const [hasAutoplay, isWindowOutdated] = await people(async ({ queues }) => [
@@ -143,6 +146,18 @@ export class QueueRunner {
         this.#options.remote.change({ who: { profile, name: person }, device }, { remove });
       return { name: `explicit ${explicit[0]?.id}`, queue: house, inMs: 0, run };
     });
+  }
+
+  async #stationTask(house: HouseQueue): Promise<Task[]> {
+    const { people, remote, localDevices } = this.#options;
+    const { profile, person, device, devices, queue, place, now } = house;
+    if (!place.playing) return [];
+    const owner = { who: { profile, name: person }, device };
+    if (!(await people(({ stations }) => stations.get(queue.songs[queue.index] as SongId))))
+      return [{ name: 'removed', queue: house, inMs: 0, run: () => remote.change(owner, { playing: false }) }];
+    if (!localDevices().some((id) => devices.includes(id))) return [];
+    const run = (): Promise<unknown> => remote.change(owner, { positionMs: 0, ifBeganAtMs: now - place.positionMs });
+    return [{ name: 'renew', queue: house, inMs: Math.max(0, STATION_RENEWAL_MS - place.positionMs), run }];
   }
 
   #sleepTask(house: HouseQueue): Task[] {

@@ -1,9 +1,11 @@
 // Turns an update of a queue into changes of the shared data. Taking a device away from another queue pauses that
 // queue where it is.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
+import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Millis } from '../../lib/time.ts';
+import { isStationId } from '../../lib/playback/station-id.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import {
   NO_SOURCE,
@@ -113,9 +115,13 @@ function updated(
   const song = contents.entries[contents.index]?.song;
   const startMs = song === undefined ? 0 : moment.resumeAt(song);
   const { sounding } = before;
+  if (update.sleep?.afterSong && isStationId(song))
+    throw new PeerError('BAD_USAGE', 'a station never ends; set the sleep timer in minutes');
   return {
     ...(update.playing === undefined ? contents : afterSkip(contents, before, place, lengthOf)),
-    positionMs: Math.max(0, Math.round(update.positionMs ?? (isJump ? startMs : place.positionMs))),
+    positionMs: isStationId(song)
+      ? 0
+      : Math.max(0, Math.round(update.positionMs ?? (isJump ? startMs : place.positionMs))),
     playing: update.playing ?? (place.playing && !hasRunOut),
     sleep: sleepAfter(update, { ...before, playing: place.playing }, currentOf(contents), now),
     app: before.app,

@@ -4,6 +4,7 @@ import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import { isStationId } from '../../lib/playback/station-id.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
@@ -63,6 +64,12 @@ export interface HouseDevice extends OpenDevice, Omit<Device, 'rest'> {
 const queuesOf = ({ queues, party }: People): readonly OwnedQueue[] =>
   queues.all().map((one) => (isParty(one) ? { ...one, queue: withWaiting(one.queue, party.waiting()) } : one));
 
+/** A station never ends, and would be out of date by the time that its turn comes. */
+function indexToPreload(queue: Queue, lengthOf: LengthOf): number | undefined {
+  const next = queue.sleep?.kind === 'song' ? undefined : indexAfter(queue, lengthOf);
+  return [queue.index, next ?? -1].some((index) => isStationId(queue.songs[index])) ? undefined : next;
+}
+
 export class Remote {
   readonly #options: RemoteOptions;
 
@@ -72,7 +79,8 @@ export class Remote {
 
   async #lengths(): Promise<LengthOf> {
     const library = await this.#options.library();
-    return (song) => library.song(song)?.durationMs;
+    const stations = await this.#options.people((people) => people.stations);
+    return (song) => (stations.get(song) ? 0 : library.song(song)?.durationMs);
   }
 
   /** Queues of the house, the latest first. */
@@ -92,7 +100,7 @@ export class Remote {
         person: profiles.nameOf(profile),
         place: positionAt(queue, now, lengthOf),
         now,
-        next: queue.sleep?.kind === 'song' ? undefined : indexAfter(queue, lengthOf),
+        next: indexToPreload(queue, lengthOf),
         devices: inOrder(devices.get(queue) ?? [], queue),
       }));
       return shown.sort((a, b) => b.queue.at - a.queue.at);

@@ -5,6 +5,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import { SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { isStationId } from '../../lib/playback/station-id.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { type NetworkSpeaker, networkSpeakerIdOf, type NetworkSpeakerState } from '../playback/open-devices.ts';
@@ -54,6 +55,7 @@ export class Driver implements NetworkSpeaker {
   #renderer: Renderer;
   #isPresent = true;
   #hasQueue = false;
+  #hasStation = false;
   #wasPlaying = false;
   /** The time at which its queue began to play while it was gone. */
   #missedSince: Millis | undefined;
@@ -137,6 +139,9 @@ export class Driver implements NetworkSpeaker {
       if (this.#isClosed) return;
       const queue = await this.#queue();
       const isPlaying = queue?.place.playing === true;
+      const hasStation = isStationId(queue?.queue.songs[queue.place.index]);
+      if (hasStation !== this.#hasStation) this.#choice = new DriverChoice(this.#options.core.id);
+      this.#hasStation = hasStation;
       // Only a fresh press counts. A computer that has lost its connection still sees a queue that was playing.
       if (!isPlaying || this.#isPresent) this.#missedSince = undefined;
       else if (!this.#wasPlaying) this.#missedSince = systemClock.now();
@@ -180,9 +185,11 @@ export class Driver implements NetworkSpeaker {
   async #sightings(): Promise<Sighting[]> {
     const { core } = this.#options;
     const [activities, session] = await Promise.all([core.house.activities({ isExact: false }), core.session()]);
+    // An older computer takes the speaker, but can't play a station on it.
+    const canPlay = (peer: PeerId): boolean => !this.#hasStation || session.members.supports(peer, 'stations');
     return [...activities].flatMap(([peer, { devices }]) => {
       const speaker = devices.find(({ id }) => id === this.id)?.network;
-      return speaker && peer !== core.id && session.members.isOnline(peer)
+      return speaker && peer !== core.id && session.members.isOnline(peer) && canPlay(peer)
         ? [{ peer, isDriving: speaker.isDriven }]
         : [];
     });

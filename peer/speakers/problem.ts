@@ -37,6 +37,10 @@ const SONG_CODES: Readonly<Record<string, SpeakerProblemCode>> = {
   NOT_FOUND: 'songUnavailable',
   SONG_UNAVAILABLE: 'songUnavailable',
   BAD_FILE: 'songFailed',
+  INTERNET_FAILED: 'stationFailed',
+  LOCAL_ADDRESS: 'stationFailed',
+  BAD_USAGE: 'stationFailed',
+  BUSY: 'stationFailed',
 };
 
 /** Describes an error in preparing a song's URL. Undefined if the song is not its cause. */

@@ -55,7 +55,7 @@ export async function createMedia(
   song: SongJson,
   fromSeconds: number,
 ): Promise<SongMedia> {
-  const { paths, format } = await createRendererPaths(core, http.playUrls, {
+  const { paths, format } = await (song.isStation ? createStationPaths : createRendererPaths)(core, http.playUrls, {
     song: song.id as SongId,
     client: renderer.host,
     contentTypes,
@@ -69,6 +69,10 @@ export async function createMedia(
     contentType,
     dlnaFeatures: dlnaFeatures(format),
     wasRequested: () => http.playUrls.wasUsed(path),
+    ...(song.isStation && {
+      isLive: true,
+      hasDropout: () => core.stations.localStatusOf(song.id as SongId).problem !== null,
+    }),
     startSeconds: startMs / 1_000,
     durationMs: Math.max(0, song.durationMs - startMs),
     title: song.title,
@@ -77,6 +81,13 @@ export async function createMedia(
     coverUrl: coverPath === null ? undefined : origin + coverPath,
   };
 }
+
+const createStationPaths: typeof createRendererPaths = async (core, playUrls, { song, client }) => {
+  const { suffix, contentType } = await core.stations.probe(song);
+  const format = { kind: 'live', suffix, contentType, startMs: 0 } as const;
+  const { url } = playUrls.create({ song, original: false, renderer: { format, cover: null } }, client);
+  return { paths: { path: `${url}.${suffix}`, coverPath: null, contentType, startMs: 0 }, format };
+};
 
 function conversionTo({ kind, startMs: fromMs }: RendererFormat): Pick<Playable, 'basicWav' | 'transcoding'> {
   if (kind === 'mp3') return { transcoding: { format: 'mp3', kbps: MP3_KBPS, fromMs } };

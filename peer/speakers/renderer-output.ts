@@ -217,6 +217,7 @@ export class RendererOutput implements Output<SongJson> {
   }
 
   get #isNearEnd(): boolean {
+    if (this.#stream?.song.isStation) return false;
     return this.#position.at(this.#clock.now()) > (this.#stream?.song.durationMs ?? 0) / 1_000 - END_SECONDS;
   }
 
@@ -226,7 +227,8 @@ export class RendererOutput implements Output<SongJson> {
     const { song, seconds, needsLoad } = jump;
     const [stream, sentAt, position] = [this.#stream, this.#clock.now(), this.#position.at(this.#clock.now())];
     const isLoaded = stream?.song.id === song.id && this.#state !== 'stopped' && seconds >= stream.media.startSeconds;
-    if (!isLoaded || needsLoad || this.#aim?.isFresh || this.#replacedUrls.size > 0) return this.#load(jump);
+    if (!isLoaded || song.isStation || needsLoad || this.#aim?.isFresh || this.#replacedUrls.size > 0)
+      return this.#load(jump);
     const wasPaused = this.#state === 'paused';
     this.#state = 'playing';
     if (wasPaused && !(await accepts(this.#renderer.play()))) return this.#load(jump);
@@ -294,9 +296,9 @@ export class RendererOutput implements Output<SongJson> {
     return (this.#aim = { seconds, sentAt, since, isFresh, seekedAt: isFresh ? Number.NEGATIVE_INFINITY : since });
   }
 
-  /** Pause is optional in UPnP. */
+  /** Pause is optional in UPnP, and a paused station would go on downloading. */
   async #pauseDevice(): Promise<void> {
-    const canPause = !this.isLoading && (await accepts(this.#renderer.pause()));
+    const canPause = !this.isLoading && !this.#stream?.song.isStation && (await accepts(this.#renderer.pause()));
     if (!canPause) await accepts(this.#renderer.stop());
     this.#state = canPause ? 'paused' : 'stopped';
     this.#pausedAt = this.#clock.now();
@@ -336,6 +338,7 @@ export class RendererOutput implements Output<SongJson> {
     }
     // This comes first, because no reports arrive during a slow command.
     if (state === 'playing') this.#position.report(seconds, stream.media.startSeconds, this.#clock.now());
+    if (hasStopped && stream.media.hasDropout?.()) return this.#end();
     const stalledMs = this.#position.stalledMs(this.#clock.now());
     const isOverdue = this.#position.at(this.#clock.now()) > stream.song.durationMs / 1_000 + STALLED_MS_MAX / 1_000;
     if (this.#isNearEnd && (hasStopped || (stream.song.durationMs > 0 && (isOverdue || stalledMs > STALLED_MS))))
@@ -358,7 +361,8 @@ export class RendererOutput implements Output<SongJson> {
     }
     const actual = media.startSeconds + (seconds ?? 0);
     const latest = aim.seconds + (this.#clock.now() - aim.sentAt) / 1_000;
-    const isThere = actual > aim.seconds - this.toleranceSeconds && actual < latest + this.toleranceSeconds;
+    const isThere =
+      song.isStation || (actual > aim.seconds - this.toleranceSeconds && actual < latest + this.toleranceSeconds);
     if (!isThere && waitedMs < SEEK_MS_MAX) {
       if (this.#clock.now() - aim.seekedAt < SEEK_AGAIN_MS) return;
       if (await accepts(this.#renderer.seek(aim.seconds - media.startSeconds))) aim.seekedAt = this.#clock.now();
@@ -431,7 +435,8 @@ export class RendererOutput implements Output<SongJson> {
   }
 
   async #failSong({ why, code }: Problem): Promise<void> {
-    this.#failedSongs += 1;
+    // The speaker tries a station again, and decides when to give up.
+    if (!(this.#jump ?? this.#stream)?.song.isStation) this.#failedSongs += 1;
     if (this.#failedSongs >= FAILED_SONGS_MAX)
       return this.#lose({
         kind: 'failed',

@@ -12,6 +12,8 @@ export interface SongMedia extends Media {
   readonly startSeconds: number;
   /** Whether a request for the URL has arrived from the device. */
   wasRequested(): boolean;
+  /** Whether a station has stopped sending, which explains why the device stops. */
+  hasDropout?(): boolean;
 }
 
 /** The reason that a device can no longer be controlled. `taken` means that something else is playing on it. */

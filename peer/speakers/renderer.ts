@@ -11,6 +11,7 @@ export interface Media {
   /** Tells a DLNA device whether it can seek. */
   readonly dlnaFeatures?: string;
   readonly durationMs: Millis;
+  readonly isLive?: boolean;
   readonly title: string;
   readonly artist: string;
   readonly album: string;

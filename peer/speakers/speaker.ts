@@ -5,6 +5,7 @@ import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playba
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
+import { STATION_OUTAGE_MS_MAX } from '../../lib/limits.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import * as follower from '../../lib/playback/follower.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
@@ -30,6 +31,8 @@ export interface SpeakerOptions<Track> {
 const PAUSE_MS: Millis = 1_000;
 /** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
 const RETRY_MPV_MS: Millis = 10_000;
+/** Pause before a station that has failed is tried again. */
+const RETRY_STATION_MS: Millis = 3_000;
 /** A smaller drift is inaudible when the music moves to another device. */
 const DRIFT_SECONDS_MAX = 0.03;
 /** The interval between readings of mpv's position while other devices are playing too. */
@@ -67,6 +70,8 @@ export class Speaker<Track> {
   #isSongOver = false;
   /** Counts the tracks that were loaded, to recognise events about an earlier one. */
   #loads = 0;
+  /** The entry of a station that keeps failing, and the time of its first failure. */
+  #outage: { readonly entry: EntryId; readonly since: Millis } | undefined;
   /** The position and time of the last start or seek. */
   #aim: Place = { seconds: 0, atMs: 0 };
 
@@ -160,7 +165,8 @@ export class Speaker<Track> {
       before?.song.id === queue.song.id && (before.entry === queue.entry || before.queue.index === queue.index);
     const position = hasSong && !this.#isPaused && (await this.#measure(output, before));
     const player = { hasSong, isPaused: this.#isPaused, toleranceSeconds: output.toleranceSeconds, ...position };
-    const action = follower.actionFor(player, this.#secondsOf(queue));
+    const liveAction = hasSong && !this.#isPaused ? 'none' : 'load';
+    const action = queue.song.isStation ? liveAction : follower.actionFor(player, this.#secondsOf(queue));
     if (action === 'load') await this.#load(queue.song, queue, { paused: false });
     else if (action !== 'none') output.seek(this.#aimAt(queue));
     if (action === 'resume') output.resume();
@@ -194,11 +200,12 @@ export class Speaker<Track> {
 
   /** The position that should be heard now. */
   #secondsOf(queue: QueueJson): number {
-    return Math.max(0, follower.secondsAt(queue, this.#options.now() + this.#latencyMs));
+    return queue.song?.isStation ? 0 : Math.max(0, follower.secondsAt(queue, this.#options.now() + this.#latencyMs));
   }
 
-  /** Undefined until the queue has caught up with a song that the output has moved on to. */
+  /** Undefined until the queue has caught up with a song that the output has moved on to, and for a station. */
   #targetOf({ queue, entry }: Playing): number | undefined {
+    if (queue.song?.isStation) return undefined;
     const seconds = follower.targetSeconds(queue, entry, this.#options.now() + this.#latencyMs);
     return seconds && Math.max(0, seconds);
   }
@@ -224,6 +231,7 @@ export class Speaker<Track> {
   }
 
   #pause(): void {
+    this.#outage = undefined;
     this.#isPaused = true;
     this.#output?.pause();
   }
@@ -241,7 +249,7 @@ export class Speaker<Track> {
       clock: systemClock,
       record: (kind, listened) => {
         // The primary device records the history for all of them.
-        if (!follower.isPrimary(queue.devices, device)) return;
+        if (song.isStation || !follower.isPrimary(queue.devices, device)) return;
         queues.record(kind, queue.person, song.id as SongId, listened).catch(() => undefined);
       },
     });
@@ -261,6 +269,11 @@ export class Speaker<Track> {
   }
 
   #onEvent(event: OutputEvent): void {
+    if (this.#playing?.song.isStation) {
+      if (event.kind === 'playing') this.#outage = undefined;
+      if (event.kind === 'playing' || event.kind === 'moved') return;
+      if (event.kind === 'ended') return this.#retryStation(this.#playing.entry);
+    }
     if (event.kind === 'next' || event.kind === 'ended') {
       this.#isSongOver = true;
       this.#enqueue(async () => void (this.#isSongOver = false));
@@ -335,6 +348,19 @@ export class Speaker<Track> {
     this.#playing &&= { ...this.#playing, restarts: restarts + 1 };
     await this.#prepareNext();
     return true;
+  }
+
+  #retryStation(entry: EntryId): void {
+    const loads = this.#loads;
+    if (this.#outage?.entry !== entry) this.#outage = { entry, since: systemClock.now() };
+    const isOver = systemClock.now() - this.#outage.since > STATION_OUTAGE_MS_MAX;
+    const retry = async (): Promise<void> => {
+      if (loads !== this.#loads || !this.#listing) return;
+      if (isOver) return this.#pauseIfAlone();
+      this.#playing = undefined;
+      await this.#follow();
+    };
+    setTimeout(() => this.#enqueue(retry), RETRY_STATION_MS).unref();
   }
 
   async #advance(): Promise<void> {

@@ -15,8 +15,8 @@ const flagsOf = (mode: number): string =>
 export function dlnaFeatures({ kind, suffix }: RendererFormat): string {
   return [
     ...(suffix === 'mp3' ? ['DLNA.ORG_PN=MP3'] : []),
-    // 01 promises byte ranges, which an MP3 that is still being encoded doesn't have.
-    `DLNA.ORG_OP=${kind === 'mp3' ? '00' : '01'}`,
+    // 01 promises byte ranges, which a station and an MP3 that is still being encoded don't have.
+    `DLNA.ORG_OP=${kind === 'mp3' || kind === 'live' ? '00' : '01'}`,
     `DLNA.ORG_CI=${kind === 'file' ? 0 : 1}`,
     `DLNA.ORG_FLAGS=${flagsOf(STREAMING)}`,
   ].join(';');

@@ -5,7 +5,7 @@ import type { Millis } from '../../lib/time.ts';
 import { hasBasicLayout } from './cue/basic-pcm.ts';
 
 export interface RendererFormat {
-  readonly kind: 'file' | 'wav' | 'mp3';
+  readonly kind: 'file' | 'wav' | 'mp3' | 'live';
   readonly suffix: string;
   /** In the renderer's own spelling. */
   readonly contentType: string;

@@ -24,6 +24,7 @@ import { profiles } from './profiles.ts';
 import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';
+import { stations } from './stations/station.ts';
 
 export const KINDS = {
   profiles,
@@ -34,6 +35,7 @@ export const KINDS = {
   lateLikes,
   ratings,
   hidden,
+  stations,
   corrections,
   plays,
   bookmarks,

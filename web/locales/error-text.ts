@@ -11,7 +11,7 @@ export const showsServerMessages = language === 'en';
 const NEED_DETAIL = new Set(['BAD_USAGE', 'TOO_LARGE']);
 
 /** For these codes, the server's message is more helpful than the general text, to someone who reads English. */
-const BETTER_IN_DETAIL = new Set([...NEED_DETAIL, 'FORBIDDEN', 'SPEAKER_FAILED', 'UNSUPPORTED']);
+const BETTER_IN_DETAIL = new Set([...NEED_DETAIL, 'FORBIDDEN', 'INTERNET_FAILED', 'SPEAKER_FAILED', 'UNSUPPORTED']);
 
 export interface CodedError {
   readonly code: string;

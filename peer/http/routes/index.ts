@@ -29,6 +29,8 @@ import { sessionHandlers } from './session.ts';
 import { songListHandlers } from './song-list.ts';
 import { songHandlers } from './songs.ts';
 import { starHandlers } from './stars.ts';
+import { stationRelayHandlers } from './stations/relay.ts';
+import { stationHandlers } from './stations/stations.ts';
 import { statusHandlers } from './status.ts';
 import { userHandlers } from './users.ts';
 
@@ -61,6 +63,8 @@ export const handlers: Handlers<Api> = {
   ...songListHandlers,
   ...songHandlers,
   ...starHandlers,
+  ...stationRelayHandlers,
+  ...stationHandlers,
   ...statusHandlers,
   ...userHandlers,
 };

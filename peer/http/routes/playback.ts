@@ -4,7 +4,7 @@ import type { playbackRoutes } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import { changeDevice, setDiscovery } from '../../playback/change-device.ts';
-import { checkSpeakerIsOnline } from '../../playback/offline-speaker.ts';
+import { checkDevicesCanPlay } from '../../playback/offline-speaker.ts';
 import { isNetworkSpeakerId } from '../../playback/open-devices.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
@@ -77,7 +77,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     for (const seed of body.source?.radio ?? [])
       if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
     const owner = { who, device: params.id };
-    await checkSpeakerIsOnline(core, owner, body);
+    await checkDevicesCanPlay(core, owner, body);
     return written(core.remote.change(owner, body));
   },
 

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { songRoutes } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { isStationId } from '../../../lib/playback/station-id.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf, RENDERER_CORS } from '../auth/origins.ts';
@@ -10,6 +11,7 @@ import { dlnaAudioHeaders } from '../../streaming/dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
 import { found } from '../shared.ts';
+import { sendStation } from './stations/relay.ts';
 
 async function play(
   find: (gone: AbortSignal) => AudioSource | null | Promise<AudioSource | null>,
@@ -51,7 +53,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const { song, file, original = false, format, next } = body;
     const transcoding = transcodingOf(body);
     checkFormat(format, original);
-    found(await core.songs.get(song), 'song');
+    found((await core.songs.getPlayable([song]))[0] ?? null, 'song');
     if (transcoding) await transcoderFor(core, transcoding);
     await (await core.session()).streaming.checkDecodable(song, format);
     const visitor = await access.visitorOf(request);
@@ -71,6 +73,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const { login, transcoding, renderer } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
     if (renderer) reply.headers({ ...dlnaAudioHeaders(renderer.format), ...RENDERER_CORS });
+    if (isStationId(playable.song)) return sendStation({ core, request, reply }, playable.song);
     const spelling = renderer && { contentType: renderer.format.contentType };
     if (transcoding)
       return sendTranscoding({ core, playUrls, request, reply }, playable.song, { ...transcoding, ...spelling });

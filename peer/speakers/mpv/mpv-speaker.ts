@@ -25,7 +25,7 @@ export function mpvSpeaker({ host, program, arguments: more = [], ...options }: 
     try {
       await (await core.session()).streaming.checkDecodable(song.id as SongId, undefined);
       const { url } = http.playUrls.create({ song: song.id as SongId, original: false });
-      return { url: new URL(url, http.url).href, gainDb };
+      return { url: new URL(url, http.url).href, gainDb, isLive: song.isStation };
     } catch (error) {
       if (codeOf(error) !== 'NEEDS_FFMPEG') throw error;
       options.onTrouble(`${song.title}: ${messageOf(error)}`);

@@ -9,6 +9,8 @@ export interface Track {
   /** Address at this peer, for any format. */
   readonly url: string;
   readonly gainDb: number;
+  /** A pause ends a live stream, which would otherwise go on downloading. */
+  readonly isLive?: boolean | undefined;
 }
 
 const OPTIONS = [
@@ -114,6 +116,7 @@ export class Mpv implements Output<Track> {
   }
 
   pause(): void {
+    if (this.#heard?.track.isLive) this.stop();
     this.#isPaused = true;
     this.#set('pause', true);
   }

@@ -28,7 +28,7 @@ export function didlOf(media: Media, { isSonos }: { readonly isSonos: boolean })
     element('upnp:artist', shorten(media.artist)),
     element('upnp:album', shorten(media.album)),
     element('upnp:albumArtURI', media.coverUrl ?? ''),
-    element('upnp:class', 'object.item.audioItem.musicTrack'),
+    element('upnp:class', `object.item.audioItem.${media.isLive ? 'audioBroadcast' : 'musicTrack'}`),
     `<res protocolInfo="${escapeXml(protocol)}"${duration}>${escapeXml(media.url)}</res>`,
     isSonos ? SONOS_SOURCE : '',
     '</item></DIDL-Lite>',

@@ -62,7 +62,9 @@ export class SoapRenderer implements Renderer {
 
   async load(media: Media): Promise<void> {
     const metadata = didlOf(media, this.#device);
-    await this.#transport('SetAVTransportURI', { CurrentURI: media.url, CurrentURIMetaData: metadata });
+    // Sonos only takes an endless stream under its own scheme.
+    const url = media.isLive && this.#device.isSonos ? media.url.replace(/^http:/, 'x-rincon-mp3radio:') : media.url;
+    await this.#transport('SetAVTransportURI', { CurrentURI: url, CurrentURIMetaData: metadata });
   }
 
   async loadNext(media: Media | undefined): Promise<void> {

@@ -29,6 +29,8 @@ export const errors = {
   ROLE_UNAVAILABLE: 'The computer that handles this isn’t available. Try again in a moment.',
   SLOW_CONNECTION: 'Couldn’t load this song because the connection is too slow. Check your network and try again.',
   SONG_UNAVAILABLE: 'This song is unavailable. The computers that have it may be offline.',
+  INTERNET_FAILED: 'Couldn’t reach that address. Check it and your internet connection.',
+  LOCAL_ADDRESS: 'Only an owner can add a local address.',
   SPEAKER_FAILED: 'Couldn’t control the speaker. Check that it’s switched on and connected.',
   TIMED_OUT: 'That took too long. Try again.',
   TOO_LARGE: 'That’s over the limit.',

@@ -26,6 +26,8 @@ export const errors: Texts['errors'] = {
   SLOW_CONNECTION:
     'No se ha podido cargar la canción porque la conexión es demasiado lenta. Comprueba la red y vuelve a intentarlo.',
   SONG_UNAVAILABLE: 'Esta canción no está disponible. Puede que los ordenadores que la tienen estén sin conexión.',
+  INTERNET_FAILED: 'No se ha podido acceder a esa dirección. Compruébala y revisa tu conexión a internet.',
+  LOCAL_ADDRESS: 'Solo un propietario puede añadir una dirección local.',
   SPEAKER_FAILED: 'No se ha podido controlar el altavoz. Comprueba que esté encendido y conectado.',
   TIMED_OUT: 'La operación ha tardado demasiado. Vuelve a intentarlo.',
   TOO_LARGE: 'Se ha superado el límite.',

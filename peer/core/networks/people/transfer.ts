@@ -156,6 +156,7 @@ export class Transfer {
     accounts: () => undefined,
     party: (operation) => this.#withinHousehold(operation),
     devices: (operation) => (this.takesPerson(undefined) ? operation : undefined),
+    stations: (operation) => this.#withinHousehold(operation),
     profiles: (operation) => this.#identity(operation),
     privacy: (operation) => this.#identity(operation),
     corrections: (operation) => this.#correction(operation),

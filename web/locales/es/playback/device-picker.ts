@@ -16,6 +16,7 @@ const PROBLEMS: Readonly<Record<SpeakerProblemCode, string>> = {
   format: 'El altavoz no admite el formato de una canción.',
   needsFfmpeg: 'Hay que convertir una canción. Instala ffmpeg en el ordenador que controla el altavoz.',
   songUnavailable: 'Una canción no está disponible ahora.',
+  stationFailed: 'No se ha podido conectar con la emisora.',
   songFailed: 'El altavoz no ha podido reproducir una canción.',
 };
 

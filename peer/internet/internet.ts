@@ -1,0 +1,158 @@
+// HTTP requests to addresses that people or other servers have named. Each name is resolved once, and the connection
+// goes to the addresses that were checked, so neither a redirect nor a DNS answer can lead into the local network.
+import { lookup } from 'node:dns/promises';
+import { once } from 'node:events';
+import { type IncomingMessage, request } from 'node:http';
+import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
+import { addAbortSignal, Duplex } from 'node:stream';
+import { connect as connectTls } from 'node:tls';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { INTERNET_REDIRECTS_MAX, INTERNET_TIMEOUT_MS, URL_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { type Clock, systemClock } from '../../lib/time.ts';
+import { isLocalAddress } from './local-address.ts';
+
+/** Tests replace these, so that their own servers stand for the internet. */
+export interface InternetOptions {
+  readonly resolve?: (hostname: string) => Promise<readonly string[]>;
+  readonly isLocal?: (address: string) => boolean;
+  readonly clock?: Clock;
+}
+
+export interface RequestOptions {
+  /** The one host and port that may be local, because an owner has entered it. */
+  readonly localHost?: string | undefined;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface InternetResponse extends Pick<IncomingMessage, 'headers'> {
+  /** The address after redirects. */
+  readonly url: URL;
+  readonly status: number;
+  /** Fails if the server falls silent. */
+  readonly body: AsyncIterable<Buffer>;
+  /** Reads the whole body. @throws PeerError INTERNET_FAILED */
+  bytes(bytesMax: number): Promise<Buffer>;
+  close(): void;
+}
+
+export const failure = ({ host }: URL, what: string): PeerError => new PeerError('INTERNET_FAILED', `${host} ${what}`);
+
+/** @throws PeerError BAD_USAGE */
+export function parseUrl(text: string, base?: URL): URL {
+  const url = URL.canParse(text, base?.href) ? new URL(text, base) : undefined;
+  if (!url || !/^https?:$/.test(url.protocol))
+    throw new PeerError('BAD_USAGE', 'the address must start with http:// or https://');
+  if (url.href.length > URL_CHARACTERS_MAX)
+    throw new PeerError('BAD_USAGE', `the address is longer than ${URL_CHARACTERS_MAX} characters`);
+  return url;
+}
+
+const hostnameOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, '');
+const resolveByDns = async (name: string): Promise<string[]> =>
+  (await lookup(name, { all: true })).map(({ address }) => address);
+
+/** Old SHOUTcast servers answer "ICY 200 OK", which Node's parser rejects. */
+async function* withHttpStatusLine(socket: Socket): AsyncGenerator<Buffer> {
+  let start: string | undefined = '';
+  for await (const part of socket as AsyncIterable<Buffer>) {
+    if (start === undefined) yield part;
+    else if ((start += part.toString('latin1')).length > 3) {
+      yield Buffer.from(start.replace(/^ICY /, 'HTTP/1.0 '), 'latin1');
+      start = undefined;
+    }
+  }
+}
+
+export class Internet {
+  readonly #options: Required<InternetOptions>;
+  readonly #userAgent: string;
+
+  constructor(version: string, options: InternetOptions = {}) {
+    this.#options = { resolve: resolveByDns, isLocal: isLocalAddress, clock: systemClock, ...options };
+    this.#userAgent = `spotify-peer/${version}`;
+  }
+
+  /** Whether the address only leads into the local network. @throws PeerError INTERNET_FAILED */
+  async isLocal(url: URL): Promise<boolean> {
+    return (await this.#resolve(url)).every((address) => this.#options.isLocal(address));
+  }
+
+  /** Follows redirects. @throws PeerError LOCAL_ADDRESS, or INTERNET_FAILED, also for a status other than 200 */
+  async get(url: URL, options: RequestOptions = {}): Promise<InternetResponse> {
+    for (let redirects = 0; redirects <= INTERNET_REDIRECTS_MAX; redirects += 1) {
+      const response = await this.send(url, options);
+      const { status, headers } = response;
+      if (status === 200) return response;
+      response.close();
+      if (status < 300 || status > 308 || !headers.location) throw failure(url, `answered with HTTP status ${status}`);
+      url = parseUrl(headers.location, url);
+    }
+    throw failure(url, 'redirects too often');
+  }
+
+  /** Sends one request, as a POST if it has a body. @throws PeerError INTERNET_FAILED, LOCAL_ADDRESS */
+  async send(url: URL, { body, ...options }: RequestOptions & { readonly body?: string }): Promise<InternetResponse> {
+    const socket = await this.#connect(url, options);
+    const close = (): void => void socket.destroy();
+    const wait = <T>(work: Promise<T>): Promise<T> => this.#wait(url, work, close);
+    const outgoing = request({
+      method: body === undefined ? 'GET' : 'POST',
+      path: url.pathname + url.search,
+      headers: { Host: url.host, 'User-Agent': this.#userAgent, ...options.headers },
+      // Old servers end their lines without a carriage return. No connection is reused, so leniency does no harm.
+      insecureHTTPParser: true,
+      createConnection: () => Duplex.from({ writable: socket, readable: withHttpStatusLine(socket) }) as Socket,
+    });
+    // Later errors also end the body.
+    outgoing.on('error', close).end(body);
+    const [response] = (await wait(once(outgoing, 'response'))) as [IncomingMessage];
+    async function* read(): AsyncGenerator<Buffer> {
+      const parts = response[Symbol.asyncIterator]();
+      try {
+        for (let part; !(part = await wait(parts.next())).done;) yield part.value;
+      } finally {
+        close();
+      }
+    }
+    async function readAll(bytesMax: number): Promise<Buffer> {
+      const parts: Buffer[] = [];
+      for await (const part of read()) {
+        if ((bytesMax -= part.length) < 0) throw failure(url, 'sent more data than expected');
+        parts.push(part);
+      }
+      return Buffer.concat(parts);
+    }
+    const { statusCode: status = 0, headers } = response;
+    return { url, status, headers, body: read(), bytes: (bytesMax) => wait(readAll(bytesMax)), close };
+  }
+
+  async #connect(url: URL, { localHost, signal }: RequestOptions): Promise<Socket> {
+    const allowed = (await this.#resolve(url)).filter((one) => url.host === localHost || !this.#options.isLocal(one));
+    if (allowed.length === 0)
+      throw new PeerError('LOCAL_ADDRESS', `${url.host} is a local address, which only an owner can add`);
+    const addresses = allowed.map((address) => ({ address, family: isIP(address) }));
+    const checked: LookupFunction = (_name, _options, done) => process.nextTick(done, null, addresses);
+    const [host, isTls] = [hostnameOf(url), url.protocol === 'https:'];
+    const to = { host, port: Number(url.port || (isTls ? 443 : 80)), lookup: checked, autoSelectFamily: true };
+    const socket = isTls ? connectTls({ ...to, servername: isIP(host) ? '' : host }) : connect(to);
+    return signal ? addAbortSignal(signal, socket).on('error', () => {}) : socket;
+  }
+
+  async #resolve(url: URL): Promise<readonly string[]> {
+    const name = hostnameOf(url);
+    return isIP(name) ? [name] : this.#wait(url, this.#options.resolve(name));
+  }
+
+  /** Limits the time of one step, and turns its errors into messages. */
+  #wait<T>(url: URL, work: Promise<T>, onFailure?: () => void): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const fail = (error: unknown): void => {
+        reject(error instanceof PeerError ? error : failure(url, `can't be reached (${codeOf(error) ?? 'no reply'})`));
+        onFailure?.();
+      };
+      const cancel = this.#options.clock.after(INTERNET_TIMEOUT_MS, () => fail(failure(url, "isn't responding")));
+      void work.then(resolve, fail).finally(cancel);
+    });
+  }
+}

@@ -286,7 +286,13 @@ export class Driver implements NetworkSpeaker {
     };
     const onLoss = (loss: Loss): void => this.#enqueue(async () => (end.signal.aborted ? undefined : this.#lose(loss)));
     const source: OutputSource<SongJson> = {
-      open: async (onEvent) => (output = new RendererOutput({ renderer, isTakeover, mediaOf, onEvent, onLoss })),
+      open: async (emit) => {
+        const onEvent: typeof emit = (event) => {
+          if (event.kind === 'playing' && this.#problem?.code === 'stationFailed') this.#report(undefined);
+          emit(event);
+        };
+        return (output = new RendererOutput({ renderer, isTakeover, mediaOf, onEvent, onLoss }));
+      },
       trackOf: async (song) => song,
     };
     const ended = new Speaker({

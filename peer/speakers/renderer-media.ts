@@ -71,7 +71,7 @@ export async function createMedia(
     wasRequested: () => http.playUrls.wasUsed(path),
     ...(song.isStation && {
       isLive: true,
-      hasDropout: () => core.stations.localStatusOf(song.id as SongId).problem !== null,
+      hasDropout: core.stations.watchForDropout(song.id as SongId),
     }),
     startSeconds: startMs / 1_000,
     durationMs: Math.max(0, song.durationMs - startMs),

@@ -338,7 +338,7 @@ export class RendererOutput implements Output<SongJson> {
     }
     // This comes first, because no reports arrive during a slow command.
     if (state === 'playing') this.#position.report(seconds, stream.media.startSeconds, this.#clock.now());
-    if (hasStopped && stream.media.hasDropout?.()) return this.#end();
+    if (stream.media.hasDropout?.()) return this.seek(0);
     const stalledMs = this.#position.stalledMs(this.#clock.now());
     const isOverdue = this.#position.at(this.#clock.now()) > stream.song.durationMs / 1_000 + STALLED_MS_MAX / 1_000;
     if (this.#isNearEnd && (hasStopped || (stream.song.durationMs > 0 && (isOverdue || stalledMs > STALLED_MS))))

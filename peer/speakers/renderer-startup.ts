@@ -12,7 +12,7 @@ export interface SongMedia extends Media {
   readonly startSeconds: number;
   /** Whether a request for the URL has arrived from the device. */
   wasRequested(): boolean;
-  /** Whether a station has stopped sending, which explains why the device stops. */
+  /** Whether a station has had a dropout. Some devices stay silent after one, although they say that they play. */
   hasDropout?(): boolean;
 }
 

@@ -36,6 +36,7 @@ export class StationRelay {
   readonly #options: RelayOptions;
   readonly #statuses = new Map<SongId, { readonly status: NowPlayingJson; readonly at: Millis }>();
   #connections = 0;
+  readonly #dropouts = new Map<SongId, number>();
 
   constructor(options: RelayOptions) {
     this.#options = options;
@@ -52,6 +53,12 @@ export class StationRelay {
   async probe(id: SongId): Promise<StationFormat> {
     const end = new AbortController();
     return (await this.#connect(id, end.signal).finally(() => end.abort())).format;
+  }
+
+  /** @returns a function that tells whether a stream of the station has had a dropout since this call */
+  watchForDropout(id: SongId): () => boolean {
+    const before = this.#dropouts.get(id);
+    return () => this.#dropouts.get(id) !== before;
   }
 
   localStatusOf(id: SongId): NowPlayingJson {
@@ -86,6 +93,7 @@ export class StationRelay {
   async *#withReconnects(id: SongId, first: StationAudio, signal: AbortSignal): AsyncIterable<Buffer> {
     const { clock } = this.#options;
     yield* first.audio;
+    if (!signal.aborted) this.#dropouts.set(id, (this.#dropouts.get(id) ?? 0) + 1);
     // An Ogg stream can't be continued by another one, so its player has to start again.
     if (first.format.suffix === 'ogg') return;
     for (let lostAt = clock.now(); clock.now() - lostAt < STATION_OUTAGE_MS_MAX;) {

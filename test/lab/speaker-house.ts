@@ -8,7 +8,7 @@ import { type Host, Lab } from './lab.ts';
 import { musicFolder } from './music.ts';
 import { agree, meet } from './network.ts';
 import { PATIENCE_MS } from './patience.ts';
-import { apiOf, type Peer, startPeer } from './peers.ts';
+import { apiOf, type Peer, type StartOptions, startPeer } from './peers.ts';
 import { LabRenderer, type RendererKind } from './renderers.ts';
 import { until } from './until.ts';
 
@@ -49,7 +49,7 @@ export class SpeakerHouse {
       }),
     );
     try {
-      house.peers = await Promise.all(computers.map(startComputer));
+      house.peers = await Promise.all(computers.map((host) => startComputer(host)));
       await meet(house.peers, PATIENCE_MS);
       const found = (await agree(house.peers, songs.length, PATIENCE_MS)).songs;
       house.songIds = songs.map(
@@ -92,10 +92,10 @@ export class SpeakerHouse {
   }
 }
 
-function startComputer(host: Host): Promise<Peer> {
+export function startComputer(host: Host, { args = [], ...options }: Partial<StartOptions> = {}): Promise<Peer> {
   const key = join(host.directory, 'key');
   writeFileSync(key, 'four candles and a fork handle\n', { mode: 0o600 });
-  return startPeer(host, { folders: [musicFolder(host)], args: ['--network-key', key] });
+  return startPeer(host, { folders: [musicFolder(host)], args: ['--network-key', key, ...args], ...options });
 }
 
 /** A renderer as the computers see it, and the person who listens to it. */

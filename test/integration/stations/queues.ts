@@ -1,0 +1,83 @@
+// Queues that hold a station: beside songs, over hours, without their device, and on older computers.
+import t from 'tap';
+import { Client } from '../../../bin/client.ts';
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
+import { contentId, type DeviceId } from '../../../lib/ids.ts';
+import { STATION_RENEWAL_MS } from '../../../peer/playback/position.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
+import { mp3 } from '../../fixtures/audio.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
+import { Computer, mpvMissing } from '../../fixtures/computers.ts';
+import { FIRST, releasedMissing, releasedProgram, SECOND, THIRD } from '../../fixtures/released.ts';
+import { head, stationServer } from '../../fixtures/station-server.ts';
+import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+const eventually = (claim: string, holds: () => unknown) => until(claim, SOON_MS, holds, Boolean);
+
+t.setTimeout(120_000);
+t.test('a station plays for as long as it exists and its device is there', async (t) => {
+  const clock = new SkippingClock();
+  const { core } = await startPeerOf(t, await home(t), { clock });
+  const url = 'http://radio.invalid/';
+  const id = stationIdOf(url);
+  await core.people(({ stations }) => stations.save({ id, name: 'FM', url, homePage: '', isLocal: false }));
+  const [present, gone] = [contentId<DeviceId>('present'), contentId<DeviceId>('gone')];
+  core.house.devices.open({ id: present, type: 'speaker', person: '', isHere: true });
+  const change = (device: DeviceId, update: QueueUpdate) =>
+    core.remote.change({ who: profileNamed('Anna'), device }, update);
+  const playing = async () => (await core.remote.queues()).filter(({ place }) => place.playing);
+  for (const device of [present, gone]) await change(device, { songs: [id], playing: true });
+  await change(present, { sleep: { afterMs: 10 * STATION_RENEWAL_MS } });
+  for (let round = 0; round < 3; round += 1) {
+    await core.queueRunner.settled();
+    await clock.skip(STATION_RENEWAL_MS);
+    await eventually('it is renewed', async () => (await playing()).some(({ place }) => place.positionMs < 60_000));
+  }
+  t.strictSame(
+    (await playing()).map(({ device, queue }) => [device, queue.sleep?.kind]),
+    [[present, 'at']],
+  );
+  await t.rejects(change(present, { sleep: { afterSong: true } }), { message: /never ends/ });
+  await core.people(({ stations }) => stations.remove(id));
+  await eventually('removing it stops it', async () => (await playing()).length === 0);
+});
+
+t.test(
+  'a station follows a song on mpv, beside older computers',
+  { skip: mpvMissing || releasedMissing(), timeout: 120_000 },
+  async (t) => {
+    const shared = { network: networkOf(t), songSeconds: [2, 60] };
+    const [current, ...older] = await Promise.all([
+      Computer.start(t, { ...shared, name: 'current', isSpeaker: true }),
+      ...([FIRST, SECOND, THIRD] as const).map((name) =>
+        Computer.start(t, { ...shared, name, program: releasedProgram(name) }),
+      ),
+    ]);
+    const [[short, long], speaker] = await Promise.all([current.songs(), current.speaker()]);
+    const { port, routes, paths, sockets } = await stationServer(t);
+    const { id } = await (
+      await Client.local(current.data)
+    ).api('POST /api/stations', {
+      body: {
+        name: 'FM',
+        url: `http://127.0.0.1:${port}/`,
+      },
+    });
+    paths.length = 0;
+    await current.update({ songs: [short, id, long], playing: true, devices: [speaker] });
+    await eventually('a station that is down is tried again', () => paths.length > 2);
+    const audio = await mp3({ seconds: 60 });
+    routes['/'] = (socket) => socket.write(Buffer.concat([Buffer.from(head('audio/mpeg')), audio]));
+    const status = () => current.get<{ problem: string | null }>(`/api/stations/${id}/now`);
+    await eventually('it plays', async () => (await status()).problem === null && sockets.size === 1);
+    await current.queueWhen('it was not skipped', ({ song, playing }) => playing && song?.title === 'FM');
+    for (const old of older.slice(1))
+      await old.queueWhen('they see an unknown song', ({ index, song, playing }) => index === 1 && playing && !song);
+    for (const old of older) t.equal((await old.songs()).length, 2);
+    await older[2]!.update({ index: 2 });
+    await current.queueWhen('an older computer can skip it', ({ song }) => song?.id === long);
+    await eventually('the station is let go', () => sockets.size === 0);
+  },
+);

@@ -2,6 +2,7 @@
 // command loads its file when it runs, which saves time.
 import { Command, Option } from 'commander';
 import { declareGettingStarted } from './command-groups/getting-started.ts';
+import { declareStations } from './command-groups/stations.ts';
 import { declareDevices } from './command-groups/devices.ts';
 import { declareBrowseAndPlay } from './command-groups/browse-and-play.ts';
 import { declareCopiesAndRecovery } from './command-groups/copies-and-recovery.ts';
@@ -28,6 +29,7 @@ export function createCommandLine(): Command {
   declareGettingStarted(program);
   declareService(program);
   declareBrowseAndPlay(program);
+  declareStations(program);
   declareDevices(program);
   declarePlaylists(program);
   declareYourLibrary(program);

@@ -528,6 +528,12 @@ export const INTERNET_REDIRECTS_MAX = 8;
 /** The directory's names are often a slogan as well. */
 export const STATION_NAME_CHARACTERS_MAX = 200;
 
+/** Stations are listed on one page, and sent to music apps in one response. */
+export const STATIONS_MAX = 1_000;
+
+/** A page of 40 results from the station directory has about 50 kB. */
+export const STATION_DIRECTORY_BYTES_MAX = 1024 * 1024;
+
 /** Classical stations name the work, the movement and all performers. */
 export const STATION_TITLE_CHARACTERS_MAX = 400;
 

@@ -98,7 +98,7 @@ export const USER_DATA_KINDS = {
     event: 'userData',
     logged: [],
     keepsNetworksApart: true,
-    backup: { omitted: 'Stations cannot be added yet.' },
+    backup: { counts: { stations: ['radio station', 'radio stations'] } },
   }),
   corrections: declareKind({
     registers: ['correction'],

@@ -41,6 +41,7 @@ const Song = page(() => import('./pages/songs/song.tsx'), 'Song');
 const Search = page(() => import('./pages/songs/search.tsx'), 'Search');
 const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres');
 const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre');
+const Stations = page(() => import('./pages/stations/stations.tsx'), 'Stations');
 const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked');
 const Downloads = page(() => import('./pages/downloads/downloads.tsx'), 'Downloads');
 const History = page(() => import('./pages/listening/history.tsx'), 'History');
@@ -116,6 +117,7 @@ function Page() {
           <Route path="/search" component={Search} />
           <Route path="/genres" component={Genres} />
           <Route path="/genres/:id" component={Genre} />
+          <Route path="/stations" component={Stations} />
           <Route path="/liked" component={Liked} />
           <Route path="/history" component={History} />
           <Route path="/history/top" component={History} />

@@ -9,8 +9,10 @@ export function userDataCountsText({
   corrections,
   plays,
   people,
+  stations = 0,
 }: NonNullable<NetworkJson['came']>): string {
   const counts = [
+    [stations, 'radio station'],
     [playlists, 'playlist'],
     [stars, 'like'],
     [ratings, 'rating'],
@@ -19,5 +21,6 @@ export function userDataCountsText({
   ] as const;
   const parts = counts.flatMap(([count, what]) => (count > 0 ? plural(count, what) : []));
   const last = parts.pop();
-  return `${parts.length > 0 ? `${parts.join(', ')} and ` : ''}${last} by ${plural(people, 'person', 'people')}`;
+  const by = people > 0 ? ` by ${plural(people, 'person', 'people')}` : '';
+  return `${parts.length > 0 ? `${parts.join(', ')} and ` : ''}${last}${by}`;
 }

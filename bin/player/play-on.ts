@@ -1,6 +1,7 @@
 // Plays music on another device, or moves the current playback there. The peers run the queue, so the command can exit.
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
+import type { StationJson } from '../../lib/api/stations/stations.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { PARTY } from '../../peer/user-data/base/profile.ts';
@@ -78,6 +79,12 @@ export async function playRadioOn(client: Client, seed: Named, destination: Dest
   const source = radioSource(seed);
   await start(client, destination.profile, device, { songs: [], source });
   announce(source.name, device);
+}
+
+export async function playStationOn(client: Client, { id, name }: StationJson, to: Destination): Promise<void> {
+  const device = await claimDevice(client, to);
+  await start(client, to.profile, device, { songs: [id], source: { name, href: '/stations' } });
+  announce(name, device);
 }
 
 /** Moves a person's most recent queue to a device, where it continues from the same position.

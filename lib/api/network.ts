@@ -72,14 +72,17 @@ const LanChoiceSchema = input(
   },
 );
 
-const made = object({
-  playlists: count,
-  stars: count,
-  ratings: count,
-  corrections: { ...count, description: 'Songs with edited tags' },
-  plays: count,
-  people: count,
-});
+const made = object(
+  {
+    playlists: count,
+    stars: count,
+    ratings: count,
+    corrections: { ...count, description: 'Songs with edited tags' },
+    plays: count,
+    people: count,
+  },
+  { stations: count },
+);
 
 const NamesakeSchema = object({
   name: { ...text, description: "The person's name in the previous network" },

@@ -1,6 +1,6 @@
 // HTTP requests to addresses that people or other servers have named. Each name is resolved once, and the connection
 // goes to the addresses that were checked, so neither a redirect nor a DNS answer can lead into the local network.
-import { lookup } from 'node:dns/promises';
+import { lookup, resolveSrv } from 'node:dns/promises';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
@@ -14,6 +14,7 @@ import { isLocalAddress } from './local-address.ts';
 /** Tests replace these, so that their own servers stand for the internet. */
 export interface InternetOptions {
   readonly resolve?: (hostname: string) => Promise<readonly string[]>;
+  readonly findServers?: (service: string) => Promise<readonly string[]>;
   readonly isLocal?: (address: string) => boolean;
   readonly clock?: Clock;
 }
@@ -51,6 +52,8 @@ export function parseUrl(text: string, base?: URL): URL {
 const hostnameOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, '');
 const resolveByDns = async (name: string): Promise<string[]> =>
   (await lookup(name, { all: true })).map(({ address }) => address);
+const findServers = async (service: string): Promise<string[]> =>
+  (await resolveSrv(service)).map(({ name, port }) => `https://${name}:${port}`);
 
 /** Old SHOUTcast servers answer "ICY 200 OK", which Node's parser rejects. */
 async function* withHttpStatusLine(socket: Socket): AsyncGenerator<Buffer> {
@@ -69,13 +72,18 @@ export class Internet {
   readonly #userAgent: string;
 
   constructor(version: string, options: InternetOptions = {}) {
-    this.#options = { resolve: resolveByDns, isLocal: isLocalAddress, clock: systemClock, ...options };
+    this.#options = { resolve: resolveByDns, findServers, isLocal: isLocalAddress, clock: systemClock, ...options };
     this.#userAgent = `spotify-peer/${version}`;
   }
 
   /** Whether the address only leads into the local network. @throws PeerError INTERNET_FAILED */
   async isLocal(url: URL): Promise<boolean> {
     return (await this.#resolve(url)).every((address) => this.#options.isLocal(address));
+  }
+
+  /** The origins in a service's SRV records. @throws PeerError INTERNET_FAILED */
+  serversOf(service: string, domain: string): Promise<readonly string[]> {
+    return this.#wait(new URL(`https://${domain}`), this.#options.findServers(`${service}.${domain}`));
   }
 
   /** Follows redirects. @throws PeerError LOCAL_ADDRESS, or INTERNET_FAILED, also for a status other than 200 */

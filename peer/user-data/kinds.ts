@@ -24,6 +24,7 @@ import { profiles } from './profiles.ts';
 import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';
+import { stationBackup } from './stations/station-backup.ts';
 import { stations } from './stations/station.ts';
 
 export const KINDS = {
@@ -63,6 +64,7 @@ export const BACKUPS = {
   stars: starBackup,
   ratings: ratingBackup,
   hidden: hiddenBackup,
+  stations: stationBackup,
   lateLikes: lateLikeBackup,
   corrections: correctionBackup,
   plays: undeletedPlayBackup,

@@ -10,3 +10,4 @@ import './app-parts/touch.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';
 import './app-parts/your-library.ts';
+import './app-parts/stations-page.ts';

@@ -5,6 +5,7 @@ import { DEPARTURE_ACTIONS } from './actions/departures.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
+import { STATION_ACTIONS } from './actions/stations.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
 import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
 import { IMPORT_ACTIONS } from './people/actions/imports.ts';
@@ -19,6 +20,7 @@ export const SONG_ACTIONS: Actions = {
   ...FILE_ACTIONS,
   ...LISTENING_ACTIONS,
   ...RECOVERY_ACTIONS,
+  ...STATION_ACTIONS,
 };
 
 const { restart, restartAll, switchOff, switchOn, passMonth } = COMPUTER_ACTIONS;

@@ -98,6 +98,7 @@ async function viewOf({ house }: World, computer: string): Promise<View> {
     songs: songs.map(({ id, title, artist }) => ({ id, title, artist })),
     likes: stars.flatMap(({ songId, otherIds = [] }) => [songId, ...otherIds]).sort(),
     playlists: (await Promise.all(playlists.map(pageOf))).flat(),
+    stations: (await client.api('GET /api/stations')).map(({ name }) => name),
     trash: trash.songs.map(({ id }) => id),
     deletedPlaylists: deleted.map(({ name }) => name),
     protectedSongs: safe.protected ?? 0,

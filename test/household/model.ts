@@ -43,6 +43,7 @@ export interface Deletion {
 
 export interface Network {
   readonly likes: Set<string>;
+  readonly stations: Set<string>;
   readonly unliked: Set<string>;
   /** The songs of each playlist, by its name. */
   readonly playlists: Map<string, readonly string[]>;
@@ -57,6 +58,7 @@ export const TRASH_DAYS = 30;
 
 export const emptyNetwork = (): Network => ({
   likes: new Set(),
+  stations: new Set(),
   unliked: new Set(),
   playlists: new Map(),
   deletedPlaylists: new Map(),
@@ -74,7 +76,7 @@ export class Model {
   readonly networks: Network[] = [];
   /** The holdings after the latest step, without those that the current step has destroyed. */
   holdings: readonly Holding[] = [];
-  backup: Pick<Network, 'likes' | 'playlists'> | undefined;
+  backup: Pick<Network, 'likes' | 'playlists' | 'stations'> | undefined;
   readonly usedPlaylistNames = new Set<string>();
   /** Empty in a story about songs. */
   readonly people = new People();

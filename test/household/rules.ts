@@ -8,6 +8,7 @@ export interface View {
   readonly songs: readonly { readonly id: string; readonly title: string; readonly artist: string }[];
   readonly likes: readonly string[];
   readonly playlists: readonly { readonly name: string; readonly songs: readonly string[] }[];
+  readonly stations: readonly string[];
   readonly trash: readonly string[];
   readonly deletedPlaylists: readonly string[];
   readonly protectedSongs: number;
@@ -65,6 +66,8 @@ export function missingItems(model: Model, viewer: string, view: View, holdings:
       missing.push(`"${song}" is not in the trash, ${model.day - deletion.day} days after it was deleted`);
     }
   }
+  for (const name of model.networkOf(viewer).stations)
+    if (!view.stations.includes(name)) missing.push(`the station "${name}" is gone`);
   for (const song of likes) if (!view.likes.includes(idOf(song))) missing.push(`"${song}" is no longer liked`);
   for (const [name, songs] of playlists) {
     // A restored playlist gets a number if its name is taken.
@@ -111,7 +114,7 @@ function mustKeep(model: Model, holding: Holding): boolean {
 export function disagreements(model: Model, views: ReadonlyMap<string, View>): Breach[] {
   return [...views].flatMap(([name, view]) =>
     model.onlineOthersOf(name).flatMap((other) =>
-      (['songs', 'likes', 'playlists'] as const).flatMap((part) => {
+      (['songs', 'likes', 'playlists', 'stations'] as const).flatMap((part) => {
         const [own, theirs] = [view[part], views.get(other.name)?.[part]];
         if (isDeepStrictEqual(own, theirs)) return [];
         const difference = `${JSON.stringify(own)} and ${JSON.stringify(theirs)}`;

@@ -40,6 +40,7 @@ export const {
   smart,
   smartRules,
   songDetails,
+  stationsPage,
   takeover,
   unreachable,
   welcome,

@@ -99,7 +99,10 @@ export async function sleep(when: string, options: ControlOptions): Promise<void
 export async function seek(time: string, options: ControlOptions): Promise<void> {
   const [, minutes = '0', seconds = ''] = /^(?:(\d{1,4}):)?(\d{1,5})$/.exec(time) ?? [];
   if (seconds === '') throw new PeerError('BAD_USAGE', 'invalid time; use seconds (90) or minutes and seconds (1:30)');
-  await change(options, () => ({ positionMs: (Number(minutes) * 60 + Number(seconds)) * 1_000 }));
+  await change(options, ({ song }) => {
+    if (song?.isStation) throw new PeerError('BAD_USAGE', printable(`${song.title} is live, so you can't seek in it`));
+    return { positionMs: (Number(minutes) * 60 + Number(seconds)) * 1_000 };
+  });
 }
 
 /** @param percent 0 to 100 */

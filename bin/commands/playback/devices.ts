@@ -47,7 +47,14 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
     client.api('GET /api/queues'),
     client.api('GET /api/time'),
   ]);
-  const devices = online.map((device) => ({ ...device, ...activityOf(device.id, queues, houseMs) }));
+  const devices = await Promise.all(
+    online.map(async (device) => {
+      const activity = activityOf(device.id, queues, houseMs);
+      const song = activity.queue?.song;
+      const now = song?.isStation ? await client.api('GET /api/stations/:id/now', { params: song }) : undefined;
+      return { ...device, ...activity, stationTitle: now?.title };
+    }),
+  );
   if (json) return void process.stdout.write(`${JSON.stringify(devices)}\n`);
   if (devices.length === 0) {
     process.stdout.write('No devices are online. Open the web app, or start spotify-peer with --speaker.\n');
@@ -64,12 +71,15 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
     ...(hasTimer ? [{ name: 'SLEEP', share: 0 }] : []),
     { name: 'ID', share: 0 },
   ] as const;
-  const rows = devices.map(({ called, volume, isNetworkSpeaker, id, state, queue, pausedQueue, sleep }) => {
-    const { song, person = '-' } = queue ?? pausedQueue ?? {};
-    const timer = hasTimer ? [sleepText(sleep)] : [];
-    const level = `${volume ?? (isNetworkSpeaker ? '-' : 100)}`;
-    return [called, song ? titleOf(song) : '-', person, level, state, ...timer, shortDeviceId(id)];
-  });
+  const rows = devices.map(
+    ({ called, volume, isNetworkSpeaker, id, state, queue, pausedQueue, sleep, stationTitle }) => {
+      const { song, person = '-' } = queue ?? pausedQueue ?? {};
+      const timer = hasTimer ? [sleepText(sleep)] : [];
+      const level = `${volume ?? (isNetworkSpeaker ? '-' : 100)}`;
+      const onAir = stationTitle ? `: ${printable(stationTitle)}` : '';
+      return [called, song ? titleOf(song) + onAir : '-', person, level, state, ...timer, shortDeviceId(id)];
+    },
+  );
   process.stdout.write(`${table(columns, rows, lookOf(process.stdout)).join('\n')}\n`);
   const problems = devices.flatMap(({ called, problem }) =>
     problem ? [printable(problem.includes(called) ? problem : `${called}: ${problem}`)] : [],

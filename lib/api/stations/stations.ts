@@ -1,11 +1,19 @@
 // The house's internet radio stations.
-import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../../limits.ts';
-import { acknowledged, id, text } from '../fields.ts';
+import { STATION_NAME_CHARACTERS_MAX, STATION_PLAYLIST_BYTES_MAX, URL_CHARACTERS_MAX } from '../../limits.ts';
+import { acknowledged, count, id, songId, text, WrittenSchema } from '../fields.ts';
 import type { Routes } from '../route.ts';
-import { array, type Infer, input, object, string } from '../schema.ts';
+import { array, flag, type Infer, input, object, string } from '../schema.ts';
 
 const StationSchema = object({ id, name: text, url: text, homePage: text });
 export type StationJson = Infer<typeof StationSchema>;
+
+const FoundSchema = object({ name: text, url: text, homePage: text, country: text, codec: text, kbps: count });
+export type FoundStationJson = Infer<typeof FoundSchema>;
+
+const name = string({ minLength: 1, maxLength: STATION_NAME_CHARACTERS_MAX });
+const url = string({ maxLength: URL_CHARACTERS_MAX });
+const params = input({ id: songId });
+const publicOnly = { ...flag, description: 'Refuse a local address even from an owner. Set this for search results.' };
 
 export const stationRoutes = {
   'GET /api/stations': {
@@ -14,12 +22,35 @@ export const stationRoutes = {
     response: array(StationSchema),
   },
   'POST /api/stations': {
-    summary: 'Add a station',
-    audience: 'owner',
-    body: input({
-      name: string({ maxLength: STATION_NAME_CHARACTERS_MAX }),
-      url: string({ maxLength: URL_CHARACTERS_MAX }),
-    }),
+    summary: 'Add a station, or update the one with this address. Only owners may enter a local address.',
+    audience: 'member',
+    body: input({ name, url }, { homePage: url, publicOnly }),
     response: object({ id, acknowledged }),
+  },
+  'POST /api/stations/:id/edit': {
+    summary: 'Edit a station, which keeps its ID',
+    audience: 'member',
+    params,
+    body: input({}, { name, url, homePage: url }),
+    response: object({ id, acknowledged }),
+  },
+  'POST /api/stations/:id/remove': { summary: 'Remove a station', audience: 'member', params, response: WrittenSchema },
+  'POST /api/stations/import': {
+    summary: 'Add the stations in an M3U or PLS file',
+    audience: 'member',
+    bodyBytesMax: STATION_PLAYLIST_BYTES_MAX,
+    body: input({ content: { ...text, description: 'Base64-encoded file content' } }),
+    response: object({
+      added: count,
+      existing: count,
+      refused: array(object({ name: text, reason: text })),
+      acknowledged,
+    }),
+  },
+  'POST /api/stations/search': {
+    summary: 'Search the Radio Browser directory. This sends the words to the internet.',
+    audience: 'member',
+    body: input({ words: name }),
+    response: array(FoundSchema),
   },
 } as const satisfies Routes;

@@ -10,6 +10,8 @@ export interface UserDataCounts {
   readonly corrections: number;
   readonly plays: number;
   readonly people: number;
+  /** Absent if there are none. */
+  readonly stations?: number;
 }
 
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, number) => total + number, 0);
@@ -24,6 +26,7 @@ export function countUserData(people: People, transfer?: Transfer): UserDataCoun
   const all = profiles.all().flatMap(({ profile }) => (takes.takesPerson(profile) ? profile : []));
   const listeners = [...new Set([...all, ...shown.plays.play.keys()])].filter((one) => takes.takesListening(one));
   const edits = [...corrections.all().values()].map((fields) => [...fields.values()]);
+  const stations = takes.takesPerson(undefined) ? people.stations.count() : 0;
   return {
     playlists: playlists.all().filter(({ id }) => takes.takesPlaylist(id)).length,
     stars: sum(listeners.map((profile) => stars.count(profile))),
@@ -31,5 +34,6 @@ export function countUserData(people: People, transfer?: Transfer): UserDataCoun
     corrections: edits.filter((fields) => fields.some(({ by }) => takes.takesPerson(by))).length,
     plays: sum(listeners.map((profile) => sum(plays.times(profile).values()))),
     people: all.length,
+    ...(stations > 0 && { stations }),
   };
 }

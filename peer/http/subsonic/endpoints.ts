@@ -11,6 +11,7 @@ import { media } from './media.ts';
 import { playlists } from './playlists.ts';
 import { plays } from './plays.ts';
 import { similar } from './similar.ts';
+import { internetRadio } from './stations.ts';
 import { system } from './system.ts';
 import { transcoding } from './transcoding.ts';
 
@@ -27,6 +28,7 @@ export const ENDPOINTS: Endpoints = {
   ...plays,
   ...bookmarks,
   ...jukebox,
+  ...internetRadio,
   ...unsupported,
 };
 
@@ -41,4 +43,7 @@ export const NOT_FOR_GUESTS: ReadonlySet<string> = new Set([
   'star',
   'unstar',
   'updatePlaylist',
+  'createInternetRadioStation',
+  'updateInternetRadioStation',
+  'deleteInternetRadioStation',
 ]);

@@ -5,7 +5,7 @@ import type { Library } from '../../../storage/library/library.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
 import { type BackupFile, decodeBackup } from './file.ts';
-import { backupOf, type KindRecord, ownerOf, type SongRecord } from './records.ts';
+import { backupOf, hasOwner, type KindRecord, ownerOf, type SongRecord } from './records.ts';
 
 export interface SavedPerson {
   readonly profile: Profile;
@@ -27,6 +27,7 @@ export interface Contents {
 export const currentNameOf = ({ firstName, laterNames }: SavedPerson): string => laterNames.at(-1) ?? firstName;
 
 function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
+  if (!hasOwner(record)) return;
   const profile = ownerOf(record);
   const person: SavedPerson = persons.get(profile) ?? {
     profile,

@@ -7,6 +7,7 @@ import type { People } from '../../user-data/user-data.ts';
 import {
   backupOf,
   type BackupRecord,
+  hasOwner,
   KIND_BACKUPS,
   type KindRecord,
   ownerOf,
@@ -35,7 +36,8 @@ export async function* recordsOf(data: UserData, only?: Profile): AsyncGenerator
   for (const backup of KIND_BACKUPS) {
     for await (const record of backup.export(data)) {
       if (only === undefined) yield record;
-      else if (ownerOf(record) === only) yield withPeople(record, (profile) => (profile === only ? only : undefined));
+      else if (hasOwner(record) && ownerOf(record) === only)
+        yield withPeople(record, (profile) => (profile === only ? only : undefined));
     }
   }
 }

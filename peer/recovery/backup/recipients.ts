@@ -11,7 +11,7 @@ import { fingerprintOf } from '../../user-data/profile-backup.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { type Contents, currentNameOf, type SavedPerson } from './contents.ts';
 import { recordsOf, type UserData } from './export.ts';
-import { type KindRecord, ownerOf, withPeople } from './records.ts';
+import { hasOwner, type KindRecord, ownerOf, withPeople } from './records.ts';
 
 export interface Recipient extends NamedProfile {
   readonly person: SavedPerson;
@@ -155,6 +155,7 @@ export function exposesPrivateData(recipients: Recipients, { accounts, playlists
 
 /** A record as it is stored here. */
 export function reassigned(record: KindRecord, recipients: Recipients): KindRecord {
+  if (!hasOwner(record)) return record;
   const { profile, name, laterNames, hasPrivateNamesake } = recipients.get(ownerOf(record)) as Recipient;
   if (record.type === 'profile')
     return { ...record, name, laterNames, privateListening: hasPrivateNamesake || record.privateListening };

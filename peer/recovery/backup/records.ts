@@ -30,8 +30,12 @@ const BY_TYPE = new Map(KIND_BACKUPS.flatMap((backup) => Object.keys(backup.pars
 
 export const backupOf = ({ type }: KindRecord): KindBackup => BY_TYPE.get(type) as KindBackup;
 
+/** Stations belong to the house, and every other record to a person. */
+export type PersonalRecord = Exclude<KindRecord, { type: 'station' }>;
+export const hasOwner = (record: KindRecord): record is PersonalRecord => record.type !== 'station';
+
 /** This stops compiling if a kind adds a record that belongs to nobody. */
-export const ownerOf = (record: KindRecord): Profile =>
+export const ownerOf = (record: PersonalRecord): Profile =>
   record.type === 'profile' ? profileNamed(record.name).profile : record.profile;
 
 export const withPeople = <Saved extends KindRecord>(record: Saved, map: PeopleMap): Saved =>

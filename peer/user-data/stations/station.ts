@@ -3,13 +3,14 @@
 // `station/<id>` -> [name, stream URL, home page URL or '', 1 if an owner has allowed its local address, …]
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import { contentId, isId, type SongId } from '../../../lib/ids.ts';
 import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { isStationId, STATION_PREFIX } from '../../../lib/playback/station-id.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { defineKind, defineRegister } from '../base/kind.ts';
+import { type ActionsOf, defineKind, defineRegister } from '../base/kind.ts';
 import { newest, setOrDelete } from '../base/merge.ts';
 
 export interface Station {
@@ -17,6 +18,7 @@ export interface Station {
   readonly name: string;
   readonly url: string;
   readonly homePage: string;
+  /** Only `saveStation` may turn this on. */
   readonly isLocal: boolean;
   /** Fields that a newer version wrote. An edit keeps them. */
   readonly rest?: readonly unknown[];
@@ -48,6 +50,10 @@ function decodeStation(id: SongId, value: Value): Station {
   };
 }
 
+export function noSuchStation(): never {
+  throw new PeerError('NOT_FOUND', 'there is no such station');
+}
+
 export const stations = defineKind({
   registers: {
     station: defineRegister<Stations, { readonly id: SongId }>({
@@ -61,10 +67,16 @@ export const stations = defineKind({
   empty: (): Stations => new Map(),
   actions: (writer, all) => ({
     get: (id: SongId): Station | undefined => all().get(id),
+    at: (url: string): Station | undefined => [...all().values()].find((station) => station.url === url),
+    count: (): number => all().size,
     all: (): Station[] => [...all().values()].sort((a, b) => a.name.localeCompare(b.name)),
     save: (...saved: readonly Station[]): Promise<Acknowledgement> =>
       writer.inTurn('stations', () => writer.write(saved.map(stationChange))),
     remove: (id: SongId): Promise<Acknowledgement> =>
-      writer.inTurn('stations', () => writer.write([{ key: `station/${id}`, value: null }])),
+      writer.inTurn('stations', () =>
+        all().has(id) ? writer.write([{ key: `station/${id}`, value: null }]) : noSuchStation(),
+      ),
   }),
 });
+
+export type StationActions = ActionsOf<typeof stations>;

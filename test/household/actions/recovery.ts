@@ -262,8 +262,8 @@ export const RECOVERY_ACTIONS = {
     tell: ({ computer }) => `A backup is made on ${computer}.`,
     async run({ house, model }, { computer }) {
       await writeFile(join(house.folder, BACKUP_FILE), await house.client(computer).download('GET /api/backup'));
-      const { likes, playlists } = model.networkOf(computer);
-      model.backup = { likes: new Set(likes), playlists: new Map(playlists) };
+      const { likes, playlists, stations } = model.networkOf(computer);
+      model.backup = { stations: new Set(stations), likes: new Set(likes), playlists: new Map(playlists) };
     },
   }),
 
@@ -275,6 +275,7 @@ export const RECOVERY_ACTIONS = {
       const file = createReadStream(join(house.folder, BACKUP_FILE));
       await house.client(computer).upload('POST /api/backup/upload', {}, file);
       const { likes, unliked, playlists, deletedPlaylists } = model.networkOf(computer);
+      for (const name of model.backup?.stations ?? []) model.networkOf(computer).stations.add(name);
       for (const song of model.backup?.likes ?? []) {
         likes.add(song);
         unliked.delete(song);

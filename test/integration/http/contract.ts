@@ -15,6 +15,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
+import { stationDirectory } from '../../fixtures/station-server.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { Caller } from '../../fixtures/private-house.ts';
@@ -98,7 +99,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
     writeFileSync(join(folders.music, `${track}.wav`), wav({ seconds: 1, frequency: 200 * track, tags }));
     writeFileSync(join(folders.music, `${track}.lrc`), '[00:00.10]Hello');
   }
-  const peer = await startPeerOf(t, folders);
+  const jazz = { name: 'Jazz', url: 'http://radio.example/' };
+  const peer = await startPeerOf(t, folders, { internet: (await stationDirectory(t, [jazz])).internet });
   const api = clientOf(peer);
   const { value: all } = await until(
     'the songs are scanned',
@@ -284,6 +286,15 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   );
   await visitor.stop();
   await api('POST /api/forget', { body: { peer: visitor.core.id } });
+
+  // Internet radio.
+  const station = await api('POST /api/stations', { body: jazz });
+  await api('POST /api/stations/:id/edit', { params: station, body: { name: 'Blues' } });
+  await api('POST /api/stations/import', { body: { content: btoa(`${jazz.url}\nsong.mp3`) } });
+  await api('POST /api/stations/search', { body: { words: 'jazz' } });
+  await api('GET /api/stations');
+  await api('GET /api/stations/:id/now', { params: station });
+  await api('POST /api/stations/:id/remove', { params: station });
 
   // A closed network, with accounts and a party.
   const { code } = await api('POST /api/network/close');

@@ -213,6 +213,16 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/hidden': ['guest', own],
   'POST /api/hidden': ['member', by({ songs: [song], hidden: false })],
 
+  // Internet radio. stations/managing.ts tests local addresses.
+  'GET /api/stations': ['guest'],
+  'GET /api/stations/:id/audio': ['guest', ofSong],
+  'GET /api/stations/:id/now': ['guest', ofSong],
+  'POST /api/stations': ['member', DRY],
+  'POST /api/stations/:id/edit': ['member', DRY],
+  'POST /api/stations/:id/remove': ['member', ofSong],
+  'POST /api/stations/import': ['member', DRY],
+  'POST /api/stations/search': ['member', DRY],
+
   // Recommendations.
   'GET /api/songs/:id/similar': ['guest', ofSong],
   'GET /api/songs/:id/path': ['guest', { ...ofSong, query: { to: other } }],
@@ -290,14 +300,16 @@ const REST: Readonly<Record<string, Method>> = {
   ...each<Method>(['member', { id, rating: 3 }], 'star unstar setRating'),
   ...each<Method>(['member', { playlistId: playlist, public: true }], 'createPlaylist updatePlaylist'),
   deletePlaylist: ['member', { id: playlist }],
+  getInternetRadioStations: ['guest'],
+  ...each<Method>(['member'], 'createInternetRadioStation updateInternetRadioStation deleteInternetRadioStation'),
 
   // Features that this program doesn't have.
-  ...each<Method>(['guest'], 'getPodcasts getNewestPodcasts getPodcastEpisode getShares getInternetRadioStations'),
+  ...each<Method>(['guest'], 'getPodcasts getNewestPodcasts getPodcastEpisode getShares'),
   ...each<Method>(['guest'], 'getVideos getVideoInfo getCaptions getChatMessages getAvatar'),
   ...each<Method>(
     ['unsupported'],
     `createPodcastChannel deletePodcastChannel deletePodcastEpisode downloadPodcastEpisode refreshPodcasts createShare
-    updateShare deleteShare createInternetRadioStation updateInternetRadioStation deleteInternetRadioStation
+    updateShare deleteShare
     addChatMessage createUser updateUser deleteUser changePassword hls hls.m3u8`,
   ),
 };

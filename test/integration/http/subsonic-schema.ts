@@ -176,7 +176,7 @@ async function walk(t: Test, app: MusicApp, examples: Examples): Promise<string[
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
-/** Refused everywhere: things that we do not have. */
+/** Refused everywhere: things that we do not have, and stations without a valid address. */
 const NEVER = words(`
   addChatMessage changePassword createInternetRadioStation createPodcastChannel createShare
   createUser deleteInternetRadioStation deletePlaylist deletePodcastChannel deletePodcastEpisode

@@ -6,7 +6,15 @@ import { disagreements, lostBytes, missingItems, overstatedProtection, type View
 const common = { song: 'Rain', network: 0, isIntact: true, path: '' };
 const original: Holding = { ...common, computer: 'attic', kind: 'original' };
 const copy: Holding = { ...common, computer: 'hall', kind: 'copy' };
-const EMPTY: View = { songs: [], likes: [], playlists: [], trash: [], deletedPlaylists: [], protectedSongs: 0 };
+const EMPTY: View = {
+  songs: [],
+  likes: [],
+  stations: [],
+  playlists: [],
+  trash: [],
+  deletedPlaylists: [],
+  protectedSongs: 0,
+};
 const PROTECTED: View = { ...EMPTY, songs: [{ id: 'rain', title: 'Rain', artist: 'Noise' }], protectedSongs: 1 };
 
 /** attic has a song, and hall has its copy. */

@@ -25,6 +25,7 @@ export const common = {
   albumsPage: 'Albums',
   artistsPage: 'Artists',
   songsPage: 'Songs',
+  stationsPage: 'Internet radio',
   genresPage: 'Genres',
   playlistsPage: 'Playlists',
   downloadsPage: 'Downloads',

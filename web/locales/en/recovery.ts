@@ -83,6 +83,7 @@ export const recovery = {
     hidden: 'Hidden songs and artists',
     plays: 'Plays',
     skips: 'Skips',
+    stations: 'Radio stations',
     bookmarks: 'Bookmarks',
     edits: 'Edits',
     settings: 'Privacy settings',

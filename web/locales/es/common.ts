@@ -23,6 +23,7 @@ export const common: Texts['common'] = {
   albumsPage: 'Álbumes',
   artistsPage: 'Artistas',
   songsPage: 'Canciones',
+  stationsPage: 'Radio por internet',
   genresPage: 'Géneros',
   playlistsPage: 'Listas',
   downloadsPage: 'Descargas',

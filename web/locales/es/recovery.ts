@@ -83,6 +83,7 @@ export const recovery: Texts['recovery'] = {
     hidden: 'Canciones y artistas ocultos',
     plays: 'Reproducciones',
     skips: 'Canciones saltadas',
+    stations: 'Emisoras de radio',
     bookmarks: 'Marcadores',
     edits: 'Ediciones',
     settings: 'Ajustes de privacidad',

@@ -24,6 +24,7 @@ const LIBRARY: readonly Place[] = [
   ['/artists', 'artist', common.artistsPage],
   ['/songs', 'song', common.songsPage],
   ['/genres', 'genre', common.genresPage],
+  ['/stations', 'wave', common.stationsPage],
 ];
 const HOME: Place = ['/', 'home', common.home];
 const SEARCH: Place = ['/search', 'search', common.search];

@@ -1,7 +1,7 @@
 // Decides for each operation whether it goes to another network, and under whose profile. The rule follows from the
 // declaration of its kind (lib/user-data-kinds.ts).
 import { encode } from '../../../../lib/codec.ts';
-import type { PlaylistId } from '../../../../lib/ids.ts';
+import type { PlaylistId, SongId } from '../../../../lib/ids.ts';
 import { kindOf } from '../../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
 import { declarationOf, type KindWith } from '../../../../lib/user-data-kinds.ts';
@@ -11,6 +11,7 @@ import { parseCorrectionKey } from '../../../user-data/correction.ts';
 import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
 import { movedPart } from '../../../user-data/imports/past-imports.ts';
 import { REGISTERS } from '../../../user-data/kinds.ts';
+import { stationChange } from '../../../user-data/stations/station.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
 import type { Arrival } from './arrivals.ts';
@@ -156,7 +157,7 @@ export class Transfer {
     accounts: () => undefined,
     party: (operation) => this.#withinHousehold(operation),
     devices: (operation) => (this.takesPerson(undefined) ? operation : undefined),
-    stations: (operation) => this.#withinHousehold(operation),
+    stations: (operation) => this.#station(operation),
     profiles: (operation) => this.#identity(operation),
     privacy: (operation) => this.#identity(operation),
     corrections: (operation) => this.#correction(operation),
@@ -164,6 +165,15 @@ export class Transfer {
 
   #withinHousehold(operation: Operation): Operation | undefined {
     return this.#options.household ? undefined : operation;
+  }
+
+  /** Another household only gets the stations that it lacks, and its owners decide about local addresses. */
+  #station(operation: Operation): Operation | undefined {
+    const theirs = this.#options.household?.people.stations;
+    if (!theirs) return operation;
+    const station = this.#people.stations.get(subjectOf(operation) as SongId);
+    if (!station || !this.takesPerson(undefined) || theirs.get(station.id) || theirs.at(station.url)) return undefined;
+    return { ...operation, ...stationChange({ ...station, isLocal: false }) };
   }
 
   #identity(operation: Operation): Operation | undefined {

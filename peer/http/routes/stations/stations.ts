@@ -1,22 +1,26 @@
 // Routes for the house's internet radio stations.
 import type { stationRoutes } from '../../../../lib/api/stations/stations.ts';
-import { parseUrl } from '../../../internet/internet.ts';
-import { stationIdOf } from '../../../user-data/stations/station.ts';
-import type { Handlers } from '../../route.ts';
+import { searchDirectory } from '../../../stations/directory.ts';
+import { importStations, saveStation } from '../../../stations/manage.ts';
+import type { Handlers, RouteCall } from '../../route.ts';
+
+const isOwner = ({
+  access,
+  core,
+  request,
+}: Pick<RouteCall<unknown>, 'access' | 'core' | 'request'>): Promise<boolean> =>
+  access.check(request, { audience: 'owner', open: core.open }).then(Boolean, () => false);
 
 export const stationHandlers: Handlers<typeof stationRoutes> = {
   'GET /api/stations': ({ core }) =>
     core.people(({ stations }) => stations.all().map(({ id, name, url, homePage }) => ({ id, name, url, homePage }))),
-
-  'POST /api/stations': async ({ core, body }) => {
-    const url = parseUrl(body.url);
-    const station = {
-      id: stationIdOf(url.href),
-      name: body.name,
-      url: url.href,
-      homePage: '',
-      isLocal: await core.internet.isLocal(url),
-    };
-    return { id: station.id, acknowledged: await core.people(({ stations }) => stations.save(station)) };
-  },
+  'POST /api/stations': async (call) =>
+    saveStation(call.core, call.body, { mayBeLocal: !call.body.publicOnly && (await isOwner(call)) }),
+  'POST /api/stations/:id/edit': async (call) =>
+    saveStation(call.core, { ...call.body, id: call.params.id }, { mayBeLocal: await isOwner(call) }),
+  'POST /api/stations/:id/remove': async ({ core, params }) => ({
+    acknowledged: await core.people(({ stations }) => stations.remove(params.id)),
+  }),
+  'POST /api/stations/import': ({ core, body }) => importStations(core, Buffer.from(body.content, 'base64')),
+  'POST /api/stations/search': ({ core, body }) => searchDirectory(core.internet, body.words),
 };

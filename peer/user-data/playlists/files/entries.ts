@@ -20,6 +20,8 @@ export type { PlaylistEntry };
 export interface RawEntry extends Omit<PlaylistEntry, 'path'> {
   /** Paths and web addresses of the song. The first path counts. */
   readonly locations: readonly string[];
+  /** The whole description, before it was split into an artist and a title. */
+  readonly label?: string | undefined;
 }
 
 /** A text as one line, with single spaces and without control characters. */

@@ -30,8 +30,7 @@ function described(value: string): Description {
   return { text: tidy(text), durationMs: Math.round(Number(seconds) * 1_000) || 0 };
 }
 
-export function readM3u(text: string): Listing {
-  const entries = new Entries();
+export function readM3u(text: string, entries = new Entries()): Listing {
   let name = '';
   let said: Description = {};
   const add = (location?: string): void => {
@@ -39,6 +38,7 @@ export function readM3u(text: string): Listing {
     const credit = creditIn(said.text ?? '', { path, ...(said.artist !== undefined && { artist: said.artist }) });
     entries.add({
       locations: location === undefined ? [] : [location],
+      label: said.text,
       ...credit,
       album: said.album ?? '',
       durationMs: said.durationMs ?? 0,

@@ -11,8 +11,7 @@ const NAME = /^\s*X-GNOME-Title\s*=(.*)$/i;
 
 type Song = Partial<Record<'file' | 'title' | 'length', string>>;
 
-export function readPls(text: string): Listing {
-  const entries = new Entries();
+export function readPls(text: string, entries = new Entries()): Listing {
   let name = '';
   let songs = new Map<number, Song>();
   const addAll = (): void => {
@@ -20,6 +19,7 @@ export function readPls(text: string): Listing {
       const credit = creditIn(tidy(title), { path: pathIn(file ?? '') ?? '' });
       entries.add({
         locations: file === undefined ? [] : [file],
+        label: title,
         ...credit,
         durationMs: Math.round(Number(length) * 1_000) || 0,
       });

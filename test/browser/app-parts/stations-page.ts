@@ -1,0 +1,39 @@
+// Managing stations on the Internet radio page.
+import { stationDirectory } from '../../fixtures/station-server.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { PHONE, visit } from './visitor.ts';
+
+appTest('stations are added, found, imported, edited and removed, on all devices', async (t, watch) => {
+  const jazz = { name: '<b>Jazz</b>', url: 'http://radio.example/jazz', countrycode: 'NL', codec: 'MP3', bitrate: 128 };
+  const { internet, paths } = await stationDirectory(t, [jazz]);
+  const peer = await startPeerOf(t, await home(t), { internet });
+  const [page, phone] = [await watch.open(), await watch.open(PHONE)];
+  for (const each of [page, phone]) {
+    await visit(each, `${peer.httpUrl}/genres`, 'Anna');
+    await each.getByRole('link', { name: 'Internet radio' }).click();
+  }
+  const button = (name: string, on = page) => on.getByRole('button', { name, exact: true });
+  await page.getByLabel('Find stations').fill('jazz');
+  await button('Add station').click();
+  await page.getByLabel('Name', { exact: true }).fill('News');
+  await page.getByLabel('Stream address').fill(`http://radio.example/${'news'.repeat(40)}`);
+  await button('Save').click();
+  await button('Edit News', phone).click();
+  await phone.getByLabel('Name', { exact: true }).fill('Talk');
+  await button('Save', phone).click();
+
+  t.strictSame(paths, [], 'typing sends nothing to the directory');
+  await button('Search').click();
+  await button(`Add ${jazz.name}`).click();
+  await button(`Play ${jazz.name}`, phone).waitFor();
+  const buffer = Buffer.from(`${jazz.url}\n#EXTINF:-1,Folk\nhttp://radio.example/folk\nmms://radio.example/old`);
+  await page.locator('main [type=file]').setInputFiles({ name: 'a.m3u', mimeType: 'text/plain', buffer });
+  await page.getByText('Stations added: 1. Already listed: 1.').waitFor();
+  await page.getByText('Skipped radio.example/old').waitFor();
+  await button('Play Folk').waitFor();
+
+  await button('Remove Talk').click();
+  await button('Remove').click();
+  await button('Play Talk', phone).waitFor({ state: 'detached' });
+});

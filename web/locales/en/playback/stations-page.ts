@@ -1,0 +1,23 @@
+// The Internet radio page.
+export const stationsPage = {
+  about: 'Live stations, shared by everyone at home.',
+  none: 'No stations yet.',
+  add: 'Add station',
+  importFile: 'Import M3U or PLS',
+  name: 'Name',
+  url: 'Stream address',
+  homePage: 'Website (optional)',
+  save: 'Save',
+  remove: 'Remove',
+  removeMore: 'This removes the station for everyone.',
+  find: 'Find stations',
+  findMore: 'Searching sends your words to Radio Browser, a public directory on the internet.',
+  noResults: 'No stations found.',
+  added: 'Added',
+  play: (name: string) => `Play ${name}`,
+  edit: (name: string) => `Edit ${name}`,
+  addNamed: (name: string) => `Add ${name}`,
+  removeNamed: (name: string) => `Remove ${name}`,
+  skipped: (name: string) => `Skipped ${name}`,
+  imported: (added: number, existing: number) => `Stations added: ${added}. Already listed: ${existing}.`,
+};

@@ -15,6 +15,8 @@ const PEER_ORDER = [
   'http',
   'speakers',
   'core',
+  'stations',
+  'internet',
   'imports',
   'recovery',
   'playback',

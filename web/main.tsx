@@ -7,7 +7,7 @@ import { listen } from './api/live.ts';
 import { arriveFromMove } from './state/player/move.ts';
 import { waitForAccess, openSession } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
-import { preloadModules } from './components/lazy-module.ts';
+import { lazyModule, preloadModules } from './components/lazy-module.ts';
 import { restorePlace } from './state/player/now.ts';
 import { followProfiles } from './state/profiles.ts';
 import { language } from './locales/language.ts';
@@ -44,4 +44,6 @@ followMediaKeys();
 nameSongInTitle();
 followKeys();
 followProfiles();
+// This module follows a station's title once it has been preloaded.
+lazyModule(() => import('./state/player/station.ts'));
 void listen();

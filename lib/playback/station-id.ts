@@ -1,6 +1,12 @@
 // A queue holds an internet radio station in place of a song. Older releases take it for a song that they don't have.
+import type { SongJson } from '../api/songs.ts';
 
 /** "ICY" and three zero bytes. It identifies a station even after it has been removed. */
 export const STATION_PREFIX = '494359000000';
 
 export const isStationId = (id: string | undefined): boolean => id?.startsWith(STATION_PREFIX) === true;
+
+export const stationAsSong = ({ id, name }: { readonly id: string; readonly name: string }): SongJson => ({
+  ...{ id, title: name, isStation: true, artist: '', album: '', albumArtist: '', genre: [], codec: '' },
+  ...{ track: 0, disc: 0, year: 0, durationMs: 0, bitrate: 0, sizeBytes: 0, providers: [], files: [] },
+});

@@ -2,6 +2,7 @@
 import type { SearchJson } from '../../lib/api/search.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
+import { stationAsSong } from '../../lib/playback/station-id.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
 import type { Station } from '../user-data/stations/station.ts';
@@ -12,11 +13,6 @@ export interface LookupSession {
   readonly members: Pick<Members, 'isOnline'>;
   readonly people: { readonly stations: { get(id: SongId): Station | undefined } };
 }
-
-const asSong = ({ id, name }: Station): SongJson => ({
-  ...{ id, title: name, isStation: true, artist: '', album: '', albumArtist: '', genre: [], codec: '' },
-  ...{ track: 0, disc: 0, year: 0, durationMs: 0, bitrate: 0, sizeBytes: 0, providers: [], files: [] },
-});
 
 export class SongLookup {
   readonly #session: () => Promise<LookupSession>;
@@ -54,7 +50,7 @@ export class SongLookup {
     const [songs, { people }] = [await this.getMany(ids), await this.#session()];
     return ids
       .map((id) => people.stations.get(id))
-      .map((station, i) => (station ? asSong(station) : (songs[i] ?? null)));
+      .map((station, i) => (station ? stationAsSong(station) : (songs[i] ?? null)));
   }
 
   async #view(detail?: SongDetail): Promise<SongJsonOptions> {

@@ -38,7 +38,7 @@ export const roomsMissing =
 export const SILENT = 0.001;
 
 /** Longest silence of a loudspeaker. */
-function silenceOf({ speakers }: Recording, speaker: number): number {
+export function silenceOf({ speakers }: Recording, speaker: number): number {
   let [longest, run] = [0, 0];
   for (const sample of speakers[speaker] ?? []) {
     run = Math.abs(sample) > SILENT ? 0 : run + 1;

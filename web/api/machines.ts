@@ -94,6 +94,8 @@ export interface FailoverRequest extends Omit<RequestInit, 'headers' | 'signal'>
   readonly signal?: AbortSignal | undefined;
   /** Whether the body is streamed. Otherwise it has been read completely when the response is returned. */
   readonly isStream?: boolean;
+  /** The address of the computer to ask first. */
+  readonly preferred?: string | undefined;
   /** Recognises a refusal that only means that this machine lacks something, so that all others are asked. */
   readonly isUnable?: (refusal: Response) => Promise<boolean>;
 }
@@ -132,14 +134,15 @@ function nextAfter(asked: ReadonlySet<string>): Machine | undefined {
  *  POST isn't retried after a timeout, because it may have been applied. */
 export async function fetchWithFailover(
   path: string,
-  { isUnable, ...question }: FailoverRequest = {},
+  { isUnable, preferred, ...question }: FailoverRequest = {},
 ): Promise<Response> {
   const asked = new Set<string>();
   let refusal: Response | undefined;
   let inability: Response | undefined;
   let unable = 0;
   let failure: unknown;
-  for (let machine = nextAfter(asked); machine !== undefined; machine = nextAfter(asked)) {
+  const first = machines.peek().find(({ url }) => url === preferred);
+  for (let machine = first ?? nextAfter(asked); machine !== undefined; machine = nextAfter(asked)) {
     asked.add(machine.url);
     try {
       const isLast = machines.peek().every(({ url }) => asked.has(url) || silent.has(url));

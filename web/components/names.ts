@@ -1,12 +1,17 @@
 // Display names of songs and profiles, with translated placeholders for missing tags and for the guest.
+import { signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { NOBODY } from '../api/session.ts';
 import { common } from '../locales/texts.ts';
 import { PARTY_PROFILE } from '../../lib/typed-names.ts';
 import type { AlbumJson } from '../../lib/api/library.ts';
 
+/** The playing station's current title or problem, by its id. It is shown in place of an artist. */
+export const onAir = signal<Readonly<Record<string, string>>>({});
+
 export const titleOf = ({ title }: SongJson): string => title || common.unknownTitle;
-export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;
+export const artistOf = ({ id, artist, isStation }: SongJson): string =>
+  isStation ? (onAir.value[id] ?? common.internetRadio) : artist || common.unknownArtist;
 
 /** A profile's name in the language of the page. */
 export const displayName = (name: string): string =>

@@ -41,6 +41,7 @@ export const {
   smartRules,
   songDetails,
   stationsPage,
+  stationProblems,
   takeover,
   unreachable,
   welcome,

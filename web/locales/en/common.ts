@@ -41,6 +41,8 @@ export const common = {
   undo: 'Undo',
   love: 'Like',
   loved: 'Liked',
+  live: 'Live',
+  internetRadio: 'Internet radio',
   unknownArtist: 'Unknown artist',
   unknownTitle: 'Untitled',
   tryAgain: 'Try again',

@@ -13,6 +13,7 @@ export * from './party-page.ts';
 export * from './people.ts';
 export * from './playback/device-picker.ts';
 export * from './playback/stations-page.ts';
+export * from './playback/station-problems.ts';
 export * from './playlists.ts';
 export * from './recovery.ts';
 export * from './settings.ts';

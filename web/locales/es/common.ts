@@ -39,6 +39,8 @@ export const common: Texts['common'] = {
   undo: 'Deshacer',
   love: 'Me gusta',
   loved: 'Te gusta',
+  live: 'En directo',
+  internetRadio: 'Radio por internet',
   unknownArtist: 'Artista desconocido',
   unknownTitle: 'Sin título',
   tryAgain: 'Reintentar',

@@ -48,6 +48,9 @@ interface Stopped extends Context {
   restart(): void;
 }
 
+const resumeLabel = (song: SongJson, seconds: number): string =>
+  song.isStation ? common.play : words.goOn(clock(seconds));
+
 function stoppedHere(): Stopped | undefined {
   const song = current.value;
   if (song === undefined) return undefined;
@@ -71,7 +74,7 @@ function stoppedHere(): Stopped | undefined {
   }
   // The button tells the seconds while the music stands still.
   if (isPlaying.value) return { song, source, then, told: words.playing, button: common.pause, goOn: toggle, restart };
-  return { song, source, then, told: words.stopped, button: words.goOn(clock(position.value)), goOn: toggle, restart };
+  return { song, source, then, told: words.stopped, button: resumeLabel(song, position.value), goOn: toggle, restart };
 }
 
 /** The queue that this person played last on another device. */
@@ -89,7 +92,7 @@ function stoppedElsewhere(place: QueueJson, context: Context): Stopped | undefin
     song,
     ...context,
     told: isOn ? words.playsOn(namesOf(place.devices)) : words.stoppedElsewhere(day(savedAtMs)),
-    button: isOn ? words.playHere : words.goOn(clock(secondsAt(place, networkNow()))),
+    button: isOn ? words.playHere : resumeLabel(song, secondsAt(place, networkNow())),
     goOn: () => void playHere(place).catch(showError),
     restart: () => void playHere(place, { seconds: 0 }).catch(showError),
   };
@@ -126,7 +129,13 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
     name: song.album || titleOf(song),
     href: song.albumId == null ? '/playing' : `/albums/${song.albumId}`,
   };
-  const { name, href } = known ? { ...known, name: nameOfSource(known) } : isChosen ? source : album;
+  const { name, href } = song.isStation
+    ? album
+    : known
+      ? { ...known, name: nameOfSource(known) }
+      : isChosen
+        ? source
+        : album;
   return (
     <section class="go-on">
       <a href={href} aria-label={name} tabIndex={-1}>
@@ -138,13 +147,14 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
           <a href={href}>{name}</a>
         </h1>
         <p class="soft cut" dir="auto">
-          {titleOf(song)} · {artistOf(song)}
+          {!song.isStation && `${titleOf(song)} · `}
+          {artistOf(song)}
         </p>
         <div class="line wrap">
           <RoundButton isPlaying={button === common.pause} onClick={goOn}>
             {button}
           </RoundButton>
-          <Button onClick={restart}>{words.fromStart}</Button>
+          {!song.isStation && <Button onClick={restart}>{words.fromStart}</Button>}
         </div>
         <ol class="go-on-next wide">
           {stopped.then.map((next) => (

@@ -18,7 +18,9 @@ const STARTING_SONGS_MAX = 50;
 export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
   const start = async (name: string): Promise<void> => {
     const { entries, index } = queue.peek();
-    const songs = entries.slice(index, index + STARTING_SONGS_MAX).map(({ song }) => song.id);
+    const songs = entries
+      .slice(index, index + STARTING_SONGS_MAX)
+      .flatMap(({ song }) => (song.isStation ? [] : song.id));
     await api('POST /api/party', {
       body: {
         profile: name,
@@ -30,7 +32,7 @@ export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
     if (!hasName.peek()) setProfile(name);
     onStarted();
   };
-  const song = current.value;
+  const song = current.value?.isStation ? undefined : current.value;
   return (
     <section class="party-intro">
       <h1 class="huge">{partyWords.title}</h1>

@@ -74,11 +74,13 @@ const Song = ({ song }: { readonly song: SongJson }) => (
             </span>
           ))
         ) : (
-          <span class="soft">{artistOf(song)}</span>
+          <span class="soft" dir="auto">
+            {artistOf(song)}
+          </span>
         )}
       </div>
       <span class="line push">
-        {!isGuest.value && <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
+        {!isGuest.value && !song.isStation && <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
         <IconButton
           icon="more"
           label={songMenu.moreAbout(titleOf(song))}
@@ -87,19 +89,19 @@ const Song = ({ song }: { readonly song: SongJson }) => (
         />
       </span>
     </div>
-    <div class="line playing-facts">
-      {!isGuest.value && <Rating key={song.id} song={song.id} />}
-      <span class="soft small push">{heardFormat(song)}</span>
-    </div>
+    {!song.isStation && (
+      <div class="line playing-facts">
+        {!isGuest.value && <Rating key={song.id} song={song.id} />}
+        <span class="soft small push">{heardFormat(song)}</span>
+      </div>
+    )}
     <div class="playing-deck slim">
       <SeekBar />
       <Controls />
     </div>
-    {playsHere.value ? (
-      <Safety song={song} />
-    ) : (
-      elsewhere.value && <p class="soft small">{words.playingWhere(elsewhere.value)}</p>
-    )}
+    {playsHere.value
+      ? !song.isStation && <Safety song={song} />
+      : elsewhere.value && <p class="soft small">{words.playingWhere(elsewhere.value)}</p>}
   </section>
 );
 
@@ -124,12 +126,18 @@ export function Playing() {
       <div class="line playing-top">
         <IconButton icon="down" label={common.close} onClick={goBack} />
         <span class="soft small cut">
-          {source.name !== '' && isOfSource && (
+          {source.name !== '' && isOfSource && !song.isStation && (
             <>
               {words.fromSource} <a href={source.href || undefined}>{source.name}</a>,{' '}
             </>
           )}
-          {isOfSource ? words.songOf(number(place.at), number(place.of)) : words.fromQueue}
+          {song.isStation ? (
+            <a href="/stations">{common.internetRadio}</a>
+          ) : isOfSource ? (
+            words.songOf(number(place.at), number(place.of))
+          ) : (
+            words.fromQueue
+          )}
         </span>
         <span class="line push slim">
           <IconButton
@@ -143,8 +151,8 @@ export function Playing() {
         </span>
       </div>
       <Song song={song} />
-      <section aria-label={words.lyrics}>
-        <SongLyrics song={song} />
+      <section aria-label={song.isStation ? undefined : words.lyrics}>
+        {!song.isStation && <SongLyrics song={song} />}
       </section>
       <QueueList />
     </div>

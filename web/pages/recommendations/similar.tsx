@@ -70,7 +70,7 @@ export function Similar() {
           <Button icon="radio" onClick={() => startSongRadio(song)}>
             {radio.fromIt}
           </Button>
-          {current.value !== undefined && current.value.id !== id && (
+          {current.value !== undefined && !current.value.isStation && current.value.id !== id && (
             <Button icon="next" onClick={() => void leadTo(song).catch(showError)}>
               {words.lead}
             </Button>

@@ -20,7 +20,7 @@ export function songsAhead(): Wanted[] {
   const wanted: Wanted[] = [];
   let leftMs = AHEAD_MS + (entries[index]?.song.durationMs ?? 0);
   for (const { song } of [...entries.slice(index), ...(repeat.value === 'all' ? entries.slice(0, index) : [])]) {
-    if (leftMs <= 0) break;
+    if (leftMs <= 0 || song.isStation) break;
     leftMs -= song.durationMs;
     if ((song.bitrate * song.durationMs) / 8_000 <= SONG_BYTES_MAX) wanted.push({ song, kbpsMax, isAhead: true });
   }

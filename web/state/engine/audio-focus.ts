@@ -9,11 +9,14 @@ const RATE = 8_000;
 const FORMAT = Uint8Array.of(1, 0, 1, 0, RATE & 0xff, RATE >> 8, 0, 0, RATE & 0xff, RATE >> 8, 0, 0, 1, 0, 8, 0);
 const SILENT_SAMPLE = 128;
 
-export class AudioFocus {
-  readonly #audio = new Audio();
-  readonly #silence = URL.createObjectURL(
+export const silenceUrl = (): string =>
+  URL.createObjectURL(
     new Blob([wavFile(FORMAT, new Uint8Array(SECONDS * RATE).fill(SILENT_SAMPLE))], { type: 'audio/wav' }),
   );
+
+export class AudioFocus {
+  readonly #audio = new Audio();
+  readonly #silence = silenceUrl();
   #isHeld = false;
 
   /** @param onChange is called when the system pauses or resumes the element, for example around a phone call */

@@ -222,12 +222,18 @@ export class ElementBackend implements Backend {
 
   stop(): void {
     clearInterval(this.#watch);
-    this.#song = undefined;
+    this.#song = this.#next = undefined;
     this.#isWanted = false;
     this.#audio.pause();
+    this.volume = this.#volume;
     URL.revokeObjectURL(this.#audio.src);
     this.#audio.removeAttribute('src');
     this.#state = 'idle';
+  }
+
+  /** Stations play through this element too, because iOS permits sound for each element separately. */
+  get audio(): HTMLAudioElement {
+    return this.#audio;
   }
 
   get volume(): number {

@@ -3,6 +3,7 @@ import { Bitrates } from './bitrates.ts';
 import { needsConversion, storedAudioOf } from './conversion.ts';
 import { ElementBackend } from './element.ts';
 import type { Wanted } from './in-step.ts';
+import { liveBackend, type Tuner } from './live.ts';
 import type { Quality } from './quality.ts';
 import { WebAudioBackend } from './schedule.ts';
 import { SilentBackend } from './silent.ts';
@@ -23,7 +24,7 @@ class AudioEngine implements Engine {
   readonly #reference: Wanted = () => this.wanted() ?? this.#comes();
   readonly #bitrates = new Bitrates();
   #watch: ReturnType<typeof setInterval> | undefined;
-  readonly #element: Backend = new ElementBackend(
+  readonly #element = new ElementBackend(
     (event) => this.#hear(event),
     (song, atSeconds) => this.#convert(song, atSeconds),
     this.#reference,
@@ -38,7 +39,8 @@ class AudioEngine implements Engine {
   readonly #silent: Backend = new SilentBackend((event) => this.#hear(event));
   /** iPhones and iPads stop Web Audio when they are locked. */
   readonly #always = isIos() ? this.#element : undefined;
-  #way = this.#element;
+  readonly #live: Backend;
+  #way: Backend = this.#element;
   #isSilent = false;
   #song: Playable | undefined;
   #next: Playable | undefined;
@@ -47,6 +49,10 @@ class AudioEngine implements Engine {
   #state: State = 'idle';
   /** Counts what the player has started and stopped. */
   #orders = 0;
+
+  constructor(tuner?: Tuner) {
+    this.#live = liveBackend((event) => this.#hear(event), this.#element.audio, tuner);
+  }
 
   play(song: Playable, options: PlayOptions = {}): void {
     this.#start(this.#wayOf(song), song, options);
@@ -139,6 +145,7 @@ class AudioEngine implements Engine {
 
   #wayOf(song: Playable): Backend {
     if (this.#isSilent) return this.#silent;
+    if (song.isStation) return this.#live;
     if (this.#bitrates.of(song)) return this.#always ?? (canPlayOpus() ? this.#slices : this.#element);
     // The format of another version is unknown until its bytes arrive. If they cannot be cut, the element takes over.
     const isSliced =
@@ -180,7 +187,8 @@ class AudioEngine implements Engine {
 
   /** Lowers the bitrate in mid-song if the connection turns out to be too slow. */
   async #adapt(): Promise<void> {
-    if (this.#song === undefined || this.#isSilent || this.#isPaused) return this.#bitrates.reset();
+    if (this.#song === undefined || this.#song.isStation || this.#isSilent || this.#isPaused)
+      return this.#bitrates.reset();
     if (!(await this.#bitrates.watch(this.#song, this))) return;
     const song = this.#song;
     if (this.#way === this.#slices && song && this.#wayOf(song) === this.#element) this.#takeOver(song, this.position);
@@ -221,4 +229,4 @@ class AudioEngine implements Engine {
   }
 }
 
-export const openEngine = (): Engine => new AudioEngine();
+export const openEngine = (tuner?: Tuner): Engine => new AudioEngine(tuner);

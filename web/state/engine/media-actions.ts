@@ -12,7 +12,11 @@ interface Controls {
   readonly seekBy: (seconds: number) => unknown;
 }
 
-export function setMediaActions({ play, pause, next, previous, seek, seekBy }: Controls, isAudiobook: boolean): void {
+export function setMediaActions(
+  { play, pause, next, previous, seek, seekBy }: Controls,
+  isAudiobook: boolean,
+  isLive = false,
+): void {
   // On iOS, these two replace Next and Previous.
   const step = (sign: number): MediaSessionActionHandler | null =>
     isIos() && !isAudiobook ? null : ({ seekOffset = STEP_SECONDS }) => seekBy(sign * seekOffset);
@@ -27,7 +31,7 @@ export function setMediaActions({ play, pause, next, previous, seek, seekBy }: C
   ];
   for (const [action, act] of actions) {
     try {
-      navigator.mediaSession.setActionHandler(action, act);
+      navigator.mediaSession.setActionHandler(action, isLive && action.startsWith('seek') ? null : act);
     } catch {
       // The browser doesn't know the action.
     }

@@ -47,6 +47,7 @@ export class SilentBackend implements Backend {
   }
 
   get position(): number {
+    if (this.#song?.isStation) return 0;
     const passed = this.#isWanted ? (performance.now() - this.#since) / 1000 : 0;
     return Math.min(this.#at + passed, this.duration || Infinity);
   }
@@ -65,7 +66,8 @@ export class SilentBackend implements Backend {
     this.#at = at;
     this.#since = performance.now();
     this.#isWanted = isWanted;
-    if (isWanted) this.#end = setTimeout(() => this.#over(), Math.max(0, this.duration - at) * 1000);
+    if (isWanted && !this.#song?.isStation)
+      this.#end = setTimeout(() => this.#over(), Math.max(0, this.duration - at) * 1000);
     this.#emit({ kind: 'state', state: isWanted ? 'playing' : 'paused' });
   }
 

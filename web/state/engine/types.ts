@@ -13,6 +13,7 @@ export interface Playable {
   readonly versions?: readonly string[];
   /** Set by the engine once the browser has failed to decode the song. */
   readonly isConverted?: boolean;
+  readonly isStation?: boolean | undefined;
   readonly durationMs: number;
   /** Loudness levelling; 0 if unknown. The engine applies it is, so it must leave the peaks below full scale. */
   readonly gainDb: number;

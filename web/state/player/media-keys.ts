@@ -42,7 +42,7 @@ export function followMediaKeys(): void {
     seek,
     seekBy,
   };
-  effect(() => setMediaActions(controls, isAudiobook(current.value)));
+  effect(() => setMediaActions(controls, isAudiobook(current.value), current.value?.isStation));
   effect(() => {
     const song = current.value;
     if (song === undefined) return void (mediaSession.metadata = null);
@@ -62,5 +62,6 @@ export function followMediaKeys(): void {
     void jumps.value;
     const at = Math.min(duration, position.peek());
     if (duration > 0) mediaSession.setPositionState({ duration, position: at, playbackRate: 1 });
+    else mediaSession.setPositionState();
   });
 }

@@ -9,6 +9,7 @@ import { needsLogin } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { store, stored } from '../../api/stored.ts';
 import { keepTime } from '../../api/time.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { showToast } from '../../components/toast.tsx';
 import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
@@ -44,7 +45,8 @@ export const isPlaying = computed(
   () => state.value === 'playing' || state.value === 'loading' || state.value === 'waiting',
 );
 
-export const engine = openEngine();
+const stations = lazyModule(() => import('./tune-in.ts'));
+export const engine = openEngine(async (tuning) => (await stations()).tuneIn(tuning));
 engine.quality = quality.peek();
 export const heard = new PlayTracker();
 export const queueSync = new QueueSync({
@@ -67,6 +69,7 @@ const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
   codec: song.codec,
   ...(song.suffix !== undefined && { suffix: song.suffix }),
   ...(song.versions !== undefined && { versions: song.versions }),
+  isStation: song.isStation,
   bitrate: song.bitrate,
   durationMs: song.durationMs,
   gainDb: isLevelled.peek() ? gainOf(song, neighbour) : 0,
@@ -216,7 +219,7 @@ setInterval(() => {
     conversion.value = undefined;
     return;
   }
-  if (state.peek() === 'playing' && playsHere.peek()) {
+  if (state.peek() === 'playing' && playsHere.peek() && !current.peek()?.isStation) {
     heard.look(engine.position);
     if (isPrimary(activeDevices.peek(), device)) queueSync.correct(engine.position);
   }

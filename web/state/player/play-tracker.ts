@@ -17,7 +17,7 @@ export class PlayTracker {
   begin(song: SongJson | undefined, isLeft: boolean): void {
     const skippedMs = isLeft && this.#song !== undefined ? this.#heard.leave(this.#song.durationMs) : 0;
     if (skippedMs > 0) this.#record('skips', skippedMs);
-    this.#song = song;
+    this.#song = song?.isStation ? undefined : song;
     this.#heard = new HeardSong();
     this.goOn(0);
   }

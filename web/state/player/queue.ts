@@ -45,9 +45,13 @@ export function queueOf(page: QueuePage, shown: Queue): Queue {
   const known = new Map(shown.entries.map(({ id, song }) => [id, song]));
   // On repeat, the first song of a long queue follows the last one.
   const wrapped = next && !listed.some(({ id }) => id === next.id) ? [next] : [];
-  const entries = [...listed, ...wrapped].flatMap(({ song, ...entry }) =>
-    song ? [{ ...entry, song: known.get(entry.id)?.id === song.id ? (known.get(entry.id) as SongJson) : song }] : [],
-  );
+  const entries = [...listed, ...wrapped].flatMap(({ song, ...entry }) => {
+    const before = known.get(entry.id);
+    // After a failover, the queue may come from an older computer, which doesn't know the station that is playing.
+    const isKept = song ? before?.id === song.id : before?.isStation && page.playing && entry.id === page.entry;
+    const kept = isKept ? before : song;
+    return kept ? [{ ...entry, song: kept }] : [];
+  });
   const played = listed.slice(0, page.index - offset).filter(({ song }) => song !== null).length;
   const index = Math.max(0, Math.min(played, entries.length - 1));
   return { entries, index, source, added: page.added, before: offset, after: length - offset - listed.length };

@@ -1,4 +1,52 @@
-// Plays an internet radio station.
+// Starts internet radio stations, and follows the title or the problem of the one that is playing.
+import { computed, effect, signal } from '@preact/signals';
+import type { NowPlayingJson } from '../../../lib/api/stations/relay.ts';
+import { stationAsSong } from '../../../lib/playback/station-id.ts';
+import { urlOf } from '../../api/client.ts';
+import { fetchWithFailover } from '../../api/machines.ts';
+import { onAir } from '../../components/names.ts';
+import { stationProblems as words } from '../../locales/later-texts.ts';
+import { current, isPlaying, state } from './now.ts';
+import { playSongs } from './player.ts';
+import { playsHere } from './shared-queue.ts';
+import { isFailing } from './tune-in.ts';
+
+const TITLE_MS = 3_000;
+
+/** Plays a station on the devices that the listener's music is on. */
 export function playStation(station: { readonly id: string; readonly name: string }): void {
-  void new Audio(`/api/stations/${station.id}/audio`).play();
+  playSongs([stationAsSong(station)], { source: { name: station.name, href: '/stations' } });
 }
+
+const playing = computed(() => (isPlaying.value && current.value?.isStation ? current.value.id : undefined));
+const status = signal<NowPlayingJson | undefined>(undefined);
+
+effect(() => {
+  const id = playing.value;
+  status.value = undefined;
+  if (id === undefined) return;
+  const end = new AbortController();
+  const refresh = async (): Promise<void> => {
+    if (document.hidden && !playsHere.peek()) return;
+    // Releases before 0.4 lack the route.
+    const isUnable = async (refusal: Response): Promise<boolean> => refusal.status === 404;
+    const path = urlOf('GET /api/stations/:id/now', { params: { id } });
+    const response = await fetchWithFailover(path, { signal: end.signal, isUnable });
+    if (response.ok) status.value = (await response.json()) as NowPlayingJson;
+  };
+  const poll = (): void =>
+    void refresh()
+      .catch(() => undefined)
+      .then(() => end.signal.aborted || setTimeout(poll, TITLE_MS));
+  poll();
+  return () => end.abort();
+});
+
+const line = computed(() => {
+  const isHeard = playsHere.value && state.value === 'playing';
+  return isFailing.value || (status.value?.problem && !isHeard) ? words.reconnecting : status.value?.title;
+});
+
+effect(() => {
+  onAir.value = playing.value && line.value ? { [playing.value]: line.value } : {};
+});

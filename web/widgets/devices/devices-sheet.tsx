@@ -108,7 +108,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
   const takeControl = (queue: QueueJson): void => {
     queueSync.control(queue).then(closeSheet, showError);
   };
-  const isTogether = isOn && !isEmpty && activeDevices.value.length > 1;
+  const isTogether = isOn && !isEmpty && !current.value?.isStation && activeDevices.value.length > 1;
   const off = isTogether && device.offMs !== null ? number(Math.round(Math.abs(device.offMs) * 10) / 10) : undefined;
   const state = off !== undefined ? words.inStep(off) : isPlaying.value ? words.soundsNow : words.selected;
   const what = other?.song ? words.playsThere(other.person, titleOf(other.song)) : isOn ? state : words.nothing;

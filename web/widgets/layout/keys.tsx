@@ -61,7 +61,7 @@ const goToSearch = (): void => {
 
 /** Keys that act on the song that plays. A song that is chosen in a list takes them first. Guests change nothing. */
 const onCurrent = (act: (song: SongJson) => unknown) => (): void =>
-  void (current.value !== undefined && !isGuest.value && act(current.value));
+  void (current.value !== undefined && !current.value.isStation && !isGuest.value && act(current.value));
 
 const ACTIONS: Readonly<Record<string, () => void>> = {
   ' ': pressPlay,

@@ -44,7 +44,7 @@ const Playing = ({ song }: { readonly song: SongJson }) => (
       </span>
       <NewSource />
     </div>
-    {!isGuest.value && (
+    {!isGuest.value && !song.isStation && (
       <span class="line wide">
         <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />
         <IconButton icon="list" label={words.addToPlaylist} onClick={() => void addToPlaylist([song])} />
@@ -91,7 +91,13 @@ export function PlayerBar() {
           aria-pressed={elsewhere.value !== undefined}
           onClick={openDevices}
         />
-        <IconButton icon="words" label={words.lyrics} aria-pressed={isLarge} disabled={isEmpty} onClick={toggleLarge} />
+        <IconButton
+          icon="words"
+          label={words.lyrics}
+          aria-pressed={isLarge}
+          disabled={isEmpty || song.isStation}
+          onClick={toggleLarge}
+        />
         <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
         <SleepButton />
         <MuteButton device={volumeDevice.value} label={words.mute} />

@@ -1,6 +1,7 @@
 // The queue: what has played, what is playing, and what comes next.
 import type { ComponentChildren, VNode } from 'preact';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
+import { isStationId } from '../../../lib/playback/station-id.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
@@ -43,7 +44,7 @@ async function saveAsPlaylist(): Promise<void> {
   const { songs } = await api('GET /api/queues/:person/:id', { params: shown.peek() });
   await saveSongsAsPlaylist(
     words.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`),
-    songs.slice(0, PLAYLIST_ITEMS_MAX),
+    songs.filter((id) => !isStationId(id)).slice(0, PLAYLIST_ITEMS_MAX),
   );
 }
 
@@ -95,7 +96,7 @@ export function QueueList({ children }: { readonly children?: ComponentChildren 
       <div class="line">
         <h2>{words.queue}</h2>
         <span class="line push">
-          {entries.length > 0 && !isGuest.value && (
+          {entries.some(({ song }) => !song.isStation) && !isGuest.value && (
             <button type="button" class="link small" onClick={() => void saveAsPlaylist().catch(showError)}>
               {words.saveAsPlaylist}
             </button>
@@ -112,7 +113,7 @@ export function QueueList({ children }: { readonly children?: ComponentChildren 
       {entries.length > 0 && <h3>{words.nowPlaying}</h3>}
       <SongGrid list={listOf(entries.slice(index, index + 1), words.nowPlaying)} />
       <UpNext />
-      {isMine(shown.value) && <AutoplaySwitch />}
+      {isMine(shown.value) && !entries.at(-1)?.song.isStation && <AutoplaySwitch />}
     </section>
   );
 }

@@ -4,11 +4,12 @@ import { clock } from '../../locales/format.ts';
 import { buffered, current, position } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
 import './seek-bar.css';
-import { player as words } from '../../locales/texts.ts';
+import { common, player as words } from '../../locales/texts.ts';
 
 export function SeekBar() {
   /** The position of the thumb during a drag. The player seeks on release. */
   const held = useSignal<number | null>(null);
+  if (current.value?.isStation) return <div class="seek-line is-live soft small">{common.live}</div>;
   const seconds = (current.value?.durationMs ?? 0) / 1000;
   const at = held.value ?? position.value;
   const share = (value: number): string => `${seconds > 0 ? Math.min(100, (value / seconds) * 100) : 0}%`;

@@ -24,7 +24,9 @@ const offLabel = (atMs: number | null): string =>
 
 const itemsOf = (): MenuItem[] => [
   ...(sleep.value === null ? [] : [{ icon: 'close', text: offLabel(sleep.value.atMs), act: stayAwake } as const]),
-  { icon: 'song', text: words.afterSong, act: () => setSleep({ afterSong: true }) },
+  ...(current.value?.isStation
+    ? []
+    : [{ icon: 'song', text: words.afterSong, act: () => setSleep({ afterSong: true }) } as const]),
   ...MINUTES.map((minutes): MenuItem => ({
     icon: 'sleep',
     text: minutes === 60 ? words.anHour : words.afterMinutes(number(minutes)),

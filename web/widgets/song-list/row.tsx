@@ -100,7 +100,7 @@ export function Row<T>({
       {list.columns?.(item)}
       <span role="gridcell" class="line">
         {list.more?.(item)}
-        {song && <LikeButton kind="songs" id={recordingOf(song)} label={words.like(title)} />}
+        {song && !song.isStation && <LikeButton kind="songs" id={recordingOf(song)} label={words.like(title)} />}
       </span>
       <span role="gridcell" class="song-time number soft small">
         {durationMs > 0 ? clock(durationMs / 1000) : ''}

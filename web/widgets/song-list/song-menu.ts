@@ -72,9 +72,13 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
   const ids = songs.map(recordingOf);
   const areLoved = ids.every(isLiked);
   const artist = songs.length === 1 ? song.artists?.[0] : undefined;
-  return [
+  const queueing: MenuItem[] = [
     { icon: 'playNext', text: words.playNext, key: 'N', act: () => playNext(songs) },
     { icon: 'plus', text: words.addToQueue, act: () => addToQueue(songs) },
+  ];
+  if (songs.some(({ isStation }) => isStation)) return queueing;
+  return [
+    ...queueing,
     ...(songs.length === 1
       ? ([
           { icon: 'radio', text: radio.fromIt, act: () => startSongRadio(song) },

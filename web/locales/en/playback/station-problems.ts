@@ -1,0 +1,7 @@
+// Problems with playing an internet radio station.
+export const stationProblems = {
+  reconnecting: 'Can’t reach the station. Reconnecting…',
+  failed: 'Couldn’t play this station. Check its address and your internet connection.',
+  format: 'This browser can’t play this station’s format. Try another device.',
+  needsFfmpeg: 'This station needs ffmpeg. Install it on one of your computers.',
+};

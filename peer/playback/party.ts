@@ -4,6 +4,7 @@ import type { QueueUpdate } from '../../lib/api/playback.ts';
 import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
+import { isStationId } from '../../lib/playback/station-id.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Suggestions } from '../recommendations/suggestions.ts';
@@ -265,6 +266,7 @@ export class Party {
 
   /** Takes the clean versions if somebody there has explicit songs turned off. @throws PeerError FORBIDDEN */
   async #allowed(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
+    if (songs.some(isStationId)) throw new PeerError('BAD_USAGE', "a station never ends, so it can't play at a party");
     if (songs.length === 0 || !(await this.#options.people(({ privacy }) => there.some(privacy.avoidsExplicit))))
       return songs;
     const allowed = allowedVersionsOf(songs, (await this.#options.library()).recordings);

@@ -40,6 +40,9 @@ t.test('a station plays for as long as it exists and its device is there', async
     [[present, 'at']],
   );
   await t.rejects(change(present, { sleep: { afterSong: true } }), { message: /never ends/ });
+  await t.rejects(core.party.begin(profileNamed('Anna'), { songs: [id], positionMs: 0, devices: [gone] }), {
+    message: /never ends/,
+  });
   await core.people(({ stations }) => stations.remove(id));
   await eventually('removing it stops it', async () => (await playing()).length === 0);
 });

@@ -17,6 +17,7 @@ const PEER_ORDER = [
   'core',
   'imports',
   'recovery',
+  'alarms',
   'playback',
   'recommendations',
   'library',

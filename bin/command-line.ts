@@ -2,6 +2,7 @@
 // command loads its file when it runs, which saves time.
 import { Command, Option } from 'commander';
 import { declareGettingStarted } from './command-groups/getting-started.ts';
+import { declareAlarms } from './command-groups/alarms.ts';
 import { declareDevices } from './command-groups/devices.ts';
 import { declareBrowseAndPlay } from './command-groups/browse-and-play.ts';
 import { declareCopiesAndRecovery } from './command-groups/copies-and-recovery.ts';
@@ -29,6 +30,7 @@ export function createCommandLine(): Command {
   declareService(program);
   declareBrowseAndPlay(program);
   declareDevices(program);
+  declareAlarms(program);
   declarePlaylists(program);
   declareYourLibrary(program);
   declareCopiesAndRecovery(program);

@@ -542,3 +542,17 @@ export const STATION_STREAMS_MAX = 24;
 
 /** Long enough to restart a router. A speaker that has been silent for longer must not start by itself. */
 export const STATION_OUTAGE_MS_MAX = 5 * 60_000;
+
+// --- alarms
+
+/** For each person. Every computer checks every alarm twice a minute. */
+export const ALARMS_MAX = 50;
+
+/** After this long, an alarm would be a surprise, so it is reported as missed instead. */
+export const ALARM_LATE_MS_MAX = 5 * 60_000;
+
+/** A longer fade would keep an alarm too quiet to wake anyone on time. */
+export const ALARM_FADE_SECONDS_MAX = 600;
+
+/** An alarm in an empty house stops by itself. */
+export const ALARM_RING_MS_MAX = 60 * 60_000;

@@ -124,6 +124,14 @@ export const USER_DATA_KINDS = {
     keepsNetworksApart: false,
     backup: { counts: { bookmarks: ['bookmark'] } },
   }),
+  alarms: declareKind({
+    registers: ['alarm'],
+    privacy: 'listening',
+    event: 'userData',
+    logged: [],
+    keepsNetworksApart: true,
+    backup: { counts: { alarms: ['alarm'] } },
+  }),
   imports: declareKind({
     registers: ['import'],
     privacy: 'listening',

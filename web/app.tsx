@@ -44,6 +44,7 @@ const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre');
 const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked');
 const Downloads = page(() => import('./pages/downloads/downloads.tsx'), 'Downloads');
 const History = page(() => import('./pages/listening/history.tsx'), 'History');
+const Alarms = page(() => import('./pages/alarms/alarms.tsx'), 'Alarms');
 const Log = page(() => import('./pages/log/log.tsx'), 'Log');
 const Playlists = page(() => import('./pages/playlists/playlists.tsx'), 'Playlists');
 const Playlist = page(() => import('./pages/playlists/playlist.tsx'), 'Playlist');
@@ -63,6 +64,7 @@ const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage
 
 lazyModule(() => import('./state/player/remote-notices.ts'));
 lazyModule(() => import('./state/player/speaker-problem.ts'));
+lazyModule(() => import('./pages/alarms/ringing.tsx'));
 lazyModule(() => import('./widgets/notices/notices.ts'));
 lazyModule(() => import('./widgets/notices/new-mixes.ts'));
 
@@ -120,6 +122,7 @@ function Page() {
           <Route path="/history" component={History} />
           <Route path="/history/top" component={History} />
           <Route path="/downloads" component={Downloads} />
+          <Route path="/alarms" component={Alarms} />
           <Route path="/log" component={Log} />
           <Route path="/playlists" component={Playlists} />
           <Route path="/playlists/:id" component={Playlist} />

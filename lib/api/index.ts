@@ -1,4 +1,5 @@
 // Every route of the HTTP API. The server registers this table, /api/openapi.json prints it, and clients take their types from it.
+import { alarmRoutes } from './alarms/alarms.ts';
 import { artworkRoutes } from './artwork.ts';
 import { computerRoutes } from './computer.ts';
 import { copyRoutes } from './copies.ts';
@@ -30,6 +31,7 @@ import { statusRoutes } from './status.ts';
 import { userRoutes } from './users.ts';
 
 export const routes = {
+  ...alarmRoutes,
   ...artworkRoutes,
   ...computerRoutes,
   ...copyRoutes,

@@ -12,6 +12,7 @@ import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import { isEvent, isUserData } from '../../lib/protocol/kinds.ts';
 import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { AlarmClock } from '../alarms/alarm-clock.ts';
 import { rolesShown } from '../coordination/shown.ts';
 import { Imports } from '../imports/imports.ts';
 import { Internet, type InternetOptions } from '../internet/internet.ts';
@@ -94,6 +95,7 @@ export class Core {
   readonly remote: Remote;
   readonly party: Party;
   readonly queueRunner: QueueRunner;
+  readonly alarms: AlarmClock;
   readonly autoBookmarks: AutoBookmarks;
   readonly eventLog: EventLogApi;
   /** Logins of people and their music apps. They count on closed networks only. */
@@ -279,7 +281,15 @@ export class Core {
       clock,
     });
     shutdown.add(() => this.autoBookmarks.stop());
+    this.alarms = new AlarmClock({
+      core: this,
+      clock,
+      onError: (error) => log('trouble', { what: 'alarm', why: messageOf(error) }),
+    });
+    shutdown.add(() => this.alarms.stop());
     this.onEvent(({ kind, changes }) => {
+      if (kind === 'userData' && (changes?.some((one) => one.kind === 'alarms' || one.kind === 'accounts') ?? true))
+        this.alarms.check();
       // A queue shows its station's name, and stops when the station is removed.
       if (changes?.some((change) => change.kind === 'stations')) this.emit('playing');
       if (kind !== 'playing') return;

@@ -1,6 +1,7 @@
 // The implementation of each kind that lib/user-data-kinds.ts declares.
 import type { KindName, KindWith, RegisterOf } from '../../lib/user-data-kinds.ts';
 import { accounts } from './accounts/account.ts';
+import { alarmBackup, alarms } from './alarms/alarm.ts';
 import type { Backup } from './base/backup.ts';
 import { bookmarkBackup, bookmarks } from './bookmark.ts';
 import { correctionBackup } from './correction-backup.ts';
@@ -39,6 +40,7 @@ export const KINDS = {
   corrections,
   plays,
   bookmarks,
+  alarms,
   imports: pastImports,
   queues,
   party,
@@ -67,6 +69,7 @@ export const BACKUPS = {
   corrections: correctionBackup,
   plays: undeletedPlayBackup,
   bookmarks: bookmarkBackup,
+  alarms: alarmBackup,
   // These records must follow the data that they describe.
   imports: importBackup,
 } satisfies BackupTable;

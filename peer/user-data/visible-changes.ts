@@ -54,6 +54,7 @@ function mayHaveOtherSongs({ rules, profile: owner }: Playlist, changes: readonl
     if (kind === 'playlists') return playlists.length > 0;
     return (
       usesListening &&
+      kind !== 'alarms' &&
       kind !== 'bookmarks' &&
       kind !== 'placements' &&
       profile === owner &&

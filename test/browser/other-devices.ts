@@ -4,3 +4,4 @@ import './app-parts/remote.ts';
 import './app-parts/network-speakers.ts';
 import './app-parts/party.ts';
 import './app-parts/switched-off.ts';
+import './app-parts/alarms.ts';

@@ -5,6 +5,7 @@ import { DEPARTURE_ACTIONS } from './actions/departures.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
+import { ALARM_ACTIONS } from './people/actions/alarms.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
 import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
 import { IMPORT_ACTIONS } from './people/actions/imports.ts';
@@ -34,6 +35,7 @@ export const PEOPLE_ACTIONS: Actions = {
   ...IMPORT_ACTIONS,
   ...MOVE_ACTIONS,
   ...OWN_DATA_ACTIONS,
+  ...ALARM_ACTIONS,
 };
 
 export const ACTIONS: Actions = { ...SONG_ACTIONS, ...PEOPLE_ACTIONS };

@@ -52,7 +52,7 @@ export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
     ],
     randomSteps: 34,
     hurryChance: 0,
-    ending: ['switchOn', 'goBack', 'addAccounts', 'loadBackup', 'restartAll'],
+    ending: ['switchOn', 'goBack', 'addAccounts', 'loadBackup', 'restartAll', 'setAlarm', 'rename', 'restoreAlarm'],
     rules: ['privacy'],
   },
 };

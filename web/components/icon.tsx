@@ -6,6 +6,7 @@ const DRAWINGS = {
   album: '<path d="M4 4h16v16H4z"/><circle cx="12" cy="12" r="4.5"/><path d="M12 12h.01"/>',
   artist: '<path d="M6 20v-9a6 6 0 0 1 12 0v9zM12 20v-5"/>',
   song: '<path d="M9 17V5l10-2v12"/><circle cx="6.5" cy="17" r="2.5"/><circle cx="16.5" cy="15" r="2.5"/>',
+  alarm: '<circle cx="12" cy="13" r="7"/><path d="M12 9v4l3 2M3 6l3-3M21 6l-3-3"/>',
   clock: '<circle cx="12" cy="12" r="8"/><path d="M12 7.5V12l3 2"/>',
   genre: '<path d="M4 6h16M4 12h10M4 18h6"/>',
   list: '<path d="M4 6h12M4 11h12M4 16h7M19 13v7M15.5 16.5h7"/>',

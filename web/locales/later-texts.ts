@@ -5,6 +5,7 @@ import { translate } from './language.ts';
 
 export const {
   addDevices,
+  alarms,
   albumPage,
   apps,
   artistPage,

@@ -1,6 +1,7 @@
 // The handlers of all routes. A route without a handler is a compile error here.
 import type { Api } from '../../../lib/api/index.ts';
 import type { Handlers } from '../route.ts';
+import { alarmHandlers } from './alarms/alarms.ts';
 import { artworkHandlers } from './artwork.ts';
 import { computerHandlers } from './computer.ts';
 import { copyHandlers } from './copies.ts';
@@ -35,6 +36,7 @@ import { statusHandlers } from './status.ts';
 import { userHandlers } from './users.ts';
 
 export const handlers: Handlers<Api> = {
+  ...alarmHandlers,
   ...artworkHandlers,
   ...computerHandlers,
   ...copyHandlers,

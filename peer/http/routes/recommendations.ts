@@ -1,10 +1,10 @@
 // Routes for suggestions: similar songs, radio, mixes and charts.
 import type { MixesJson, MixJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { contentId, type PlaylistId } from '../../../lib/ids.ts';
+import type { PlaylistId } from '../../../lib/ids.ts';
 import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
 import { visibleReason, reasonText } from '../../recommendations/words.ts';
-import type { Viewer } from '../../user-data/viewer.ts';
+import { mixKey, seesMix } from '../../recommendations/mix-access.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
@@ -36,11 +36,7 @@ async function screened(caller: Caller, suggestions: readonly SuggestionJson[]):
   });
 }
 
-/** A mix of the songs that two people both play reveals the other person's listening. */
-const seesMix = (viewer: Viewer, { kind, name }: MixJson['mix']): boolean =>
-  kind !== 'together' || viewer.seesListeningOf(name);
-
-const withKey = (mix: MixJson['mix']): MixJson['mix'] => ({ ...mix, key: contentId('mix', `${mix.kind} ${mix.name}`) });
+const withKey = (mix: MixJson['mix']): MixJson['mix'] => ({ ...mix, key: mixKey(mix) });
 
 export async function visibleMixes(caller: Caller, profile: Profile): Promise<MixesJson> {
   const { day, mixes } = await (await caller.core.session()).suggestions.mixes(profile);

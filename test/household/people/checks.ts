@@ -21,7 +21,9 @@ async function listeningOf(visitor: Visitor, names: readonly [string, ...string[
   const played = await unlessRefused(visitor.api('GET /api/plays', { query }), 'FORBIDDEN');
   const recent = await unlessRefused(visitor.api('GET /api/history/recent', { query }), 'FORBIDDEN');
   const placed = await unlessRefused(visitor.api('GET /api/playlists/placements', { query }), 'FORBIDDEN');
+  const alarms = await unlessRefused(visitor.api('GET /api/alarms', { query }), 'FORBIDDEN');
   return [
+    ...(alarms ?? []).map(({ time }) => sighting('alarm', time, names)),
     ...(recent?.sources ?? []).map(({ name }) => sighting('playlist', name)),
     ...(placed ?? []).flatMap(({ folder }) => (folder ? sighting('playlist', folder) : [])),
     ...(liked?.stars ?? []).map(({ song }) => sighting('like', song?.title, names)),

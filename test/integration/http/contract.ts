@@ -153,6 +153,12 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/explicit', { query: { profile } });
   await api('POST /api/explicit/check', { body: { profile, songs: [song] } });
   await api('POST /api/privacy', { body: { profile, privateListening: false } });
+  const alarm = await api('POST /api/alarms', { body: { profile, time: '07:00', timeZone: 'UTC', device: song } });
+  await api('GET /api/alarms', { query: { profile } });
+  await api('GET /api/alarms/ringing', { query: { profile } });
+  await api('POST /api/alarms/snooze', { body: {} });
+  await api('POST /api/alarms/stop', { body: {} });
+  await api('POST /api/alarms/remove', { body: { profile, id: alarm.id } });
   await api('POST /api/hidden', { body: { profile: 'Ben', songs: [song], hidden: true } });
   await api('GET /api/hidden', { query: { profile: 'Ben' } });
   await api('POST /api/corrections', { body: { profile, songs: [song], title: 'Better', year: 1999 } });

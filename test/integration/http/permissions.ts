@@ -213,6 +213,14 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/hidden': ['guest', own],
   'POST /api/hidden': ['member', by({ songs: [song], hidden: false })],
 
+  // Alarms.
+  'GET /api/alarms': ['member', own],
+  'GET /api/alarms/ringing': ['member', own],
+  'POST /api/alarms': ['member', by({ time: '07:00', timeZone: 'UTC', device: song })],
+  'POST /api/alarms/remove': ['member', by({ id: song })],
+  'POST /api/alarms/snooze': ['member', { body: {} }],
+  'POST /api/alarms/stop': ['member', { body: {} }],
+
   // Recommendations.
   'GET /api/songs/:id/similar': ['guest', ofSong],
   'GET /api/songs/:id/path': ['guest', { ...ofSong, query: { to: other } }],

@@ -27,6 +27,7 @@ export const common = {
   songsPage: 'Songs',
   genresPage: 'Genres',
   playlistsPage: 'Playlists',
+  alarmsPage: 'Alarms',
   downloadsPage: 'Downloads',
   likedPage: 'Liked Songs',
   historyPage: 'Listening history',

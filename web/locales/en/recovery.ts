@@ -83,6 +83,7 @@ export const recovery = {
     hidden: 'Hidden songs and artists',
     plays: 'Plays',
     skips: 'Skips',
+    alarms: 'Alarms',
     bookmarks: 'Bookmarks',
     edits: 'Edits',
     settings: 'Privacy settings',

@@ -25,6 +25,7 @@ export const common: Texts['common'] = {
   songsPage: 'Canciones',
   genresPage: 'Géneros',
   playlistsPage: 'Listas',
+  alarmsPage: 'Alarmas',
   downloadsPage: 'Descargas',
   likedPage: 'Canciones que te gustan',
   historyPage: 'Historial',

@@ -11,6 +11,7 @@ export * from './network.ts';
 export * from './notices.ts';
 export * from './party-page.ts';
 export * from './people.ts';
+export * from './playback/alarms.ts';
 export * from './playback/device-picker.ts';
 export * from './playlists.ts';
 export * from './recovery.ts';

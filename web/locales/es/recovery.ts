@@ -83,6 +83,7 @@ export const recovery: Texts['recovery'] = {
     hidden: 'Canciones y artistas ocultos',
     plays: 'Reproducciones',
     skips: 'Canciones saltadas',
+    alarms: 'Alarmas',
     bookmarks: 'Marcadores',
     edits: 'Ediciones',
     settings: 'Ajustes de privacidad',

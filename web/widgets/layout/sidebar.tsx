@@ -49,6 +49,7 @@ const places = (): readonly Place[] => [
   ...liked(),
   HISTORY,
   DOWNLOADS,
+  ...(isGuest.value ? [] : [['/alarms', 'alarm', common.alarmsPage] as const]),
   ...(party.value.queue === null ? [] : [['/party', 'spark', partyWords.title] as const]),
 ];
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
@@ -106,6 +107,11 @@ export function Sidebar() {
         <a class="icon-button" href="/downloads" aria-label={common.downloadsPage}>
           <Icon name="download" />
         </a>
+        {!isGuest.value && (
+          <a class="icon-button" href="/alarms" aria-label={common.alarmsPage}>
+            <Icon name="alarm" />
+          </a>
+        )}
         <AccountButton />
       </header>
     </>

@@ -5,6 +5,7 @@ import type { PlaylistId } from '../../../../lib/ids.ts';
 import { kindOf } from '../../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
 import { declarationOf, type KindWith } from '../../../../lib/user-data-kinds.ts';
+import { withPlaylistId } from '../../../user-data/alarms/alarm.ts';
 import { readable } from '../../../user-data/base/merge.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { parseCorrectionKey } from '../../../user-data/correction.ts';
@@ -193,12 +194,18 @@ export class Transfer {
       return undefined;
     if (profile === PARTY.profile) return this.#withinHousehold(operation);
     const register = kindOf(operation.key);
+    if (register === 'alarm') return this.#rekeyed(replaced(operation, 0, this.#alarmMusic), profile);
     const mayReveal = NAMING_PLAYLISTS.has(register) && this.#private.owners.has(profile);
     if (mayReveal && !this.#exposes(profile)) return undefined;
     // Another household doesn't know when the history was cleared.
     if (startedPathOf(operation.key)) return this.#withinHousehold(operation);
     return register === 'import' ? this.#import(operation, profile) : this.#rekeyed(operation, profile);
   }
+
+  readonly #alarmMusic = (music: unknown): unknown =>
+    typeof music === 'string'
+      ? withPlaylistId(music, (id) => this.#newIds?.get(this.#people.playlists.currentId(id)))
+      : music;
 
   #placement(operation: Operation, profile: Profile): Operation | undefined {
     const placement = operation.value && readable(operation.value, decodePlacement);

@@ -1,0 +1,228 @@
+// Rings one alarm. Each step compares the shared ring with the queue and the speaker, and does what is missing, so
+// another computer can continue at any point.
+import type { QueueUpdate } from '../../lib/api/playback.ts';
+import { contentId, type DeviceId, type SongId } from '../../lib/ids.ts';
+import { ALARM_LATE_MS_MAX, ALARM_RING_MS_MAX } from '../../lib/limits.ts';
+import { isStationId } from '../../lib/playback/station-id.ts';
+import { type Millis, sleep, type WallClock } from '../../lib/time.ts';
+import { isEndless } from '../playback/edit-queue.ts';
+import { isNetworkSpeakerId } from '../playback/open-devices.ts';
+import type { Alarm, AlarmKey } from '../user-data/alarms/alarm.ts';
+import { hasEnded, isActive, type Ring } from '../user-data/alarms/ring.ts';
+import { dueTimes } from '../user-data/alarms/schedule.ts';
+import type { AlarmHost, AlarmOptions } from './host.ts';
+import { fetchAhead, musicOf } from './music.ts';
+import { Fade, findSpeaker, setVolume, type Speaker } from './volume.ts';
+
+export const STEP_MS: Millis = 1_000;
+/** The time that each computer gets before the next one steps in. */
+const TURN_MS: Millis = 400;
+const FETCH_AHEAD_MS: Millis = 12 * 3_600_000;
+const FETCH_AGAIN_MS: Millis = 3_600_000;
+/** Long enough for an unreachable station to time out. */
+const PREPARE_MS: Millis = 30_000;
+/** A pause takes this long to be heard, and a dropout gets this long to pass. */
+const SETTLE_MS: Millis = 4_000;
+/** More than enough for an hour. */
+const SONGS_MAX = 200;
+const MUSIC_PROBLEMS: readonly unknown[] = ['format', 'needsFfmpeg', 'songUnavailable', 'songFailed', 'stationFailed'];
+
+export class Ringer {
+  readonly #options: AlarmOptions;
+  readonly #core: AlarmHost;
+  readonly #key: AlarmKey;
+  /** An alarm has its own queue, which leaves the person's queues as they are. */
+  readonly #queueId: DeviceId;
+  #fetched = { music: '', at: 0 };
+  #prepared: { readonly mark: string; songs: Promise<readonly SongId[]> } | undefined;
+  #condition = { name: '', since: 0 };
+  #fade = { startMs: 0, fade: new Fade() };
+
+  constructor(options: AlarmOptions, { profile, id }: AlarmKey) {
+    this.#options = options;
+    this.#core = options.core;
+    this.#key = { profile, id };
+    this.#queueId = contentId('alarm queue', id);
+  }
+
+  /** @param alarm undefined if it was removed
+   *  @returns the time of the next step */
+  async step(alarm: Alarm | undefined, ring: Ring | undefined): Promise<WallClock> {
+    const core = this.#core;
+    const { members } = await core.session();
+    const now = this.#options.clock.wall();
+    const rank = [...members.online()].filter((peer) => peer < core.id && members.supports(peer, 'alarms')).length;
+    const { last = 0, next = Infinity } = alarm ? dueTimes(alarm, now) : {};
+    const isDue = last !== ring?.dueMs && now - last <= ALARM_LATE_MS_MAX;
+    const snoozed = !isDue && ring?.state === 'snoozed' && isActive(ring, now) ? ring : undefined;
+    const startMs = isDue ? last : (snoozed?.startMs ?? next);
+    const turnAt = startMs + rank * TURN_MS;
+    if (alarm?.isOn) {
+      this.#prepare(alarm, startMs, rank);
+      if (now >= turnAt) {
+        const speaker = (await findSpeaker(core, alarm.device)) ?? (await findSpeaker(core, alarm.fallback));
+        // Computers that are on time write the same start.
+        const times = { dueMs: snoozed?.dueMs ?? last, startMs: now - startMs < SETTLE_MS ? startMs : now };
+        if (speaker) await this.#claim(alarm, ring, speaker, times);
+        return now + STEP_MS;
+      }
+    }
+    const isUnfinished = ring !== undefined && (!hasEnded(ring) || ring.volumeBefore !== null);
+    if (isUnfinished && (ring.by === core.id || (rank === 0 && !members.isOnline(ring.by))))
+      await this.#continue(alarm, ring, now);
+    return Math.min(turnAt, Math.max(now + STEP_MS, isUnfinished ? 0 : startMs - PREPARE_MS));
+  }
+
+  async silence(): Promise<void> {
+    if ((await this.#queue())?.queue.songs.length) await this.#change({ songs: [], playing: false, devices: [] });
+  }
+
+  #prepare(alarm: Alarm, startMs: WallClock, rank: number): void {
+    const { core, clock, onError } = this.#options;
+    const [{ music, device, fallback }, now] = [alarm, clock.wall()];
+    const isFetched = this.#fetched.music === music && now - this.#fetched.at < FETCH_AGAIN_MS;
+    if (startMs - now <= FETCH_AHEAD_MS && !isFetched) {
+      this.#fetched = { music, at: now };
+      if (rank === 0 || core.house.devices.all().some(({ id }) => id === device || id === fallback))
+        fetchAhead(core, alarm).catch(onError);
+    }
+    if (startMs - now > PREPARE_MS) return;
+    // A network speaker's volume is only read while someone asks for it.
+    findSpeaker(core, device).catch(onError);
+    const mark = `${music} ${startMs}`;
+    if (this.#prepared?.mark === mark) return;
+    const prepared = (this.#prepared = { mark, songs: this.#songsOf(alarm) });
+    prepared.songs
+      .then(([first]) => (first && isStationId(first) ? core.stations.probe(first) : undefined))
+      .catch(() => (prepared.songs = Promise.resolve([])));
+  }
+
+  async #songsOf(alarm: Alarm): Promise<readonly SongId[]> {
+    return (await musicOf(this.#core, alarm).catch(this.#options.onError))?.songs ?? [];
+  }
+
+  async #claim(alarm: Alarm, old: Ring | undefined, speaker: Speaker, times: Pick<Ring, 'dueMs' | 'startMs'>) {
+    const rings = await this.#core.people(({ alarms }) => alarms.rings());
+    // Another alarm may have changed the volume already.
+    const earlier = rings.find(({ device, volumeBefore }) => device === speaker.id && volumeBefore !== null);
+    const volumeBefore = earlier?.volumeBefore ?? speaker.volume ?? alarm.volume;
+    const ring = { ...times, state: 'starting', by: this.#core.id, device: speaker.id, volumeBefore } as const;
+    await this.#waitUpTo(TURN_MS, this.#write(old, ring));
+  }
+
+  async #continue(alarm: Alarm | undefined, ring: Ring, now: WallClock): Promise<unknown> {
+    if (!hasEnded(ring) && !(alarm?.isOn && isActive(ring, now)))
+      return this.#end(ring, alarm?.isOn && ring.state !== 'ringing' ? 'missed' : 'stopped');
+    const speaker = await findSpeaker(this.#core, ring.device);
+    if (alarm && ring.state === 'starting') return this.#start(alarm, ring, speaker);
+    if (alarm && ring.state === 'ringing') return this.#watch(alarm, ring, speaker, now);
+    if (ring.volumeBefore === null) return undefined;
+    await this.silence();
+    if (!this.#hasLasted('silent', ring)) return undefined;
+    await this.#restoreVolume(ring, speaker);
+    return this.#write(ring, { ...ring, volumeBefore: null });
+  }
+
+  async #start(alarm: Alarm, ring: Ring, speaker: Speaker | undefined): Promise<unknown> {
+    if (!speaker) return this.#fail(alarm, ring);
+    const { catalog, members } = await this.#core.session();
+    await this.#waitUpTo(STEP_MS, this.#fadeOf(ring).step(this.#core, speaker, alarm, 0));
+    const playsStations = speaker.machine === this.#core.id || members.supports(speaker.machine, 'stations');
+    const songs = (await (this.#prepared?.songs ?? this.#songsOf(alarm))).filter((song) =>
+      isStationId(song) ? playsStations : catalog.isHere(song, members.isOnline),
+    );
+    if ((await this.#core.people(({ alarms }) => alarms.ringOf(this.#key))) !== ring) return undefined;
+    // A playlist is refused if it has only explicit songs and the person has turned them off.
+    await this.#play(alarm, ring, songs.slice(0, SONGS_MAX)).catch(() => this.#play(alarm, ring, []));
+    return this.#write(ring, { ...ring, state: 'ringing' });
+  }
+
+  async #watch(alarm: Alarm, ring: Ring, speaker: Speaker | undefined, now: WallClock): Promise<unknown> {
+    const { core, onError } = this.#options;
+    const house = await this.#queue();
+    const isPlaying = house?.place.playing === true && house.devices.includes(ring.device);
+    const song = house?.queue.songs[house.place.index];
+    // Only the computer that drives a speaker knows its problem.
+    const { problem, problemCode } = (await core.remote.devices()).find(({ id }) => id === ring.device)?.network ?? {};
+    const hasDropout = isPlaying && song && isStationId(song) && (await core.stations.statusOf(song)).problem;
+    // Later on, a speaker that goes offline has probably been switched off by someone who is awake.
+    const isEarly = now - ring.startMs < ALARM_LATE_MS_MAX;
+    const hasBadMusic = hasDropout || (isEarly && !isPlaying && MUSIC_PROBLEMS.includes(problemCode));
+    if (speaker && hasBadMusic && !(house && isEndless(house.queue.source)))
+      return this.#hasLasted('no music', ring) && this.#play(alarm, ring, []);
+    if (isEarly && (!speaker || (!isPlaying && problem && problemCode !== 'taken')))
+      return this.#hasLasted('no speaker', ring) && this.#fail(alarm, ring, speaker);
+    if (!speaker || !isPlaying) return this.#hasLasted('paused', ring) && this.#end(ring, 'stopped');
+    this.#condition.name = '';
+    if (ring.volumeBefore === null) return undefined;
+    const fading = this.#fadeOf(ring).step(core, speaker, alarm, now - ring.startMs);
+    return (await fading.catch(onError)) === false && this.#write(ring, { ...ring, volumeBefore: null });
+  }
+
+  async #fail(alarm: Alarm, ring: Ring, failed?: Speaker): Promise<unknown> {
+    const other = ring.device !== alarm.fallback && (await findSpeaker(this.#core, alarm.fallback));
+    if (!other) return this.#end(ring, 'missed');
+    await this.#waitUpTo(TURN_MS, this.#restoreVolume(ring, failed));
+    const startMs = Math.max(ring.startMs + 1, this.#options.clock.wall());
+    return this.#claim(alarm, ring, other, { dueMs: ring.dueMs, startMs });
+  }
+
+  async #end(ring: Ring, state: 'missed' | 'stopped'): Promise<unknown> {
+    await this.silence();
+    return this.#write(ring, { ...ring, state });
+  }
+
+  /** Music that has taken the speaker over must not suddenly get louder. */
+  async #restoreVolume({ device, volumeBefore: volume }: Ring, speaker: Speaker | undefined): Promise<void> {
+    const { core, onError } = this.#options;
+    const playing = (await core.remote.queues()).filter((one) => one.place.playing && one.device !== this.#queueId);
+    if (volume === null || playing.some(({ devices }) => devices.includes(device))) return;
+    if (!isNetworkSpeakerId(device)) await core.people(({ devices }) => devices.change(device, { volume }));
+    else if (speaker && speaker.network?.problemCode !== 'taken') await setVolume(core, speaker, volume).catch(onError);
+  }
+
+  /** Without songs, it shuffles the library. */
+  #play({ time }: Alarm, { device, startMs }: Ring, songs: readonly SongId[]): Promise<unknown> {
+    const isLibrary = songs.length === 0;
+    return this.#change({
+      songs,
+      firstEntry: Number.parseInt(contentId('alarm', `${startMs} ${isLibrary}`).slice(0, 7), 16),
+      source: { name: time, href: '/alarms', isLibrary },
+      devices: [device],
+      playing: true,
+      repeat: isLibrary ? 'off' : 'all',
+      sleep: { afterMs: ALARM_RING_MS_MAX },
+    });
+  }
+
+  async #change(update: QueueUpdate): Promise<unknown> {
+    const { profile } = this.#key;
+    const name = await this.#core.people(({ profiles }) => profiles.nameOf(profile));
+    return this.#core.remote.change({ who: { profile, name }, device: this.#queueId }, update);
+  }
+
+  async #queue() {
+    const queues = await this.#core.remote.queues();
+    return queues.find(({ profile, device }) => profile === this.#key.profile && device === this.#queueId);
+  }
+
+  /** Does nothing if the ring has changed since `old` was read. */
+  #write(old: Ring | undefined, ring: Ring): Promise<unknown> {
+    return this.#core.people(({ alarms }) => alarms.changeRing(this.#key, (now) => (now === old ? ring : undefined)));
+  }
+
+  #fadeOf({ startMs }: Ring): Fade {
+    if (this.#fade.startMs !== startMs) this.#fade = { startMs, fade: new Fade() };
+    return this.#fade.fade;
+  }
+
+  #hasLasted(condition: string, { startMs }: Ring): boolean {
+    const [name, now] = [`${condition} ${startMs}`, this.#options.clock.now()];
+    if (this.#condition.name !== name) this.#condition = { name, since: now };
+    return now - this.#condition.since >= SETTLE_MS;
+  }
+
+  #waitUpTo(ms: Millis, work: Promise<unknown>): Promise<unknown> {
+    return Promise.race([work.catch(this.#options.onError), sleep(this.#options.clock, ms)]);
+  }
+}

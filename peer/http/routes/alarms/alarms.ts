@@ -1,0 +1,91 @@
+// Routes for alarms. Only its owner sees or changes an alarm, but every member can silence one.
+import { randomBytes } from 'node:crypto';
+import type { AlarmJson, alarmRoutes } from '../../../../lib/api/alarms/alarms.ts';
+import { PeerError } from '../../../../lib/errors.ts';
+import type { DeviceId } from '../../../../lib/ids.ts';
+import { ALARM_DEFAULTS } from '../../../../lib/playback/alarm-defaults.ts';
+import { musicOf } from '../../../alarms/music.ts';
+import type { Core } from '../../../core/core.ts';
+import { isTimeZone } from '../../../user-data/alarms/alarm.ts';
+import { wasMissed } from '../../../user-data/alarms/ring.ts';
+import { dueTimes } from '../../../user-data/alarms/schedule.ts';
+import type { Profile } from '../../../user-data/base/profile.ts';
+import { type Caller, viewerOf } from '../../auth/viewers.ts';
+import type { Handlers } from '../../route.ts';
+import { found, written } from '../../shared.ts';
+
+async function ownProfile(caller: Caller, name: string): Promise<Profile> {
+  const [{ profile }, viewer] = [await caller.core.person(name), await viewerOf(caller)];
+  if (viewer.isUnrestricted || viewer.profile === profile) return profile;
+  throw new PeerError('FORBIDDEN', 'you can only see your own alarms');
+}
+
+/** The names of the online speakers. Browsers are left out, because they may not start playing by themselves. */
+async function speakersOf(core: Core): Promise<ReadonlyMap<DeviceId | null, string>> {
+  const online = (await core.remote.devices()).filter(
+    ({ type, network }) => type === 'speaker' && network?.problemCode !== 'offline',
+  );
+  return new Map(online.map(({ id, name, machine }) => [id, name ?? core.nameOf(machine)]));
+}
+
+export const alarmHandlers: Handlers<typeof alarmRoutes> = {
+  'GET /api/alarms': async (call) => {
+    const { core, query } = call;
+    const profile = await ownProfile(call, query.profile);
+    const [alarms, speakers] = [await core.people((people) => people.alarms), await speakersOf(core)];
+    const listed = alarms.of(profile).map(async (alarm): Promise<AlarmJson> => {
+      const { id, time, timeZone, days, device, fallback, music, volume, fadeSeconds } = alarm;
+      const [now, ring, chosen] = [alarms.now(), alarms.ringOf(alarm), await musicOf(core, alarm)];
+      const { last, next = null } = dueTimes(alarm, now);
+      const isMissed = last !== undefined && wasMissed(last, ring, now);
+      const overdue = last !== undefined && !isMissed && last > (ring?.dueMs ?? 0) ? last : undefined;
+      const nextAtMs = overdue ?? (alarm.isOn && ring?.state === 'snoozed' ? ring.startMs : next);
+      const ofMusic = music === 'library' || chosen?.songs.length ? null : 'noMusic';
+      const warning = speakers.has(device) ? ofMusic : speakers.has(fallback) ? 'usesFallback' : 'noSpeaker';
+      return {
+        ...{ id, time, timeZone, days, device, fallback, music, volume, fadeSeconds, nextAtMs },
+        isOn: nextAtMs !== null,
+        deviceName: speakers.get(device) ?? alarm.deviceName,
+        musicName: chosen?.name ?? null,
+        missedAtMs: isMissed ? last : null,
+        warning: nextAtMs === null ? null : warning,
+      };
+    });
+    return (await Promise.all(listed)).sort((a, b) => (a.time + a.id < b.time + b.id ? -1 : 1));
+  },
+
+  'POST /api/alarms': async ({ body, who, core }) => {
+    const key = { profile: who.profile, id: body.id ?? randomBytes(16).toString('hex') };
+    const old = await core.people(({ alarms }) => alarms.get(key));
+    if (body.id) found(old ?? null, 'alarm');
+    const [alarm, speakers] = [{ ...ALARM_DEFAULTS, ...old, ...body, ...key }, await speakersOf(core)];
+    if (!isTimeZone(body.timeZone)) throw new PeerError('BAD_USAGE', 'unknown time zone; use one like Europe/Madrid');
+    if (alarm.fallback === alarm.device) throw new PeerError('BAD_USAGE', 'the fallback must be another speaker');
+    if (
+      (await core.remote.devices()).some(
+        (one) => one.type !== 'speaker' && [alarm.device, alarm.fallback].includes(one.id),
+      )
+    )
+      throw new PeerError('BAD_USAGE', "a browser can't ring an alarm; choose a speaker");
+    if (alarm.music !== 'library' && alarm.music !== old?.music) found((await musicOf(core, alarm)) ?? null, 'music');
+    const deviceName = speakers.get(alarm.device) ?? (old?.device === alarm.device ? old.deviceName : '');
+    return { id: key.id, acknowledged: await core.people(({ alarms }) => alarms.save(who, { ...alarm, deviceName })) };
+  },
+
+  'POST /api/alarms/remove': ({ body: { id }, who: { profile }, core }) =>
+    written(core.people(({ alarms }) => alarms.remove(found(alarms.get({ profile, id }) ?? null, 'alarm')))),
+
+  'GET /api/alarms/ringing': async (call) => {
+    const [own, rings] = [await ownProfile(call, call.query.profile), await call.core.alarms.active()];
+    const speakers = rings.length > 0 ? await speakersOf(call.core) : undefined;
+    return rings.map(({ id, profile, device, state, startMs }) => ({
+      id,
+      deviceName: speakers?.get(device) ?? '',
+      isOwn: profile === own,
+      snoozedUntilMs: state === 'snoozed' ? startMs : null,
+    }));
+  },
+
+  'POST /api/alarms/snooze': async ({ body, core }) => ({ alarms: await core.alarms.silence('snoozed', body.id) }),
+  'POST /api/alarms/stop': async ({ body, core }) => ({ alarms: await core.alarms.silence('stopped', body.id) }),
+};

@@ -1,0 +1,31 @@
+// The alarms page, and snoozing from another page.
+import { alarmHouse } from '../../fixtures/alarm-house.ts';
+import { appTest } from './app-test.ts';
+import { visit } from './visitor.ts';
+
+appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
+  const { peer, client, skipTo } = await alarmHouse(t, 1);
+  const page = await watch.open();
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await visit(page, `${peer.httpUrl}/alarms`, 'Anna');
+  await click('Add alarm');
+  await click('Mon');
+  await page.getByRole('combobox', { name: 'Music' }).selectOption({ label: 'Album: Something' });
+  await click('Save');
+  await page.getByText('Next: Monday').waitFor();
+  const [alarm] = await client.api('GET /api/alarms', { query: { profile: 'Anna' } });
+  t.match(alarm, { time: '07:00', days: [1], musicName: 'Something' });
+  await page.getByRole('link', { name: 'Albums' }).click();
+  skipTo(alarm?.nextAtMs ?? 0);
+  await click('Snooze');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await page.getByRole('link', { name: 'Alarms' }).click();
+  await page.getByText('Snoozed until').waitFor();
+  await click('Stop');
+  await page.getByText('Snoozed until').waitFor({ state: 'detached' });
+  await page.getByRole('switch').click();
+  await page.getByRole('switch', { checked: false }).waitFor();
+  await click('Edit');
+  await click('Remove');
+  await page.getByText('No alarms yet').waitFor();
+});

@@ -1,0 +1,138 @@
+// Alarms on whole peers. test/lab/scenarios/alarms.ts kills a real process.
+import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
+import t, { type Test } from 'tap';
+import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
+import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
+import { quickly } from '../../fixtures/command.ts';
+import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
+import { privateHouse } from '../../fixtures/private-house.ts';
+import { songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+
+t.jobs = 6;
+const test = (title: string, body: (t: Test) => Promise<void>) => t.test(title, { buffered: true }, body);
+const profile = 'Anna';
+
+test('three computers ring once, and carry on without the one that set it or rang it', async (t) => {
+  const { computers, client, mock, add, skipTo } = await alarmHouse(t, 3);
+  const [first, second] = computers;
+  assert(first && second);
+  const [one, starts] = [await add(), () => mock.commands.filter((name) => name === 'SetAVTransportURI').length];
+  const ring = async (alarm: typeof one, at: number, action: 'snooze' | 'stop') => {
+    skipTo(at - 5_000);
+    await alarm.reaches('ringing');
+    await eventually('it plays', () => mock.state === 'PLAYING');
+    t.same(await client.api(`POST /api/alarms/${action}`, { body: {} }), { alarms: 1 });
+    await eventually('it is silent', () => mock.state === 'STOPPED');
+  };
+  await ring(one, one.dueMs, 'stop');
+  t.equal(starts(), 1);
+  const two = await add({}, first);
+  await first.speakers.close().then(() => first.peer.stop());
+  await ring(two, two.dueMs, 'snooze');
+  t.equal(starts(), 2);
+  await second.speakers.close().then(() => second.peer.stop());
+  await ring(two, (await two.read())?.nextAtMs ?? 0, 'stop');
+  t.equal(starts(), 3);
+  t.has(await one.read(), { isOn: false, missedAtMs: null });
+});
+
+test("an alarm fades in, keeps the person's queue, stops by itself and restores the volume", async (t) => {
+  const { peer, client, add, skipTo, playing } = await alarmHouse(t, 1);
+  const speaker = new ListedSpeaker(peer, 'Bedroom');
+  const [songs, params] = [(await songsOf(peer)).map(({ id }) => id), { person: profile, id: speaker.id }];
+  await client.api('POST /api/queues/:person/:id', { params, body: { songs, positionMs: 5_000 } });
+  const list = await client.api('POST /api/playlists', { body: { profile, name: 'Morning', songs } });
+  const alarm = await add({ device: speaker.id, volume: 60, fadeSeconds: 2, music: `playlist:${list.id}` });
+  await client.api('POST /api/playlists/:id/delete', { params: { id: list.id }, body: { profile } });
+  t.has(await alarm.read(), { warning: 'noMusic' });
+  skipTo(alarm.dueMs + 4 * 60_000);
+  await eventually('it is at full volume', () => speaker.volumes.includes(60));
+  t.equal(speaker.volumes[0], 15);
+  t.equal((await playing())?.song?.title, 'Sunrise');
+  skipTo(alarm.dueMs + 66 * 60_000);
+  await eventually('the volume is restored', () => speaker.volumes.at(-1) === 23);
+  t.notOk(await playing());
+  t.has(await client.api('GET /api/queues/:person/:id', { params }), { songs, positionMs: 5_000 });
+});
+
+test("a dead station and a failing speaker fall back, and a person's volume ends the fade", async (t) => {
+  const { peer, client, add, skipTo, playing, mock } = await alarmHouse(t, 1);
+  const [speaker, other] = [new ListedSpeaker(peer, 'Bedroom'), new ListedSpeaker(peer, 'Hall')];
+  const url = `${peer.httpUrl}/api/no-station`;
+  const station = { id: stationIdOf(url), name: 'Dead', url, homePage: '', isLocal: true };
+  await peer.core.people(({ stations }) => stations.save(station));
+  const alarm = await add({ device: speaker.id, fallback: other.id, music: `station:${station.id}`, fadeSeconds: 600 });
+  skipTo(alarm.dueMs - 8_000);
+  await eventually('songs play', async () => (await playing())?.song?.title === 'Sunrise');
+  speaker.update({ problem: 'Not responding', problemCode: 'notResponding' });
+  await peer.core.remote.release(speaker.id);
+  await eventually('the fallback plays', async () => (await playing())?.devices[0] === other.id);
+  other.update({ volume: 70 });
+  await eventually('the fade has ended', async () => (await alarm.ring())?.volumeBefore === null);
+  await client.api('POST /api/alarms/remove', { body: { profile, id: alarm.id } });
+  await alarm.reaches('stopped');
+  t.strictSame([await playing(), speaker.state().volume, other.state().volume], [undefined, 23, 70]);
+  t.notOk(mock.commands.includes('Play'));
+});
+
+test('a laptop that wakes at noon reports a missed alarm, and a backup restores it turned off', async (t) => {
+  const { peer, client, data, add, skipTo, clock } = await alarmHouse(t, 1);
+  const command = (text: string) => quickly('alarm', ...text.split(' '), '--data', data, '--profile', profile);
+  new ListedSpeaker(peer, 'Bedroom');
+  const alarm = await add();
+  const backup = await client.download('GET /api/backup');
+  skipTo(alarm.dueMs + 5 * 3_600_000);
+  const later = await add({ device: alarm.id, fallback: new ListedSpeaker(peer, 'Hall').id });
+  t.has(await later.read(), { warning: 'usesFallback' });
+  skipTo(later.dueMs);
+  await later.reaches('ringing');
+  t.notOk(await alarm.ring());
+  t.match((await command('list')).stdout, 'Missed alarm');
+  t.match((await command('snooze')).stdout, 'Snoozed');
+  t.match((await command('stop')).stdout, 'Stopped');
+  t.equal((await command('stop')).code, 4);
+  t.equal((await command(`remove ${alarm.id}`)).code, 0);
+  await client.upload('POST /api/backup/upload', { query: {} }, Readable.from(backup));
+  t.has(await alarm.read(), { isOn: false, missedAtMs: null });
+  const added = JSON.parse((await command('add 7:00 --on bedroom --days sat-mon --album something --json')).stdout);
+  t.strictSame([added.days, added.musicName, added.nextAtMs > clock.wall()], [[1, 6, 7], 'Something', true]);
+  for (const bad of ['24:00', '7:00 --days t', '7:00 --volume 0', '7:00 --time-zone Mars', '7:00 --fallback bedroom'])
+    t.equal((await command(`add ${bad} --on bedroom`)).code, 2, bad);
+});
+
+test("nobody reads or changes another person's alarm, or wakes to their private playlist", async (t) => {
+  const clock = new SkippingClock();
+  const { as, secret, peer } = await privateHouse(t, { clock });
+  const body = { profile, time: '07:00', timeZone: 'UTC', device: secret, music: `playlist:${secret}` };
+  const { id } = (await as.Anna.ask('POST /api/alarms', { body })).json;
+  t.equal((await as.Nora.ask('GET /api/alarms', { query: { profile } })).status, 403);
+  t.equal((await as.Ben.ask('POST /api/alarms', { body: { ...body, profile: 'Ben' } })).status, 404);
+  t.equal((await as.Ben.ask('POST /api/alarms/remove', { body: { profile, id } })).status, 403);
+  t.equal((await as.Ben.ask('POST /api/alarms/remove', { body: { profile: 'Ben', id } })).status, 404);
+  t.match((await as.Anna.ask('GET /api/alarms', { query: { profile } })).json, [{ id, warning: 'noSpeaker' }]);
+
+  const time = new Date(clock.wall() + 120_000).toISOString().slice(11, 16);
+  await as.Anna.ask('POST /api/alarms', { body: { ...body, id, time, device: new ListedSpeaker(peer, 'Hall').id } });
+  await clock.skip(120_000);
+  const ringing = async () => (await as.Ben.ask('GET /api/alarms/ringing', { query: { profile: 'Ben' } })).json[0];
+  t.strictSame(await eventually('it rings', ringing), { id, deviceName: 'Hall', isOwn: false, snoozedUntilMs: null });
+  await peer.core.people(({ accounts }) => accounts.remove(accounts.named(profile)?.id as never));
+  await eventually("a removed account's alarm stops", async () => !(await ringing()));
+});
+
+test('a computer that was off does not ring an alarm that was removed meanwhile', async (t) => {
+  const { computers, peer, client, clock, add, skipTo } = await alarmHouse(t, 2);
+  const [laptop] = computers;
+  assert(laptop);
+  const device = new ListedSpeaker(peer, 'Bedroom').id;
+  const [removed, kept] = [await add({ device }, laptop), await add({ device }, laptop)];
+  await laptop.speakers.close().then(() => laptop.peer.stop());
+  await client.api('POST /api/alarms/remove', { body: { profile, id: removed.id } });
+  peer.core.alarms.stop();
+  skipTo(kept.dueMs + 60_000);
+  new ListedSpeaker(await startPeerOf(t, laptop.folders, { clock }), 'Bedroom');
+  await kept.reaches('ringing');
+  t.notOk(await removed.ring());
+});

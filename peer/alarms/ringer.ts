@@ -3,10 +3,12 @@
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { contentId, type DeviceId, type SongId } from '../../lib/ids.ts';
 import { ALARM_LATE_MS_MAX, ALARM_RING_MS_MAX } from '../../lib/limits.ts';
+import { ALARM_QUEUE_PREFIX } from '../../lib/playback/alarm-queue.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import { type Millis, sleep, type WallClock } from '../../lib/time.ts';
 import { isEndless } from '../playback/edit-queue.ts';
 import { isNetworkSpeakerId } from '../playback/open-devices.ts';
+import type { HouseQueue } from '../playback/remote.ts';
 import type { Alarm, AlarmKey } from '../user-data/alarms/alarm.ts';
 import { hasEnded, isActive, type Ring } from '../user-data/alarms/ring.ts';
 import { dueTimes } from '../user-data/alarms/schedule.ts';
@@ -42,7 +44,7 @@ export class Ringer {
     this.#options = options;
     this.#core = options.core;
     this.#key = { profile, id };
-    this.#queueId = contentId('alarm queue', id);
+    this.#queueId = (ALARM_QUEUE_PREFIX + contentId('alarm', id).slice(ALARM_QUEUE_PREFIX.length)) as DeviceId;
   }
 
   /** @param alarm undefined if it was removed
@@ -74,7 +76,8 @@ export class Ringer {
   }
 
   async silence(): Promise<void> {
-    if ((await this.#queue())?.queue.songs.length) await this.#change({ songs: [], playing: false, devices: [] });
+    if ((await this.#queue())?.queue.songs.length)
+      await this.#change({ songs: [], playing: false, devices: [], repeat: 'off', sleep: {} });
   }
 
   #prepare(alarm: Alarm, startMs: WallClock, rank: number): void {
@@ -175,7 +178,7 @@ export class Ringer {
   /** Music that has taken the speaker over must not suddenly get louder. */
   async #restoreVolume({ device, volumeBefore: volume }: Ring, speaker: Speaker | undefined): Promise<void> {
     const { core, onError } = this.#options;
-    const playing = (await core.remote.queues()).filter((one) => one.place.playing && one.device !== this.#queueId);
+    const playing = (await core.remote.queues()).filter((one) => one.place.playing && !this.#isOwn(one));
     if (volume === null || playing.some(({ devices }) => devices.includes(device))) return;
     if (!isNetworkSpeakerId(device)) await core.people(({ devices }) => devices.change(device, { volume }));
     else if (speaker && speaker.network?.problemCode !== 'taken') await setVolume(core, speaker, volume).catch(onError);
@@ -202,8 +205,12 @@ export class Ringer {
   }
 
   async #queue() {
-    const queues = await this.#core.remote.queues();
-    return queues.find(({ profile, device }) => profile === this.#key.profile && device === this.#queueId);
+    return (await this.#core.remote.queues()).find((one) => this.#isOwn(one));
+  }
+
+  /** Someone may have started other music in the alarm's queue, and that is left to play. */
+  #isOwn({ profile, device, queue }: HouseQueue): boolean {
+    return profile === this.#key.profile && device === this.#queueId && queue.source.href === '/alarms';
   }
 
   /** Does nothing if the ring has changed since `old` was read. */

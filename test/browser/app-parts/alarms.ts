@@ -1,10 +1,10 @@
 // The alarms page, and snoozing from another page.
-import { alarmHouse } from '../../fixtures/alarm-house.ts';
+import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';
 
 appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
-  const { peer, client, skipTo } = await alarmHouse(t, 1);
+  const { peer, client, skipTo, mock } = await alarmHouse(t, 1);
   const page = await watch.open();
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   await visit(page, `${peer.httpUrl}/alarms`, 'Anna');
@@ -17,6 +17,8 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   t.match(alarm, { time: '07:00', days: [1], musicName: 'Something' });
   await page.getByRole('link', { name: 'Albums' }).click();
   skipTo(alarm?.nextAtMs ?? 0);
+  await eventually('it plays', () => mock.state === 'PLAYING');
+  t.notMatch(await page.locator('.player').textContent(), 'Sunrise', 'the page keeps its own queue');
   await click('Snooze');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await page.getByRole('link', { name: 'Alarms' }).click();

@@ -2,6 +2,7 @@
 // player what others did. The rules that speakers follow too are in lib/playback.
 import { batch, computed, effect } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
+import { ALARM_QUEUE_PREFIX } from '../../../lib/playback/alarm-queue.ts';
 import { anchorAt, correctionOf, secondsAt, targetSeconds, type Timeline } from '../../../lib/playback/follower.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
@@ -276,7 +277,11 @@ export class QueueSync {
     // People who have not entered a name share one profile.
     const isIdle = hasName.peek() && isMine(shown.peek()) && !present?.playing;
     const isOnline = (id: string): boolean => onlineDevices.peek()?.includes(id) === true;
-    return isIdle ? others.find((queue) => isMine(queue) && queue.devices.some(isOnline)) : undefined;
+    return isIdle
+      ? others.find(
+          (queue) => isMine(queue) && !queue.id.startsWith(ALARM_QUEUE_PREFIX) && queue.devices.some(isOnline),
+        )
+      : undefined;
   }
 
   /** A page that was closed while playing could not report it, and must not start again by itself. */

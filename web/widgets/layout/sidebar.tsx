@@ -104,11 +104,11 @@ export function Sidebar() {
       <header class="top slim">
         {TAB_PATHS.has(path) ? <Logo /> : <IconButton icon="back" label={words.back} onClick={goBack} />}
         <SettingsButton />
-        <a class="icon-button" href="/downloads" aria-label={common.downloadsPage}>
+        <a class="icon-button push" href="/downloads" aria-label={common.downloadsPage}>
           <Icon name="download" />
         </a>
         {!isGuest.value && (
-          <a class="icon-button" href="/alarms" aria-label={common.alarmsPage}>
+          <a class="icon-button push" href="/alarms" aria-label={common.alarmsPage}>
             <Icon name="alarm" />
           </a>
         )}

@@ -19,6 +19,7 @@ const PEER_ORDER = [
   'internet',
   'imports',
   'recovery',
+  'alarms',
   'playback',
   'recommendations',
   'library',

@@ -3,6 +3,7 @@
 import { Command, Option } from 'commander';
 import { declareGettingStarted } from './command-groups/getting-started.ts';
 import { declareStations } from './command-groups/stations.ts';
+import { declareAlarms } from './command-groups/alarms.ts';
 import { declareDevices } from './command-groups/devices.ts';
 import { declareBrowseAndPlay } from './command-groups/browse-and-play.ts';
 import { declareCopiesAndRecovery } from './command-groups/copies-and-recovery.ts';
@@ -31,6 +32,7 @@ export function createCommandLine(): Command {
   declareBrowseAndPlay(program);
   declareStations(program);
   declareDevices(program);
+  declareAlarms(program);
   declarePlaylists(program);
   declareYourLibrary(program);
   declareCopiesAndRecovery(program);

@@ -6,6 +6,7 @@ import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
+import { ALARM_ACTIONS } from './people/actions/alarms.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
 import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
 import { IMPORT_ACTIONS } from './people/actions/imports.ts';
@@ -36,6 +37,7 @@ export const PEOPLE_ACTIONS: Actions = {
   ...IMPORT_ACTIONS,
   ...MOVE_ACTIONS,
   ...OWN_DATA_ACTIONS,
+  ...ALARM_ACTIONS,
 };
 
 export const ACTIONS: Actions = { ...SONG_ACTIONS, ...PEOPLE_ACTIONS };

@@ -222,6 +222,13 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/stations/:id/remove': ['member', ofSong],
   'POST /api/stations/import': ['member', DRY],
   'POST /api/stations/search': ['member', DRY],
+  // Alarms.
+  'GET /api/alarms': ['member', own],
+  'GET /api/alarms/ringing': ['member', own],
+  'POST /api/alarms': ['member', by({ time: '07:00', timeZone: 'UTC', device: song })],
+  'POST /api/alarms/remove': ['member', by({ id: song })],
+  'POST /api/alarms/snooze': ['member', { body: {} }],
+  'POST /api/alarms/stop': ['member', { body: {} }],
 
   // Recommendations.
   'GET /api/songs/:id/similar': ['guest', ofSong],

@@ -28,6 +28,7 @@ export const common = {
   stationsPage: 'Internet radio',
   genresPage: 'Genres',
   playlistsPage: 'Playlists',
+  alarmsPage: 'Alarms',
   downloadsPage: 'Downloads',
   likedPage: 'Liked Songs',
   historyPage: 'Listening history',

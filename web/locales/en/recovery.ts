@@ -84,6 +84,7 @@ export const recovery = {
     plays: 'Plays',
     skips: 'Skips',
     stations: 'Radio stations',
+    alarms: 'Alarms',
     bookmarks: 'Bookmarks',
     edits: 'Edits',
     settings: 'Privacy settings',

@@ -26,6 +26,7 @@ export const common: Texts['common'] = {
   stationsPage: 'Radio por internet',
   genresPage: 'Géneros',
   playlistsPage: 'Listas',
+  alarmsPage: 'Alarmas',
   downloadsPage: 'Descargas',
   likedPage: 'Canciones que te gustan',
   historyPage: 'Historial',

@@ -84,6 +84,7 @@ export const recovery: Texts['recovery'] = {
     plays: 'Reproducciones',
     skips: 'Canciones saltadas',
     stations: 'Emisoras de radio',
+    alarms: 'Alarmas',
     bookmarks: 'Marcadores',
     edits: 'Ediciones',
     settings: 'Ajustes de privacidad',

@@ -50,6 +50,7 @@ const places = (): readonly Place[] => [
   ...liked(),
   HISTORY,
   DOWNLOADS,
+  ...(isGuest.value ? [] : [['/alarms', 'alarm', common.alarmsPage] as const]),
   ...(party.value.queue === null ? [] : [['/party', 'spark', partyWords.title] as const]),
 ];
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
@@ -104,9 +105,14 @@ export function Sidebar() {
       <header class="top slim">
         {TAB_PATHS.has(path) ? <Logo /> : <IconButton icon="back" label={words.back} onClick={goBack} />}
         <SettingsButton />
-        <a class="icon-button" href="/downloads" aria-label={common.downloadsPage}>
+        <a class="icon-button push" href="/downloads" aria-label={common.downloadsPage}>
           <Icon name="download" />
         </a>
+        {!isGuest.value && (
+          <a class="icon-button push" href="/alarms" aria-label={common.alarmsPage}>
+            <Icon name="alarm" />
+          </a>
+        )}
         <AccountButton />
       </header>
     </>

@@ -1,14 +1,20 @@
 // Alarms on whole peers. test/lab/scenarios/alarms.ts kills a real process.
 import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import t, { type Test } from 'tap';
+import { Client } from '../../../bin/client.ts';
 import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
+import { wav } from '../../fixtures/audio.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
-import { songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { head, stationServer } from '../../fixtures/station-server.ts';
+import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
 t.jobs = 6;
 const test = (title: string, body: (t: Test) => Promise<void>) => t.test(title, { buffered: true }, body);
@@ -135,4 +141,38 @@ test('a computer that was off does not ring an alarm that was removed meanwhile'
   new ListedSpeaker(await startPeerOf(t, laptop.folders, { clock }), 'Bedroom');
   await kept.reaches('ringing');
   t.notOk(await removed.ring());
+});
+
+test('a station rings, and songs take over when it goes off the air', async (t) => {
+  const { client, add, skipTo, mock } = await alarmHouse(t, 1);
+  const { port, routes, sockets } = await stationServer(t, { '/': (socket) => socket.write(`${head('audio/mpeg')}a`) });
+  const { id } = await client.api('POST /api/stations', { body: { name: 'FM', url: `http://127.0.0.1:${port}/` } });
+  skipTo((await add({ music: `station:${id}` })).dueMs - 5_000);
+  await eventually('the station plays', () => mock.state === 'PLAYING' && mock.url.endsWith('.mp3'));
+  const stream = await fetch(mock.url);
+  delete routes['/'];
+  for (const socket of sockets) socket.destroy();
+  t.ok(await eventually('a song plays', () => mock.state === 'PLAYING' && mock.url.endsWith('.wav')));
+  await stream.body?.cancel();
+});
+
+test("an alarm's songs are fetched before their computer is switched off", async (t) => {
+  const [background, bedroom, study] = [new BackgroundControl(), await home(t), await home(t)];
+  background.hold('copies');
+  const file = wav({ seconds: 20, frequency: 300, tags: tags('Sunrise') });
+  await writeFile(join(study.music, 'a.wav'), file);
+  const [peer, laptop] = [await startPeerOf(t, bedroom, { background }), await startPeerOf(t, study, { background })];
+  const song = await eventually('the song is known', async () => (await songsOf(peer))[0]);
+  const time = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(11, 16);
+  const body = {
+    profile,
+    time,
+    timeZone: 'UTC',
+    device: new ListedSpeaker(peer, 'Bedroom').id,
+    music: `album:${song.albumId}`,
+  };
+  await (await Client.local(bedroom.data)).api('POST /api/alarms', { body });
+  await eventually('it is cached', async () => (await songsOf(peer))[0]?.providers.includes(peer.core.id));
+  await laptop.stop();
+  t.ok(file.equals(await original(peer, song.id)));
 });

@@ -21,27 +21,10 @@ import { shakeHands } from '../../../peer/transport/stream/handshake.ts';
 import { PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { Requester } from '../../../peer/transport/stream/requester.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { CERTIFICATE, KEY } from '../../fixtures/cast/certificate.ts';
 
 const home = openNetwork('home');
 const ring = (network: Network = home): Keyring => new Keyring(network, { wall: Date.now });
-// P-256, self-signed, made for one test
-const KEY = `-----BEGIN PRIVATE KEY-----
-MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgWi6kC9JUs+570UKl
-ST7uroNj5nfUx0X/BuRv4rVq1sqhRANCAAR9VfxEfkb15nSEkdZp7kLOcDh9rOw1
-U4lWchVvPxLFMDwObmkeIkYoDjP9hKXai4Ovrajv+DTOp4fO66lUaW7w
------END PRIVATE KEY-----
-`;
-const CERTIFICATE = `-----BEGIN CERTIFICATE-----
-MIIBdDCCARugAwIBAgIUKfjuupubWnyZBFj0CDDfpctBarMwCgYIKoZIzj0EAwIw
-DzENMAsGA1UEAwwEdGVzdDAgFw0yNjExMjMxNDEyNDlaGA8yMTI2MTAzMDE0MTI0
-OVowDzENMAsGA1UEAwwEdGVzdDBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABH1V
-/ER+RvXmdISR1mnuQs5wOH2s7DVTiVZyFW8/EsUwPA5uaR4iRigOM/2EpdqLg6+t
-qO/4NM6nh87rqVRpbvCjUzBRMB0GA1UdDgQWBBRf9rb5wM38qZc+AeE2H04XOHoc
-cjAfBgNVHSMEGDAWgBRf9rb5wM38qZc+AeE2H04XOHoccjAPBgNVHRMBAf8EBTAD
-AQH/MAoGCCqGSM49BAMCA0cAMEQCIB0/FrNhFPu+jmjVVsCyk72XbtB3f9jfx/8C
-PVeCXcUdAiBMEMohqs6LfCzygNQCy3Ujdmy9/GQsLPHafeknQ+t2vQ==
------END CERTIFICATE-----
-`;
 
 const echo: Handler = (value) => ({ kind: 'value', value });
 

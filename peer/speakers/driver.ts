@@ -5,6 +5,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import { SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
@@ -162,7 +163,8 @@ export class Driver implements NetworkSpeaker {
       clearTimeout(this.#problem?.expiry);
       this.#problem = undefined;
       if (this.#drive && !(mayHandOver && (await this.#sightings()).length > 0)) {
-        if (!(await this.#isCutOff())) await this.#pauseQueue();
+        const goesOn = mayHandOver && outlastsShutdown((await this.#queue())?.device);
+        if (!goesOn && !(await this.#isCutOff())) await this.#pauseQueue();
         await this.#release({ stops: true });
       }
       await this.#release();

@@ -7,6 +7,7 @@ import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { STATION_OUTAGE_MS_MAX } from '../../lib/limits.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
+import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import * as follower from '../../lib/playback/follower.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
@@ -103,7 +104,7 @@ export class Speaker<Track> {
     clearInterval(ticks);
     clearInterval(syncTimer);
     await this.#work.settled();
-    if (!isShared) await this.#pauseIfAlone();
+    if (!isShared && !outlastsShutdown(this.#playing?.queue.id)) await this.#pauseIfAlone();
     await this.#output?.close();
   }
 

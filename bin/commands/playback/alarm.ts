@@ -128,5 +128,6 @@ export async function silence(action: 'snooze' | 'stop', options: ProfileOptions
   if (rings.length === 0) throw new PeerError('NOT_FOUND', 'no alarm is ringing');
   for (const { id } of rings) await client.api(`POST /api/alarms/${action}`, { body: { id } });
   if (options.json) return print(JSON.stringify({ alarms: rings.length }));
-  print(action === 'stop' ? 'Stopped the alarm' : 'Snoozed for nine minutes');
+  const stopped = rings.length === 1 ? 'Stopped the alarm' : `Stopped ${rings.length} alarms`;
+  print(action === 'stop' ? stopped : 'Snoozed for nine minutes');
 }

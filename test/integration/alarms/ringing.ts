@@ -5,12 +5,15 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
+import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
+import { mpvSpeaker } from '../../../peer/speakers/mpv/mpv-speaker.ts';
 import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { quickly } from '../../fixtures/command.ts';
+import { mpvMissing } from '../../fixtures/computers.ts';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
 import { head, stationServer } from '../../fixtures/station-server.ts';
@@ -175,4 +178,23 @@ test("an alarm's songs are fetched before their computer is switched off", async
   await eventually('it is cached', async () => (await songsOf(peer))[0]?.providers.includes(peer.core.id));
   await laptop.stop();
   t.ok(file.equals(await original(peer, song.id)));
+});
+
+t.test("a speaker's shutdown is not taken for someone stopping the alarm", { skip: mpvMissing }, async (t) => {
+  const { peer, client, speakers, mock, add, skipTo } = await alarmHouse(t, 1);
+  const [device, end] = [speakerIdOf(peer.core.id), new AbortController()];
+  t.teardown(() => end.abort());
+  const options = { device, program: 'mpv', arguments: ['--ao=null'], onTrouble() {} };
+  const ended = mpvSpeaker({ ...options, host: peer.speakerHost, now: () => peer.core.house.time.now() }).run(
+    end.signal,
+  );
+  await add();
+  skipTo((await add({ device })).dueMs);
+  const ringing = async () =>
+    (await client.api('GET /api/queues')).filter((one) => one.playing && one.positionMs > 2_000).length;
+  await eventually('both ring', async () => mock.state === 'PLAYING' && (mock.seconds = 5) && (await ringing()) === 2);
+  peer.core.alarms.stop();
+  end.abort();
+  await Promise.all([ended, speakers.close()]);
+  t.strictSame([await ringing(), mock.state], [2, 'STOPPED']);
 });

@@ -110,6 +110,12 @@ t.test('a station plays in a browser', { skip: missing, timeout: TEST_MS }, asyn
   await hear('the song', 'after Next');
   await hear('the station', 'after the song');
 
+  await page.getByRole('link', { name: 'Internet radio' }).first().click();
+  await page.getByRole('button', { name: 'Pause Harbour FM' }).click();
+  await hear('silence', 'after pausing in the list');
+  await page.getByRole('main').getByRole('button', { name: 'Play Harbour FM' }).click();
+  await hear('the station', 'from the list');
+
   for (const fault of ['killed', 'unplugged']) {
     const relay = peers.find(({ host }) => requests.findLast(isStream)?.includes(`${host.address}:`));
     if (!relay) throw new Error('no computer is relaying');

@@ -23,7 +23,7 @@ export const common: Texts['common'] = {
   albumsPage: 'Álbumes',
   artistsPage: 'Artistas',
   songsPage: 'Canciones',
-  stationsPage: 'Radio por internet',
+  stationsPage: 'Emisoras',
   genresPage: 'Géneros',
   playlistsPage: 'Listas',
   alarmsPage: 'Alarmas',

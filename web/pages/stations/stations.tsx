@@ -13,6 +13,8 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { stationsPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { current, isPlaying } from '../../state/player/now.ts';
+import { toggle } from '../../state/player/player.ts';
 import { playStation } from '../../state/player/station.ts';
 import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { Directory } from './directory.tsx';
@@ -21,11 +23,16 @@ import './stations.css';
 
 function Row({ station }: { readonly station: StationJson }): VNode {
   const { name, url, homePage } = station;
+  const isOn = isPlaying.value && current.value?.id === station.id;
   const act = () => api('POST /api/stations/:id/remove', { params: station });
   const removal = { title: words.removeNamed(name), text: words.removeMore, action: words.remove, act };
   return (
     <li class="setting">
-      <IconButton icon="play" label={words.play(name)} onClick={() => playStation(station)} />
+      <IconButton
+        icon={isOn ? 'pause' : 'play'}
+        label={isOn ? `${common.pause} ${name}` : words.play(name)}
+        onClick={() => (isOn ? toggle() : playStation(station))}
+      />
       <span class="setting-text">
         <b dir="auto">{name}</b>
         <span class="soft small cut">{homePage || url}</span>

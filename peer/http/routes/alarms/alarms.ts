@@ -78,7 +78,8 @@ export const alarmHandlers: Handlers<typeof alarmRoutes> = {
   'GET /api/alarms/ringing': async (call) => {
     const [own, rings] = [await ownProfile(call, call.query.profile), await call.core.alarms.active()];
     const speakers = rings.length > 0 ? await speakersOf(call.core) : undefined;
-    return rings.map(({ id, profile, device, state, startMs }) => ({
+    const ownFirst = rings.toSorted((a, b) => Number(b.profile === own) - Number(a.profile === own));
+    return ownFirst.map(({ id, profile, device, state, startMs }) => ({
       id,
       deviceName: speakers?.get(device) ?? '',
       isOwn: profile === own,

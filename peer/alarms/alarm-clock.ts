@@ -11,7 +11,7 @@ const SNOOZE_MS: Millis = 9 * 60_000;
 const CHECK_MS: Millis = 30_000;
 /** A step that is this late means that the computer has slept. */
 const SLEPT_MS: Millis = 10_000;
-/** After a start or a sleep, the others may know that an alarm was stopped or removed. Wi-Fi takes a while to return. */
+/** After a start or a sleep, the others may know that an alarm was stopped or removed. Wi-Fi is slow to return. */
 const CATCH_UP_MS = { min: 3_000, max: 20_000 };
 
 /** Someone who has lost their account could no longer turn their alarms off. */

@@ -1,4 +1,4 @@
-// The reasons that a network speaker fails to play. Each has an English sentence, and a code that the web app translates.
+// The reasons that a network speaker fails to play. Each has an English sentence, and a code for translations.
 import type { SpeakerProblemCode } from '../../lib/api/playback.ts';
 import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 

@@ -1,4 +1,4 @@
-// Takes a renderer from any state to playing one URL. A reply to a command proves nothing: devices drop a URL while they
+// Takes a renderer from any state to playing one URL. A command's reply proves nothing: devices drop a URL while they
 // are stopping, refuse Play while they are loading, and report STOPPED while they wake up. So each step waits for the
 // state that shows its effect, and is repeated if that doesn't come.
 import { codeOf } from '../../lib/errors.ts';

@@ -52,7 +52,8 @@ async function* toMp3(audio: AsyncIterable<Buffer>, signal: AbortSignal): AsyncI
   if (cause instanceof PeerError) throw cause;
 }
 
-/** Follows playlists, and tries their addresses in turn. @throws PeerError INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG */
+/** Follows playlists, and tries their addresses in turn.
+ *  @throws PeerError INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG */
 export async function connectTo(
   station: Pick<Station, 'isLocal' | 'url'>,
   options: ConnectOptions,

@@ -28,6 +28,7 @@ import { starRoutes } from './stars.ts';
 import { stationRelayRoutes } from './stations/relay.ts';
 import { stationRoutes } from './stations/stations.ts';
 import { statusRoutes } from './status.ts';
+import { uploadRoutes } from './uploads/uploads.ts';
 import { userRoutes } from './users.ts';
 
 export const routes = {
@@ -63,6 +64,7 @@ export const routes = {
   ...stationRelayRoutes,
   ...stationRoutes,
   ...statusRoutes,
+  ...uploadRoutes,
   ...userRoutes,
 } as const;
 

@@ -1,0 +1,151 @@
+// Adding music from any device. Every computer serves these routes, and forwards them to the one with the inbox.
+import { count, diskPath, id, OkSchema, peerId, profile, text, time } from '../fields.ts';
+import type { Routes } from '../route.ts';
+import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from '../schema.ts';
+import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from './limits.ts';
+
+const uploadId = string({ pattern: '^[0-9a-f]{64}$' });
+const size = integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+const computer = { id, name: text };
+
+/** The error codes that are specific to uploads. Each has a 4xx status, except DISK_FULL. */
+export type UploadErrorCode =
+  | 'NO_INBOX' // no online computer accepts uploads
+  | 'INBOX_OFFLINE'
+  | 'INBOX_MISSING' // the folder's disk is unplugged or read-only
+  | 'INBOX_FULL' // the quota
+  | 'DISK_FULL'
+  | 'TOO_LARGE' // a file of over 4 GB, or too many files
+  | 'ZIP_TOO_LARGE'
+  | 'BAD_ZIP'; // damaged, or protected by a password
+
+const InboxSettingSchema = object({
+  path: { ...nullable(text), description: 'Null if this computer accepts no uploads' },
+  suggestedPath: text,
+  quotaBytes: count,
+  usedBytes: { ...count, description: 'Size of everything in the folder, and of unfinished uploads' },
+  isMissing: { ...flag, description: "Whether the folder can't be found, as when its disk is unplugged" },
+});
+export type InboxSettingJson = Infer<typeof InboxSettingSchema>;
+
+const AlbumSchema = object({
+  id: { ...nullable(text), description: 'Null while the album is not in the library' },
+  title: text,
+  artist: text,
+  songs: count,
+});
+
+export const UploadsSchema = object({
+  inboxes: array(object({ ...computer, freeBytes: count, isMissing: flag }), {
+    description: 'Online computers that accept uploads, the default one first',
+  }),
+  recent: array(object({ id: uploadId, profile: text, atMs: time, songs: count, albums: array(AlbumSchema) }), {
+    description: 'Uploads that added songs on online computers, newest first',
+  }),
+});
+export type UploadsJson = Infer<typeof UploadsSchema>;
+
+const ResultSchema = object({
+  path: { ...text, description: "As uploaded. A file in a ZIP has the ZIP's path in front." },
+  kind: oneOf(['song', 'cover', 'lyrics', 'cue', 'other']),
+  outcome: {
+    ...oneOf(['added', 'known', 'skipped']),
+    description: 'A known file is in the library already, byte for byte, and was not stored again',
+  },
+  reason: {
+    ...nullable(oneOf(['not-music', 'bad-audio', 'no-song'])),
+    description: "Why it was skipped: it isn't music, the scanner refused it, or it belongs to no stored song",
+  },
+  storedAs: { ...nullable(text), description: 'Path inside the inbox' },
+  songId: nullable(id),
+  title: text,
+  artist: text,
+  hasOtherVersion: { ...flag, description: 'Whether the library has this song with other tags or in another format' },
+  verified: { ...count, description: 'Online computers that have read this very file and found it intact' },
+});
+export type UploadResultJson = Infer<typeof ResultSchema>;
+
+export const UploadSchema = object({
+  id: uploadId,
+  profile: text,
+  inbox: object(computer),
+  state: oneOf(['receiving', 'checking', 'done', 'failed']),
+  error: nullable(object({ code: text, message: text })),
+  files: array(object({ path: text, bytes: count, receivedBytes: count })),
+  results: array(ResultSchema, { description: 'Empty until the upload is done' }),
+  albums: array(AlbumSchema),
+  songs: { ...count, description: 'Audio files that were added or known' },
+  holders: array(object({ ...computer, songs: count, verified: count }), {
+    description: 'Online computers, with how many of those files each one holds and has verified',
+  }),
+  mayDelete: {
+    ...oneOf(['nothing', 'songs', 'everything']),
+    description: 'The files that two computers have verified. With `songs`, keep those whose `verified` is below 2.',
+  },
+  isCopying: { ...flag, description: 'Whether `mayDelete` may still improve with the computers that are online' },
+});
+export type UploadJson = Infer<typeof UploadSchema>;
+
+export const OfferedFilesSchema = array(
+  input(
+    { path: string({ minLength: 1, maxLength: UPLOAD_PATH_CHARACTERS_MAX }), bytes: size },
+    { modifiedMs: { ...size, description: 'Needed to continue an upload without its ID' } },
+  ),
+  { minItems: 1, maxItems: UPLOAD_FILES_MAX },
+);
+export type OfferedFile = Infer<typeof OfferedFilesSchema>[number];
+
+const params = input({ id: uploadId });
+
+export const uploadRoutes = {
+  'GET /api/inbox': {
+    summary: 'Show the folder in which this computer accepts uploads',
+    audience: 'machine',
+    response: InboxSettingSchema,
+  },
+  'POST /api/inbox': {
+    summary: 'Accept uploads into a folder, which is created and shared if necessary, or with null stop accepting them',
+    audience: 'machine',
+    body: input({ path: orNull(diskPath) }, { quotaBytes: size }),
+    response: InboxSettingSchema,
+  },
+  'GET /api/uploads': {
+    summary: 'List the computers that accept uploads, and who has added what. A `catalog` event follows each change.',
+    audience: 'listener',
+    response: UploadsSchema,
+  },
+  'POST /api/uploads': {
+    summary: "Start an upload, or return this person's unfinished upload of the same files",
+    audience: 'member',
+    body: input({ profile, files: OfferedFilesSchema }, { inbox: peerId }),
+    bodyBytesMax: 1_000_000,
+    response: UploadSchema,
+  },
+  'POST /api/uploads/:id/files/:index': {
+    summary: "Append bytes to a file. They are ignored unless `offset` equals the file's `receivedBytes`.",
+    audience: 'member',
+    params: input({ id: uploadId, index: count }),
+    query: input({ offset: size }),
+    upload: true,
+    uncounted: true,
+    response: object({ receivedBytes: count }),
+  },
+  'POST /api/uploads/:id/finish': {
+    summary: 'Check the uploaded files and add them to the library. The work continues after the response.',
+    audience: 'member',
+    params,
+    response: UploadSchema,
+  },
+  'GET /api/uploads/:id': {
+    summary: "Show an upload's progress and results. Once it is done, this has its copies verified.",
+    audience: 'member',
+    params,
+    response: UploadSchema,
+  },
+  'POST /api/uploads/:id/cancel': {
+    summary: 'Cancel an unfinished upload, and delete what has arrived',
+    audience: 'member',
+    params,
+    response: OkSchema,
+  },
+} as const satisfies Routes;

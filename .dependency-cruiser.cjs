@@ -18,6 +18,7 @@ const PEER_ORDER = [
   'alarms',
   'stations',
   'internet',
+  'uploads',
   'imports',
   'recovery',
   'playback',

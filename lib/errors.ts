@@ -11,6 +11,7 @@ export type ErrorCode =
   | 'BAD_OPERATION'
   | 'BAD_PROOF'
   | 'BAD_USAGE'
+  | 'BAD_ZIP'
   | 'BUSY'
   | 'CANCELLED'
   | 'CHUNK_UNAVAILABLE'
@@ -26,11 +27,15 @@ export type ErrorCode =
   | 'FILE_CHANGED'
   | 'FORBIDDEN'
   | 'HANDSHAKE_FAILED'
+  | 'INBOX_FULL'
+  | 'INBOX_MISSING'
+  | 'INBOX_OFFLINE'
   | 'INTERNAL'
   /** A server outside the house failed. */
   | 'INTERNET_FAILED'
   | 'LOCAL_ADDRESS'
   | 'NEEDS_FFMPEG'
+  | 'NO_INBOX'
   | 'NO_PEER'
   | 'NO_PLAYER'
   | 'NOT_AUDIO'
@@ -48,7 +53,8 @@ export type ErrorCode =
   | 'TOO_LARGE'
   | 'UNREADABLE'
   | 'UNSUPPORTED'
-  | 'WRONG_PEER';
+  | 'WRONG_PEER'
+  | 'ZIP_TOO_LARGE';
 
 export class PeerError extends Error {
   override readonly name = 'PeerError';

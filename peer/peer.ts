@@ -175,6 +175,7 @@ export class Peer {
     await this.#machine.settings.saveStart(this.plan.settings);
     this.#machine.health.start();
     this.#music.start();
+    this.core.uploads.start();
     this.core.storage.watch();
     this.core.backups.automatic.start();
     const stopDiskRecovery = recoverDisk({

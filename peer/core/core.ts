@@ -1,10 +1,12 @@
 // Everything a peer can do, independent of HTTP. The core outlives a change of networks; what belongs to one network is
 // reached through `session()`. peer/peer.ts starts and stops it.
+import { resolve } from 'node:path';
 import type { SpeakerLogJson } from '../../lib/api/computer.ts';
 import type { ApiEvent, ApiEventKind } from '../../lib/api/events.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
+import { expandHome } from '../../lib/home-path.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { FILE_PROBLEMS_MAX, VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
 import { displayPath } from '../../lib/path-bytes.ts';
@@ -29,6 +31,7 @@ import { StationRelay } from '../stations/relay.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
 import type { AudioOptions } from '../streaming/audio.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
+import { MusicUploads } from '../uploads/uploads.ts';
 import { Logins } from '../user-data/logins.ts';
 import type { People } from '../user-data/user-data.ts';
 import { ProgressStore } from '../verification/progress-store.ts';
@@ -112,6 +115,7 @@ export class Core {
   readonly verification: Verification;
   readonly backups: Backups;
   readonly imports: Imports;
+  readonly uploads: MusicUploads;
   readonly storage: StorageSettings;
   readonly #options: CoreOptions;
   readonly #startedAt: Millis;
@@ -217,6 +221,16 @@ export class Core {
         yield* folderRecords({ playlistPaths, files: music.files });
       },
     });
+    this.uploads = new MusicUploads({
+      core: this,
+      music,
+      musicFolders: () => folders().map((path) => resolve(expandHome(path))),
+      data: music.caches.data,
+      tagEncoding: machine.settings.tagEncoding,
+      clock,
+      onError: (error) => log('trouble', { what: 'upload', why: messageOf(error) }),
+    });
+    shutdown.add(() => this.uploads.stop());
     this.storage = new StorageSettings({
       name: () => this.name,
       location: options.cacheLocation,
@@ -301,6 +315,7 @@ export class Core {
   /** Connects the parts that outlive sessions to a new one. */
   subscribeTo(session: Session): void {
     session.neighbours.serve(this.house.handlers());
+    session.neighbours.serve(this.uploads.handlers());
     session.neighbours.serve(this.stations.handlers());
     session.replica.listen({
       changed: (_, winners) => {

@@ -6,6 +6,7 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   BAD_FILE: 400,
   BAD_ID: 400,
   BAD_USAGE: 400,
+  BAD_ZIP: 400,
   BUSY: 429,
   CHUNK_UNAVAILABLE: 503,
   CLONE: 503,
@@ -15,11 +16,15 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   EXISTS: 409,
   FILE_CHANGED: 503,
   FORBIDDEN: 403,
+  INBOX_FULL: 409,
+  INBOX_MISSING: 409,
+  INBOX_OFFLINE: 424,
   // Clients take a 5xx status for a failure of this computer.
   INTERNET_FAILED: 424,
   LOCAL_ADDRESS: 400,
   NEEDS_FFMPEG: 503,
   SPEAKER_FAILED: 409,
+  NO_INBOX: 409,
   NO_PEER: 503,
   NO_PLAYER: 409,
   NOT_FOUND: 404,
@@ -28,6 +33,7 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   TIMED_OUT: 503,
   TOO_LARGE: 413,
   UNSUPPORTED: 415,
+  ZIP_TOO_LARGE: 400,
 };
 
 /** Messages that replace those of disk errors, which name paths of the machine. */

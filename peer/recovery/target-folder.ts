@@ -43,7 +43,7 @@ async function hasContentsOf(path: string, file: FileDescription): Promise<boole
 }
 
 /** Renaming would replace an existing file, whereas linking fails. FAT disks and some network drives have no links. */
-async function publish(temporary: string, path: string): Promise<void> {
+export async function publish(temporary: string, path: string): Promise<void> {
   try {
     await link(temporary, path);
   } catch (error) {

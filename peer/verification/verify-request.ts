@@ -38,30 +38,31 @@ export interface VerifyHandlerOptions {
 
 const check = checker('BAD_MESSAGE');
 
-export function verifyHandler({ files, cache, originals }: VerifyHandlerOptions): Handler {
-  async function answer(
-    { payload, file, isCopy }: FileIds & { readonly isCopy: boolean },
-    pace: Pace,
-  ): Promise<Answer> {
-    const own = isCopy ? [] : (await files.copiesOf(file)).filter(isOriginal);
-    if (own.length === 0) {
-      const isIntact = (await cache.verify(payload, pace)) === 'intact' && cache.filesOf(payload).includes(file);
-      return isIntact ? 'intact' : 'unavailable';
-    }
-    const verdicts = new Set<OriginalVerdict>();
-    for (const original of own) {
-      verdicts.add(await originals.verify(original, pace));
-      if (verdicts.has('intact')) return 'intact';
-    }
-    if (verdicts.has('online-only')) return 'unchecked';
-    return verdicts.has('damaged') ? 'damaged' : 'unavailable';
+export async function verifyHere(
+  { files, cache, originals }: VerifyHandlerOptions,
+  { payload, file, isCopy }: FileIds & { readonly isCopy: boolean },
+  pace: Pace,
+): Promise<Answer> {
+  const own = isCopy ? [] : (await files.copiesOf(file)).filter(isOriginal);
+  if (own.length === 0) {
+    const isIntact = (await cache.verify(payload, pace)) === 'intact' && cache.filesOf(payload).includes(file);
+    return isIntact ? 'intact' : 'unavailable';
   }
+  const verdicts = new Set<OriginalVerdict>();
+  for (const original of own) {
+    verdicts.add(await originals.verify(original, pace));
+    if (verdicts.has('intact')) return 'intact';
+  }
+  if (verdicts.has('online-only')) return 'unchecked';
+  return verdicts.has('damaged') ? 'damaged' : 'unavailable';
+}
 
+export function verifyHandler(options: VerifyHandlerOptions): Handler {
   return async (params, { signal }) => {
     const [payload, file, isCopy] = check.list(params, 2);
     const ids = { payload: check.id<PayloadId>(payload), file: check.id<FileId>(file), isCopy: isCopy === true };
     const stopIfCancelled = (): void => signal.throwIfAborted();
-    const value = await answer(ids, stopIfCancelled).catch((error: unknown): Answer => {
+    const value = await verifyHere(options, ids, stopIfCancelled).catch((error: unknown): Answer => {
       if (signal.aborted || isFileError(error)) return 'unavailable';
       throw error;
     });

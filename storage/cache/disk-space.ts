@@ -15,6 +15,10 @@ const REPORT_INTERVAL_MS: Millis = 3_600_000;
 /** This much free space isn't used up within a second, so the file system needn't be asked again for each song. */
 const PLENTY = { bytes: 4e9, forMs: 1_000 };
 
+/** The free space of a disk, less the reserve. */
+export const usableBytes = ({ bsize, blocks, bavail }: Record<'bsize' | 'blocks' | 'bavail', number>): number =>
+  bsize * bavail - Math.min(RESERVE_BYTES_MAX, RESERVE_SHARE * bsize * blocks);
+
 interface DiskSpaceOptions {
   readonly fs: Pick<CacheFileSystem, 'statfs'>;
   readonly clock: Pick<Clock, 'now'>;
@@ -42,10 +46,9 @@ export class DiskSpace {
     const now = this.#options.clock.now();
     if (this.leftBytes >= PLENTY.bytes && now - this.#measuredAt < PLENTY.forMs) return;
     try {
-      const { bsize, blocks, bavail } = await this.#options.fs.statfs(this.#folder);
+      const disk = await this.#options.fs.statfs(this.#folder);
       this.#measuredAt = now;
-      this.leftBytes =
-        bsize * bavail - Math.min(RESERVE_BYTES_MAX, RESERVE_SHARE * bsize * blocks) - this.#options.unwritten();
+      this.leftBytes = usableBytes(disk) - this.#options.unwritten();
     } catch {
       // A missing folder sets no limit. The next write will report what is wrong.
       this.leftBytes = Number.POSITIVE_INFINITY;

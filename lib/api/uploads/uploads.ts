@@ -35,7 +35,7 @@ const AlbumSchema = object({
   songs: count,
 });
 
-export const UploadsSchema = object({
+const UploadsSchema = object({
   inboxes: array(object({ ...computer, freeBytes: count, isMissing: flag }), {
     description: 'Online computers that accept uploads, the default one first',
   }),
@@ -65,7 +65,7 @@ const ResultSchema = object({
 });
 export type UploadResultJson = Infer<typeof ResultSchema>;
 
-export const UploadSchema = object({
+const UploadSchema = object({
   id: uploadId,
   profile: text,
   inbox: object(computer),
@@ -86,7 +86,7 @@ export const UploadSchema = object({
 });
 export type UploadJson = Infer<typeof UploadSchema>;
 
-export const OfferedFilesSchema = array(
+const OfferedFilesSchema = array(
   input(
     { path: string({ minLength: 1, maxLength: UPLOAD_PATH_CHARACTERS_MAX }), bytes: size },
     { modifiedMs: { ...size, description: 'Needed to continue an upload without its ID' } },

@@ -33,6 +33,7 @@ import { starHandlers } from './stars.ts';
 import { stationRelayHandlers } from './stations/relay.ts';
 import { stationHandlers } from './stations/stations.ts';
 import { statusHandlers } from './status.ts';
+import { uploadHandlers } from './uploads/uploads.ts';
 import { userHandlers } from './users.ts';
 
 export const handlers: Handlers<Api> = {
@@ -68,5 +69,6 @@ export const handlers: Handlers<Api> = {
   ...stationRelayHandlers,
   ...stationHandlers,
   ...statusHandlers,
+  ...uploadHandlers,
   ...userHandlers,
 };

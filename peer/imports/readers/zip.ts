@@ -43,7 +43,7 @@ async function entriesOf(zip: ZipFile): Promise<Entry[]> {
   return entries.sort((a, b) => rank(a) - rank(b));
 }
 
-async function* bytesOf(zip: ZipFile, entry: Entry): AsyncGenerator<Buffer> {
+export async function* bytesOf(zip: ZipFile, entry: Entry): AsyncGenerator<Buffer> {
   let checksum = 0;
   for await (const chunk of await zip.openReadStreamPromise(entry)) {
     checksum = crc32(chunk as Buffer, checksum);

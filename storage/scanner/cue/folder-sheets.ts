@@ -37,10 +37,10 @@ export const unusableSheet = (path: string, why: string): Problem => ({
 
 const fold = (name: string): string => displayPath(name).normalize('NFC').toLowerCase();
 const stemOf = (name: string): string => name.slice(0, name.length - extname(name).length);
-const withoutFolders = (name: string): string => name.split(/[\\/]/).at(-1) ?? '';
+export const withoutFolders = (name: string): string => name.split(/[\\/]/).at(-1) ?? '';
 
 /** Looks up audio files by name, ignoring letter case and Unicode normalisation. */
-class AudioNames {
+export class AudioNames {
   readonly #byName = new Map<string, string[]>();
   readonly #byStem = new Map<string, string[]>();
 
@@ -62,7 +62,7 @@ class AudioNames {
   }
 }
 
-async function readSheet(path: string, tagEncoding: CodePage | undefined): Promise<CueSheet | undefined> {
+export async function readSheet(path: string, tagEncoding: CodePage | undefined): Promise<CueSheet | undefined> {
   const stats = await stat(pathOnDisk(path));
   if (!stats.isFile()) return undefined;
   if (stats.size > CUE_SHEET_BYTES_MAX) throw new PeerError('BAD_FILE', 'it is too large');

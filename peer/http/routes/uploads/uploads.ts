@@ -1,0 +1,42 @@
+// Routes for adding music.
+import type { uploadRoutes } from '../../../../lib/api/uploads/uploads.ts';
+import type { UploadRef } from '../../../uploads/requests.ts';
+import { type Caller, viewerOf } from '../../auth/viewers.ts';
+import type { Handlers } from '../../route.ts';
+
+/** On a private network, only the person who started an upload may see or change it. */
+async function uploadOf(call: Caller & { readonly params: { readonly id: string } }): Promise<UploadRef> {
+  const viewer = await viewerOf(call);
+  return { id: call.params.id, caller: viewer.isUnrestricted ? null : (viewer.profile ?? '') };
+}
+
+export const uploadHandlers: Handlers<typeof uploadRoutes> = {
+  'GET /api/inbox': ({ core }) => core.uploads.setting(),
+
+  'POST /api/inbox': ({ core, body }) => core.uploads.change(body.path, body.quotaBytes),
+
+  'GET /api/uploads': ({ core }) => core.uploads.list(),
+
+  'POST /api/uploads': ({ core, who, body }) => core.uploads.create(who.name, body.files, body.inbox),
+
+  'POST /api/uploads/:id/files/:index': async (call) => {
+    const { core, params, query, request } = call;
+    const at = { index: params.index, offset: query.offset };
+    try {
+      const body = request.raw.iterator({ destroyOnReturn: false });
+      return { receivedBytes: await core.uploads.append(await uploadOf(call), at, body) };
+    } finally {
+      // A browser only reads an error after it has sent the whole body.
+      request.raw.resume();
+    }
+  },
+
+  'POST /api/uploads/:id/finish': async (call) => call.core.uploads.act(await uploadOf(call), 'finish'),
+
+  'GET /api/uploads/:id': async (call) => call.core.uploads.act(await uploadOf(call), 'show'),
+
+  'POST /api/uploads/:id/cancel': async (call) => {
+    await call.core.uploads.act(await uploadOf(call), 'cancel');
+    return { ok: true };
+  },
+};

@@ -1,0 +1,57 @@
+// Disk operations of the inbox.
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { lstat, open, readdir, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { usableBytes } from '../../storage/cache/disk-space.ts';
+
+/** Unfinished uploads are kept in this folder of the inbox, which the scanner ignores. It is only created when the
+ *  inbox is chosen, so nothing is written to the empty mount point of an unplugged disk. */
+export const STAGING = '.spotify-peer-uploads';
+
+export const statsOf = (path: string) => lstat(path).catch(() => undefined);
+
+export const inboxMissing = (): PeerError =>
+  new PeerError('INBOX_MISSING', 'cannot write to the inbox folder; connect its disk, or choose the folder again');
+
+export const diskFull = (): PeerError =>
+  new PeerError('DISK_FULL', "the inbox's disk is full; free up space on it and try again");
+
+/** Replaces the system's errors, which name paths on this computer. */
+export function uploadError(error: unknown): PeerError {
+  if (error instanceof PeerError) return error;
+  const code = codeOf(error) ?? '';
+  if (code === 'ENOSPC' || code === 'EDQUOT') return diskFull();
+  if (code === 'EFBIG') return new PeerError('TOO_LARGE', "a file is too large for the inbox's disk");
+  return /^E[A-Z]+$/.test(code) ? inboxMissing() : new PeerError('INTERNAL', 'the upload failed', { cause: error });
+}
+
+/** The size of the files below a folder, without unfinished uploads. Links are not followed. */
+export async function bytesBelow(folder: string): Promise<number> {
+  const names = (await readdir(folder).catch(() => [])).filter((name) => name !== STAGING);
+  const all = await Promise.all(names.map((name) => statsOf(join(folder, name))));
+  let bytes = 0;
+  for (const [i, name] of names.entries())
+    bytes += all[i]?.isDirectory() ? await bytesBelow(join(folder, name)) : (all[i]?.size ?? 0);
+  return bytes;
+}
+
+export const freeBytesAt = (folder: string): Promise<number> => statfs(folder).then(usableBytes, () => 0);
+
+async function hashOf(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const bytes of createReadStream(path)) hash.update(bytes as Buffer);
+  return hash.digest('hex');
+}
+
+export async function areSameFiles(one: string, other: string): Promise<boolean> {
+  const [a, b] = [await statsOf(one), await statsOf(other)];
+  if (!a?.isFile() || !b?.isFile() || a.size !== b.size) return false;
+  return (await hashOf(one)) === (await hashOf(other));
+}
+
+export async function flush(path: string): Promise<void> {
+  const file = await open(path, 'r+');
+  await file.sync().finally(() => file.close());
+}

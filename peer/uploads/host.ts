@@ -1,0 +1,38 @@
+// The parts of a peer that uploads use.
+import type { Network } from '../../lib/crypto/network-key.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Clock } from '../../lib/time.ts';
+import type { NetworkCache } from '../../storage/cache/network-cache.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
+import type { Members } from '../members/members.ts';
+import type { Paths } from '../transport/paths.ts';
+import type { NamedProfile } from '../user-data/base/profile.ts';
+import type { Originals } from '../verification/originals.ts';
+
+export interface UploadHost {
+  readonly core: {
+    readonly id: PeerId;
+    readonly name: string;
+    readonly folders: { add(path: string): Promise<unknown> };
+    readonly nameOf: (peer: PeerId) => string;
+    person(name: string): Promise<NamedProfile>;
+    emit(kind: 'catalog'): void;
+    session(): Promise<{
+      readonly network: Network;
+      readonly catalog: Catalog;
+      readonly members: Members;
+      readonly cache: NetworkCache;
+      readonly neighbours: { readonly paths: Paths };
+      readonly copies: { readonly wanted: number };
+    }>;
+  };
+  readonly music: { readonly files: FileStore; readonly originals: Originals; rescan(): void };
+  /** Full paths. */
+  readonly musicFolders: () => readonly string[];
+  readonly data: string;
+  readonly tagEncoding: CodePage | undefined;
+  readonly clock: Clock;
+  readonly onError: (error: unknown) => void;
+}

@@ -1,0 +1,164 @@
+// Answers requests about this computer's inbox, from its own API and from other computers.
+import { randomBytes } from 'node:crypto';
+import type { OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads/uploads.ts';
+import { networkHash } from '../../lib/crypto/network-key.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { type FileId, hex, ID_BYTES, type SongId } from '../../lib/ids.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+import { CompanionFiles } from '../../storage/companion-files.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { isSharedIn } from '../recovery/writable-folder.ts';
+import { verifyRemoteFile } from '../verification/remote-file.ts';
+import { verifyHere } from '../verification/verify-request.ts';
+import type { UploadHost } from './host.ts';
+import type { Inbox } from './inbox.ts';
+import type { Result, UploadRecord } from './records.ts';
+import { type Action, type Receiver, remoteReceiver, type UploadRef } from './requests.ts';
+import { type Check, Safety } from './safety.ts';
+import type { Piece } from './staging.ts';
+
+function albumsOf(results: readonly Result[], library: Library): UploadJson['albums'] {
+  const albums = new Map<string, UploadJson['albums'][number]>();
+  for (const { json, audio } of results) {
+    if (!audio) continue;
+    const album = library.song(json.songId as SongId)?.album?.of;
+    const key = album?.id ?? `${audio.albumArtist}\n${audio.album}`;
+    const songs = (albums.get(key)?.songs ?? 0) + audio.tracks;
+    albums.set(key, {
+      id: album?.id ?? null,
+      title: album?.name ?? audio.album,
+      artist: audio.albumArtist,
+      songs,
+    });
+  }
+  return [...albums.values()];
+}
+
+export class LocalReceiver implements Receiver {
+  readonly #host: UploadHost;
+  readonly #inbox: () => Promise<Inbox>;
+  readonly #signal: AbortSignal;
+  readonly #safeties = new WeakMap<UploadRecord, Safety>();
+  /** Keeps the pieces of a file in the order in which they arrived. */
+  readonly #lookups = new SerialQueue();
+
+  constructor(host: UploadHost, inbox: () => Promise<Inbox>, signal: AbortSignal) {
+    this.#host = host;
+    this.#inbox = inbox;
+    this.#signal = signal;
+  }
+
+  async list(): Promise<UploadsJson> {
+    const { core } = this.#host;
+    const [inbox, network] = [await this.#inbox(), await this.#network()];
+    const recent: UploadsJson['recent'][number][] = [];
+    for (const { id, person, atMs, results, ...record } of inbox.records.values()) {
+      if (record.state !== 'done' || record.network !== network) continue;
+      const added = results.filter(({ json }) => json.outcome === 'added');
+      const albums = albumsOf(added, await (await core.session()).catalog.library());
+      const songs = albums.reduce((sum, album) => sum + album.songs, 0);
+      if (songs > 0) recent.push({ id, profile: (await core.person(person)).name, atMs, songs, albums });
+    }
+    if (!(await this.accepts())) return { inboxes: [], recent };
+    const { quotaLeft, diskLeft, isMissing } = await inbox.space();
+    const freeBytes = isMissing ? 0 : Math.max(0, Math.floor(Math.min(quotaLeft, diskLeft)));
+    return { inboxes: [{ id: core.id, name: core.name, freeBytes, isMissing }], recent };
+  }
+
+  /** An inbox that is no longer shared takes no uploads, because they would never reach the library. */
+  async accepts(): Promise<boolean> {
+    const { path } = (await this.#inbox()).setting;
+    return path !== null && isSharedIn(path, this.#host.musicFolders());
+  }
+
+  async offer(person: string, offered: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null> {
+    const inbox = await this.#inbox();
+    const files = offered.map(({ path, bytes, modifiedMs = 0 }) => ({ path, bytes, modifiedMs }));
+    const offer = {
+      id: this.#host.core.id + hex(randomBytes(ID_BYTES)),
+      network: await this.#network(),
+      person,
+      files,
+    };
+    const record = mayCreate ? await inbox.create(offer) : inbox.unfinished(offer);
+    return record ? this.#toJson(record) : null;
+  }
+
+  async act(upload: UploadRef, action: Action): Promise<UploadJson> {
+    const [inbox, record] = [await this.#inbox(), await this.#find(upload)];
+    if (action === 'finish') inbox.finish(record);
+    if (action === 'cancel') await inbox.cancel(record);
+    return this.#toJson(record);
+  }
+
+  async append(upload: UploadRef, piece: Piece): Promise<number> {
+    const record = await this.#lookups.run(() => this.#find(upload));
+    return (await this.#inbox()).append(record, piece);
+  }
+
+  async hasCompanion(id: string, file: FileId): Promise<boolean> {
+    const { core, music } = this.#host;
+    const beside = await new CompanionFiles(music.files).read(id, file);
+    return Boolean(beside ?? (await (await core.session()).cache.companions.read(id)));
+  }
+
+  async changed(): Promise<null> {
+    this.#host.core.emit('catalog');
+    return null;
+  }
+
+  async #network(): Promise<string> {
+    return hex(networkHash((await this.#host.core.session()).network));
+  }
+
+  async #find({ id, caller }: UploadRef): Promise<UploadRecord> {
+    const record = (await this.#inbox()).records.get(id);
+    if (record?.network !== (await this.#network())) throw new PeerError('NOT_FOUND', 'there is no such upload');
+    if (caller !== null && caller !== (await this.#host.core.person(record.person)).profile)
+      throw new PeerError('FORBIDDEN', "that is somebody else's upload");
+    return record;
+  }
+
+  async #verify(check: Check): Promise<boolean> {
+    const { peer, description, companion, isOriginal } = check;
+    const { core, music } = this.#host;
+    const pace = (): void => this.#signal.throwIfAborted();
+    pace();
+    const { neighbours, cache } = await core.session();
+    const isHere = peer === core.id;
+    if (companion)
+      return (isHere ? this : remoteReceiver(peer, neighbours.paths)).hasCompanion(companion, description.file);
+    const stores = { files: music.files, originals: music.originals, cache: cache.chunks };
+    const answer = isHere
+      ? verifyHere(stores, { payload: description.payload, file: description.file, isCopy: !isOriginal }, pace)
+      : verifyRemoteFile(check, neighbours.paths, this.#signal);
+    return (await answer) === 'intact';
+  }
+
+  async #toJson(record: UploadRecord): Promise<UploadJson> {
+    const { core, clock } = this.#host;
+    const [inbox, session] = [await this.#inbox(), await core.session()];
+    const { catalog, members } = session;
+    const { id, state, error } = record;
+    const files = record.files.map(({ path, bytes }, i) => ({
+      path,
+      bytes,
+      receivedBytes: inbox.receivedBytes(record, i),
+    }));
+    const results = state === 'done' ? record.results : [];
+    const safety =
+      this.#safeties.get(record) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.#verify(check) });
+    if (state === 'done') this.#safeties.set(record, safety);
+    const computers = new Set([core.id, ...members.online()].filter((peer) => !catalog.leaves(peer)));
+    return {
+      id,
+      profile: (await core.person(record.person)).name,
+      inbox: { id: core.id, name: core.name },
+      state,
+      error,
+      files,
+      albums: albumsOf(results, await catalog.library()),
+      ...(await safety.report(results, { catalog, computers, keepsCopies: session.copies.wanted > 1 })),
+    };
+  }
+}

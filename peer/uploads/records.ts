@@ -1,0 +1,75 @@
+// The inbox setting and the uploads, as JSON files in the data folder.
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { INBOX_QUOTA_BYTES } from '../../lib/api/uploads/limits.ts';
+import type { OfferedFile, UploadJson, UploadResultJson } from '../../lib/api/uploads/uploads.ts';
+import type { FileId, SongId } from '../../lib/ids.ts';
+import { rename } from '../../storage/rename.ts';
+
+export interface InboxSetting {
+  readonly path: string | null;
+  readonly quotaBytes: number;
+}
+
+export interface Result {
+  readonly json: Omit<UploadResultJson, 'verified'>;
+  /** The file's temporary path. */
+  readonly staged: string;
+  readonly audio?: {
+    readonly song: SongId;
+    readonly file: FileId;
+    readonly album: string;
+    readonly albumArtist: string;
+    /** More than one for the image of a cue sheet. */
+    readonly tracks: number;
+  };
+  /** The content id of a cover or of lyrics. */
+  readonly companion?: string | undefined;
+}
+
+export interface UploadRecord {
+  readonly id: string;
+  /** The hash of the network. Other networks don't see the upload. */
+  readonly network: string;
+  readonly person: string;
+  readonly files: readonly OfferedFile[];
+  /** The time of the last activity. */
+  atMs: number;
+  state: UploadJson['state'];
+  error: UploadJson['error'];
+  /** Saved before the first file is moved, so that the next start can finish after a kill. */
+  results: readonly Result[];
+}
+
+export class Records {
+  readonly #folder: string;
+
+  constructor(data: string) {
+    this.#folder = join(data, 'inbox');
+  }
+
+  /** Damaged files are ignored. The music doesn't depend on them. */
+  async load(): Promise<{ setting: InboxSetting; records: UploadRecord[] }> {
+    let setting: InboxSetting = { path: null, quotaBytes: INBOX_QUOTA_BYTES };
+    const records: UploadRecord[] = [];
+    for (const name of await readdir(this.#folder).catch(() => [])) {
+      const value = await readFile(join(this.#folder, name), 'utf8')
+        .then(JSON.parse)
+        .catch(() => undefined);
+      if (name === 'setting.json' && Number.isSafeInteger(value?.quotaBytes)) setting = value;
+      else if (name === `${value?.id}.json` && Array.isArray(value.files)) records.push(value);
+    }
+    return { setting, records };
+  }
+
+  async save(value: InboxSetting | UploadRecord): Promise<void> {
+    const path = join(this.#folder, `${'id' in value ? value.id : 'setting'}.json`);
+    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
+    await writeFile(`${path}.new`, JSON.stringify(value), { mode: 0o600, flush: true });
+    await rename(`${path}.new`, path);
+  }
+
+  async remove(id: string): Promise<void> {
+    for (const name of [`${id}.json`, `${id}.json.new`]) await rm(join(this.#folder, name), { force: true });
+  }
+}

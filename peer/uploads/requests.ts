@@ -1,0 +1,145 @@
+// The requests with which computers forward uploads. docs/internals/PROTOCOL.md lists their fields.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { type OfferedFile, type UploadJson, type UploadsJson } from '../../lib/api/uploads/uploads.ts';
+import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from '../../lib/api/uploads/limits.ts';
+import { checker } from '../../lib/check.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { type FileId, idToBytes, type PeerId } from '../../lib/ids.ts';
+import { FRAME_BYTES_MAX, PIECE_BYTES_MAX } from '../../lib/limits.ts';
+import type { Paths } from '../transport/paths.ts';
+import type { Handler } from '../transport/stream/connection.ts';
+import type { Piece } from './staging.ts';
+
+const JSON_BYTES_MAX = 32 * 2 ** 20;
+const TEXT_CHARACTERS_MAX = 1_024;
+/** A disk may have to spin up first. A dead connection is noticed sooner. */
+const timeoutMs = 60_000;
+const CONNECTING = { tries: 100, everyMs: 20 };
+const OFFLINE = ['CLOSED', 'CONNECTION_LOST', 'TIMED_OUT'];
+
+export interface UploadRef {
+  readonly id: string;
+  /** The caller's profile, or null if they may act for anybody. */
+  readonly caller: string | null;
+}
+
+const ACTIONS = ['show', 'finish', 'cancel'] as const;
+export type Action = (typeof ACTIONS)[number];
+
+/** A computer's side of uploads, whether it is this computer or another one. */
+export interface Receiver {
+  list(): Promise<UploadsJson>;
+  /** With `mayCreate` false, only looks for an unfinished upload of these files. */
+  offer(person: string, files: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null>;
+  act(upload: UploadRef, action: Action): Promise<UploadJson>;
+  append(upload: UploadRef, piece: Piece): Promise<number>;
+  /** Reads a cover or lyrics from the disk, and checks them against their id. */
+  hasCompanion(id: string, file: FileId): Promise<boolean>;
+  /** Tells the computer that some computer's list has changed. */
+  changed(): Promise<null>;
+}
+
+const check = checker('BAD_MESSAGE');
+const pack = (value: unknown): Buffer => deflateRawSync(JSON.stringify(value));
+
+function unpack(bytes: Uint8Array): unknown {
+  try {
+    return JSON.parse(inflateRawSync(bytes, { maxOutputLength: JSON_BYTES_MAX }).toString());
+  } catch {
+    return check.fail('compressed JSON');
+  }
+}
+
+export const inboxOffline = (): PeerError =>
+  new PeerError('INBOX_OFFLINE', 'the computer with the inbox is offline; try again when it is back');
+
+function failed(error: unknown): never {
+  throw OFFLINE.includes(codeOf(error) ?? '') ? inboxOffline() : error;
+}
+
+export function remoteReceiver(peer: PeerId, paths: Pick<Paths, 'chunkLink' | 'sync'>): Receiver {
+  const call = <T>(method: string, params: unknown[]): Promise<T> =>
+    paths
+      .sync(peer, async (link) => {
+        const parts: Buffer[] = [];
+        for await (const part of link.requestStream(method, params, { timeoutMs }))
+          if (parts.push(Buffer.from(part)) * PIECE_BYTES_MAX > JSON_BYTES_MAX) check.fail('an endless answer');
+        return unpack(Buffer.concat(parts)) as T;
+      })
+      .catch(failed);
+  const connect = async () => {
+    for (let i = 0; i < CONNECTING.tries; i++) {
+      const link = paths.chunkLink(peer);
+      if (link) return link;
+      await sleep(CONNECTING.everyMs);
+    }
+    throw inboxOffline();
+  };
+  let bulk: ReturnType<typeof connect> | undefined;
+  return {
+    list: () => call('upload-list', []),
+    async offer(person, files, mayCreate) {
+      const packed = pack(files.map(({ path, bytes, modifiedMs = 0 }) => [path, bytes, modifiedMs]));
+      if (packed.length > PIECE_BYTES_MAX) throw new PeerError('TOO_LARGE', 'too many files; upload them in parts');
+      return call('upload-offer', [person, packed, mayCreate]);
+    },
+    act: ({ id, caller }, action) => call('upload', [id, caller, action]),
+    async append({ id, caller }, { index, offset, bytes }) {
+      const link = await (bulk ??= connect());
+      const answer = link.requestBytes('upload-bytes', [id, caller, index, offset, bytes], { timeoutMs });
+      return check.count(Number(Buffer.from(await answer.catch(failed)).toString()));
+    },
+    hasCompanion: async (id, file) => (await call('verify-companion', [idToBytes(id), idToBytes(file)])) === true,
+    changed: () => call('upload-changed', []),
+  };
+}
+
+const refOf = (id: unknown, caller: unknown): UploadRef => ({
+  id: check.text(id, TEXT_CHARACTERS_MAX),
+  caller: caller === null ? null : check.text(caller, TEXT_CHARACTERS_MAX),
+});
+
+function filesOf(packed: unknown): OfferedFile[] {
+  const files = check.list(unpack(check.bytes(packed, { atMost: FRAME_BYTES_MAX })), 1);
+  if (files.length > UPLOAD_FILES_MAX) check.fail('too many files');
+  return files.map((file) => {
+    const [path, bytes, modifiedMs] = check.list(file, 3);
+    return {
+      path: check.text(path, UPLOAD_PATH_CHARACTERS_MAX),
+      bytes: check.count(bytes),
+      modifiedMs: check.count(modifiedMs),
+    };
+  });
+}
+
+async function* partsOf(bytes: Buffer): AsyncGenerator<Buffer> {
+  for (let at = 0; at < bytes.length; at += PIECE_BYTES_MAX) yield bytes.subarray(at, at + PIECE_BYTES_MAX);
+}
+
+export function handlersOf(receiver: Receiver): ReadonlyMap<string, Handler> {
+  const json =
+    (answer: (params: unknown[]) => Promise<unknown>): Handler =>
+    async (params) => ({ kind: 'stream', frames: partsOf(pack(await answer(check.list(params)))) });
+  const handlers: Record<string, Handler> = {
+    'upload-list': json(() => receiver.list()),
+    'upload-offer': json(([person, files, mayCreate]) =>
+      receiver.offer(check.text(person, TEXT_CHARACTERS_MAX), filesOf(files), mayCreate === true),
+    ),
+    upload: json(([id, caller, action]) =>
+      receiver.act(refOf(id, caller), ACTIONS.find((known) => known === action) ?? check.fail('an action')),
+    ),
+    'upload-bytes': async (params) => {
+      const [id, caller, index, offset, bytes] = check.list(params, 5);
+      const received = await receiver.append(refOf(id, caller), {
+        index: check.count(index),
+        offset: check.count(offset),
+        bytes: check.bytes(bytes, { atMost: FRAME_BYTES_MAX }),
+      });
+      return { kind: 'bytes', bytes: Buffer.from(String(received)) };
+    },
+    'verify-companion': json(([id, file]) => receiver.hasCompanion(check.id(id), check.id<FileId>(file))),
+    'upload-changed': json(() => receiver.changed()),
+  };
+  return new Map(Object.entries(handlers));
+}

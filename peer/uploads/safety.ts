@@ -1,0 +1,114 @@
+// Has the computers that hold an upload's files read them back, and says what the uploader may delete.
+import type { UploadJson } from '../../lib/api/uploads/uploads.ts';
+import type { FileId, PeerId } from '../../lib/ids.ts';
+import { companionsOf } from '../../lib/music/sidecars.ts';
+import type { Clock } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { SongFile } from '../../storage/library/song-view.ts';
+import type { RemoteFile } from '../verification/remote-file.ts';
+import type { Result } from './records.ts';
+
+const COMPUTERS_NEEDED = 2;
+/** Files are read again for somebody who returns to the report after this long. */
+const FRESH_MS = 120_000;
+/** Without progress for this long, no more copies are expected. */
+const STALLED_MS = 180_000;
+
+export interface Check extends RemoteFile {
+  /** The cover or lyrics to read instead of the audio file. */
+  readonly companion: string | undefined;
+}
+
+export interface SafetyOptions {
+  readonly clock: Clock;
+  readonly nameOf: (peer: PeerId) => string;
+  readonly verify: (check: Check) => Promise<boolean>;
+}
+
+export interface House {
+  readonly catalog: Pick<Catalog, 'encoding'>;
+  /** Online computers that are not leaving. */
+  readonly computers: ReadonlySet<PeerId>;
+  /** With a target of one copy, cached songs may be evicted at any time. */
+  readonly keepsCopies: boolean;
+}
+
+const keyOf = ({ peer, description, companion, isOriginal }: Check): string =>
+  `${peer} ${companion ?? description.file} ${isOriginal}`;
+
+export class Safety {
+  readonly #options: SafetyOptions;
+  #intact = new Set<string>();
+  #askedAt = -Infinity;
+  #progressAt = 0;
+  #isWorking = false;
+
+  constructor(options: SafetyOptions) {
+    this.#options = options;
+  }
+
+  /** Reports what is verified so far, and starts verifying the rest. */
+  async report(
+    results: readonly Result[],
+    { catalog, computers, keepsCopies }: House,
+  ): Promise<Pick<UploadJson, 'results' | 'songs' | 'holders' | 'mayDelete' | 'isCopying'>> {
+    const now = this.#options.clock.now();
+    if (now - this.#askedAt > FRESH_MS) [this.#intact, this.#progressAt] = [new Set(), now];
+    this.#askedAt = now;
+    const held = new Map<FileId | string | undefined, SongFile>();
+    for (const { audio } of results) {
+      const song = audio && (await catalog.encoding(audio.song));
+      const file = song?.files.find(({ description }) => description.file === audio?.file);
+      if (file) for (const id of [file.description.file, ...companionsOf(file.description.details)]) held.set(id, file);
+    }
+    const rows = results.map(({ json, audio, companion }) => {
+      const file = held.get(audio?.file ?? companion);
+      const checks = (file ? [...computers] : []).flatMap((peer): Check[] => {
+        const { description, owners, providers } = file as SongFile;
+        const isOriginal = owners.includes(peer);
+        return isOriginal || (keepsCopies && providers.includes(peer))
+          ? [{ peer, description, isOriginal, companion }]
+          : [];
+      });
+      const passed = checks.filter((check) => this.#intact.has(keyOf(check)));
+      return { json, audio, checks, passed, isSafe: passed.length >= COMPUTERS_NEEDED };
+    });
+    // A file that a computer has lost and fetched again has to be read again.
+    const current = new Set(rows.flatMap(({ checks }) => checks.map(keyOf)));
+    for (const key of this.#intact) if (!current.has(key)) this.#intact.delete(key);
+    void this.#verify(rows.flatMap(({ checks }) => checks));
+
+    const songs = rows.filter(({ audio }) => audio);
+    const count = (id: PeerId, list: 'checks' | 'passed'): number =>
+      songs.filter((song) => song[list].some(({ peer }) => peer === id)).length;
+    const areSongsSafe = songs.length > 0 && songs.every(({ isSafe }) => isSafe);
+    const mayImprove = ({ audio, checks, isSafe }: (typeof rows)[number]): boolean =>
+      !isSafe && (checks.length >= COMPUTERS_NEEDED || (audio !== undefined && keepsCopies && computers.size > 1));
+    return {
+      results: rows.map(({ json, passed }) => ({ ...json, verified: passed.length })),
+      songs: songs.length,
+      holders: [...computers]
+        .map((id) => ({
+          id,
+          name: this.#options.nameOf(id),
+          songs: count(id, 'checks'),
+          verified: count(id, 'passed'),
+        }))
+        .filter((holder) => holder.songs > 0),
+      mayDelete: !areSongsSafe ? 'nothing' : rows.every(({ isSafe }) => isSafe) ? 'everything' : 'songs',
+      isCopying: now - this.#progressAt < STALLED_MS && rows.some(mayImprove),
+    };
+  }
+
+  async #verify(checks: readonly Check[]): Promise<void> {
+    if (this.#isWorking) return;
+    this.#isWorking = true;
+    const intact = this.#intact;
+    for (const check of checks) {
+      if (intact.has(keyOf(check)) || !(await this.#options.verify(check).catch(() => false))) continue;
+      intact.add(keyOf(check));
+      this.#progressAt = this.#options.clock.now();
+    }
+    this.#isWorking = false;
+  }
+}

@@ -1,0 +1,123 @@
+// Turns a complete upload into files in the inbox: first a plan, and then all of its moves or none.
+import { mkdir, rm, rmdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { UPLOAD_FILES_MAX } from '../../lib/api/uploads/limits.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
+import { syncFolder } from '../../storage/database.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
+import { isSame } from '../../storage/scanner/tags/path-words.ts';
+import { publish } from '../recovery/target-folder.ts';
+import { areSameFiles, flush, inboxMissing, statsOf } from './disk.ts';
+import { examine, type Examined, isSong } from './examine.ts';
+import { layOut } from './layout.ts';
+import { isSystemFile } from './names.ts';
+import type { Result } from './records.ts';
+import { type StagedFile, unzip, type UnzipOptions } from './unzip.ts';
+
+const SAME_LENGTH_MS = 3_000;
+
+export interface PlanOptions extends Pick<UnzipOptions, 'reserve' | 'signal'> {
+  readonly root: string;
+  readonly staging: string;
+  readonly tagEncoding: CodePage | undefined;
+  readonly catalog: Catalog;
+  readonly isOnline: (peer: PeerId) => boolean;
+}
+
+function hasSimilar(library: Library, { song, tags, durationMs }: FileDescription): boolean {
+  if (library.song(song)) return true;
+  return library.index.find(`${tags.title} ${tags.artist}`, { limit: 20, offset: 0 }).ids.some((id) => {
+    const other = library.song(id);
+    if (!other || Math.abs(other.durationMs - durationMs) > SAME_LENGTH_MS) return false;
+    return isSame(other.tags.title, tags.title) && isSame(other.tags.artist, tags.artist);
+  });
+}
+
+export async function plan(uploaded: readonly StagedFile[], options: PlanOptions): Promise<Result[]> {
+  const { root, staging, tagEncoding, catalog, isOnline, signal } = options;
+  const unpacked: StagedFile[] = [];
+  for (const [i, file] of uploaded.filter(({ path }) => !isSystemFile(path)).entries()) {
+    const zipOptions = { ...options, to: join(staging, `zip${i}`), filesMax: UPLOAD_FILES_MAX - unpacked.length };
+    unpacked.push(...(/\.zip$/i.test(file.path) ? await unzip(file, zipOptions) : [file]));
+  }
+  const files = await examine(unpacked, tagEncoding, signal);
+  await catalog.complete();
+  const known = new Set<Examined>();
+  for (const song of files.filter(isSong)) {
+    const { song: id, file } = song.audio.description;
+    const same = (await catalog.encoding(id))?.files.find(({ description }) => description.file === file);
+    // A computer that is offline may never return, and a cached copy is no original.
+    if (same?.owners.some(isOnline)) known.add(song);
+  }
+  const places = await layOut(root, files, known);
+  for (const { staged } of places.keys()) await flush(staged);
+  const library = await catalog.library();
+  return files.map((file): Result => {
+    const { path, staged, kind, refusal, audio, companion } = file;
+    const place = places.get(file);
+    const outcome = place && !place.exists ? 'added' : place || known.has(file) ? 'known' : 'skipped';
+    const shown = audio?.tracks[0] ?? audio?.description;
+    const { title = '', artist = '', album = '', albumArtist = '' } = shown?.tags ?? {};
+    return {
+      staged,
+      companion,
+      json: {
+        path,
+        kind,
+        outcome,
+        reason: outcome === 'skipped' ? (refusal ?? 'no-song') : null,
+        storedAs: place?.path ?? null,
+        songId: shown?.song ?? null,
+        title: audio?.tracks.length ? album : title,
+        artist,
+        hasOtherVersion: outcome === 'added' && shown !== undefined && hasSimilar(library, shown),
+      },
+      ...(audio && {
+        audio: {
+          song: audio.description.song,
+          file: audio.description.file,
+          album,
+          albumArtist: albumArtist || artist,
+          tracks: audio.tracks.length || 1,
+        },
+      }),
+    };
+  });
+}
+
+/** Can be repeated after a kill. Songs go last, so that the scanner finds them with their covers and cue sheets. */
+export async function carryOut(root: string, results: readonly Result[]): Promise<void> {
+  const added = results.filter(({ json }) => json.outcome === 'added');
+  const stored: string[] = [];
+  const folders = new Set<string>();
+  const created: string[] = [];
+  try {
+    for (const { staged, json } of [...added.filter(({ audio }) => !audio), ...added.filter(({ audio }) => audio)]) {
+      const names = (json.storedAs as string).split('/');
+      let folder = root;
+      for (const name of names.slice(0, -1)) {
+        folders.add(dirname((folder = join(folder, name)))).add(folder);
+        const stats = await statsOf(folder);
+        if (stats?.isDirectory()) continue;
+        if (stats) throw inboxMissing();
+        await mkdir(folder);
+        created.unshift(folder);
+      }
+      const target = join(root, ...names);
+      const isMoved = (await statsOf(staged)) ? await areSameFiles(staged, target) : await statsOf(target);
+      if (isMoved) continue;
+      await publish(staged, target);
+      stored.push(target);
+    }
+    for (const folder of folders) await syncFolder(folder);
+  } catch (error) {
+    for (const path of stored) await rm(path).catch(() => undefined);
+    for (const folder of created) await rmdir(folder).catch(() => undefined);
+    if (codeOf(error) !== 'EXISTS') throw error;
+    throw new PeerError('EXISTS', 'another program changed the inbox meanwhile; upload the files again');
+  }
+}

@@ -1,0 +1,171 @@
+// Uploads as the API sees them: chooses an inbox, and passes each request to its computer.
+import { mkdir, realpath } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { UPLOADS_KEPT_MAX } from '../../lib/api/uploads/limits.ts';
+import type { InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads/uploads.ts';
+import { command } from '../../lib/command.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { ID_BYTES, type PeerId } from '../../lib/ids.ts';
+import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
+import { isSharedIn, isWithin, writableFolder } from '../recovery/writable-folder.ts';
+import { STAGING } from './disk.ts';
+import type { UploadHost } from './host.ts';
+import { Inbox } from './inbox.ts';
+import { LocalReceiver } from './receiver.ts';
+import { type Action, handlersOf, inboxOffline, type Receiver, remoteReceiver, type UploadRef } from './requests.ts';
+
+/** Pieces on their way to the inbox's disk. A megabyte fills a 100 Mbit/s link with a round trip of 80 ms. */
+const PIECES_UNDER_WAY_MAX = 8;
+
+/** Regroups a body into pieces that fit a frame. If the body is cut, the bytes before the cut are still passed on. */
+async function* piecesOf(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let [piece, filled] = [Buffer.allocUnsafe(PIECE_BYTES_MAX), 0];
+  try {
+    for await (const bytes of body) {
+      for (let at = 0; at < bytes.length;) {
+        const copied = bytes.copy(piece, filled, at);
+        at += copied;
+        if ((filled += copied) < piece.length) continue;
+        yield piece;
+        [piece, filled] = [Buffer.allocUnsafe(PIECE_BYTES_MAX), 0];
+      }
+    }
+  } catch {
+    // The client will ask where to continue.
+  }
+  yield piece.subarray(0, filled);
+}
+
+export class MusicUploads {
+  readonly #host: UploadHost;
+  readonly #inbox: Inbox;
+  readonly #local: LocalReceiver;
+  readonly #stop = new AbortController();
+  #loaded: Promise<Inbox> | undefined;
+
+  constructor(host: UploadHost) {
+    this.#host = host;
+    this.#inbox = new Inbox({
+      ...host,
+      library: async () => {
+        const { catalog, members } = await host.core.session();
+        return { catalog, isOnline: members.isOnline, tagEncoding: host.tagEncoding };
+      },
+      onStored: () => {
+        if (this.#stop.signal.aborted) return;
+        host.music.rescan();
+        this.#announce();
+      },
+    });
+    this.#local = new LocalReceiver(host, () => this.#load(), this.#stop.signal);
+  }
+
+  start(): void {
+    this.#load().catch(this.#host.onError);
+  }
+
+  stop(): Promise<void> {
+    this.#stop.abort();
+    return this.#inbox.stop();
+  }
+
+  handlers(): ReturnType<typeof handlersOf> {
+    return handlersOf(this.#local);
+  }
+
+  async setting(): Promise<InboxSettingJson> {
+    const { usedBytes, isMissing } = await (await this.#load()).space();
+    const { path, quotaBytes } = this.#inbox.setting;
+    const suggestedPath = path ?? join(this.#host.musicFolders()[0] ?? join(homedir(), 'Music'), 'Uploads');
+    const isOn = isMissing || (await this.#local.accepts());
+    return { path: isOn ? path : null, suggestedPath, quotaBytes, usedBytes, isMissing };
+  }
+
+  /** @throws PeerError BAD_USAGE */
+  async change(typed: string | null, quotaBytes: number | undefined): Promise<InboxSettingJson> {
+    const { core, musicFolders } = this.#host;
+    const inbox = await this.#load();
+    const path = typed === null ? null : await realpath(await writableFolder(typed));
+    if (path !== null) {
+      if (await isWithin(homedir(), [path]))
+        throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it');
+      await mkdir(join(path, STAGING), { recursive: true });
+      if (!(await isSharedIn(path, musicFolders()))) await core.folders.add(path);
+    }
+    await inbox.change({ path, quotaBytes: quotaBytes ?? inbox.setting.quotaBytes });
+    this.#announce();
+    return this.setting();
+  }
+
+  async list(): Promise<UploadsJson> {
+    const lists = await this.#askAll((receiver) => receiver.list());
+    return {
+      inboxes: lists.flatMap(({ inboxes }) => inboxes).sort((a, b) => b.freeBytes - a.freeBytes),
+      recent: lists
+        .flatMap(({ recent }) => recent)
+        .sort((a, b) => b.atMs - a.atMs)
+        .slice(0, UPLOADS_KEPT_MAX),
+    };
+  }
+
+  async create(person: string, files: readonly OfferedFile[], chosen: PeerId | undefined): Promise<UploadJson> {
+    const found = await this.#askAll((receiver) => receiver.offer(person, files, false));
+    const unfinished = found.find((upload) => upload && upload.inbox.id === (chosen ?? upload.inbox.id));
+    if (unfinished) return unfinished;
+    const inbox = (await this.list()).inboxes.find(({ id }) => id === (chosen ?? id));
+    const upload = inbox && (await (await this.#receiverOf(inbox.id)).offer(person, files, true));
+    if (upload) return upload;
+    const why = chosen ? 'that computer is offline or has no inbox' : 'no online computer accepts uploads';
+    throw new PeerError('NO_INBOX', `${why}; to set up an inbox, run: ${command()} folders inbox DIR`);
+  }
+
+  async act(upload: UploadRef, action: Action): Promise<UploadJson> {
+    return (await this.#receiverOf(upload.id)).act(upload, action);
+  }
+
+  /** @returns how much of the file the inbox has */
+  async append(
+    upload: UploadRef,
+    { index, offset }: { readonly index: number; readonly offset: number },
+    body: AsyncIterable<Buffer>,
+  ): Promise<number> {
+    const receiver = await this.#receiverOf(upload.id);
+    const underWay: Promise<number>[] = [];
+    for await (const bytes of piecesOf(body)) {
+      if (underWay.length === PIECES_UNDER_WAY_MAX) await underWay.shift();
+      const written = receiver.append(upload, { index, offset, bytes });
+      written.catch(() => undefined); // awaited in its turn
+      underWay.push(written);
+      offset += bytes.length;
+    }
+    return Math.max(...(await Promise.all(underWay)));
+  }
+
+  #load(): Promise<Inbox> {
+    return (this.#loaded ??= this.#inbox.load().then(() => this.#inbox));
+  }
+
+  /** @param id of a computer, or of an upload, which starts with that of its computer */
+  async #receiverOf(id: string): Promise<Receiver> {
+    const { core } = this.#host;
+    const peer = id.slice(0, 2 * ID_BYTES) as PeerId;
+    if (this.#stop.signal.aborted) throw inboxOffline();
+    if (peer === core.id) return this.#local;
+    const { members, neighbours } = await core.session();
+    if (members.isOnline(peer)) return remoteReceiver(peer, neighbours.paths);
+    throw members.knows(peer) ? inboxOffline() : new PeerError('NOT_FOUND', 'there is no such upload');
+  }
+
+  /** Leaves out computers that don't answer, which includes older releases. */
+  async #askAll<T>(ask: (receiver: Receiver) => Promise<T>): Promise<T[]> {
+    const { core } = this.#host;
+    const peers = new Set([core.id, ...(await core.session()).members.online()]);
+    const answers = await Promise.allSettled([...peers].map((peer) => this.#receiverOf(peer).then(ask)));
+    return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
+  }
+
+  #announce(): void {
+    this.#askAll((receiver) => receiver.changed()).catch(this.#host.onError);
+  }
+}

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { type IncomingMessage, request, type RequestOptions } from 'node:http';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { json } from 'node:stream/consumers';
+import { json, text } from 'node:stream/consumers';
 import { browseOnce } from '../discovery/browse-once.ts';
 import type { Candidate } from '../discovery/instance.ts';
 import type { Api } from '../lib/api/index.ts';
@@ -184,6 +184,17 @@ export class Client {
     } finally {
       file.destroy();
     }
+  }
+
+  /** Sends a request for a caller that handles statuses and lost connections itself. */
+  async exchange(
+    { method, path }: { readonly method: string; readonly path: string },
+    body?: Readable | string,
+  ): Promise<{ status: number; text: string }> {
+    const type = typeof body === 'object' ? 'application/octet-stream' : 'application/json';
+    const headers = { ...(body !== undefined && { 'content-type': type }), ...this.#login };
+    const answer = await ask(this.url + path, { method, headers }, body);
+    return { status: answer.statusCode ?? 0, text: await text(answer) };
   }
 
   async #send(

@@ -1,6 +1,6 @@
 // Commands that start and stop a peer, and choose what it shares.
 import type { Command } from 'commander';
-import { allOptions, examples, filePath } from './shared.ts';
+import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 import { addStartOptions } from './start-options.ts';
 
 export function declareGettingStarted(program: Command): void {
@@ -68,4 +68,27 @@ function declareFolders(program: Command): void {
     .description('Check the music folders for changes now')
     .addHelpText('after', examples('folders rescan'))
     .action(async (options) => (await import('../commands/folders.ts')).rescan(all(options)));
+
+  folders
+    .command('inbox')
+    .description('Accept uploads into a folder, or show the current one')
+    .argument('[dir]', 'Folder for uploads; it is created and shared if necessary', filePath)
+    .option('--quota <size>', 'Maximum size of the folder (initially 50GB)')
+    .option('--off', 'Stop accepting uploads, but keep the music')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('folders inbox ~/Music/Uploads --quota 100GB', 'folders inbox --off'))
+    .action(async (dir, options) => (await import('../commands/folders.ts')).inbox(dir, all(options)));
+
+  program
+    .command('upload')
+    .description('Add music to your library, on a computer that has an inbox')
+    .argument('<paths...>', 'Files, folders or ZIP archives')
+    .option('--to <computer>', 'Computer to store it on (default: the inbox with the most room)')
+    .option('--no-wait', "Don't wait until two computers have verified it")
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('upload ~/Downloads/album.zip'))
+    .action(async (paths, options) =>
+      (await import('../commands/import/upload.ts')).upload(paths.map(filePath), all(options)),
+    );
 }

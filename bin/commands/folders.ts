@@ -5,7 +5,8 @@ import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { printable } from '../output/text.ts';
+import { parseSize } from '../options/sizes.ts';
+import { formatBytes, printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
 interface FolderOptions extends DataOptions {
@@ -56,4 +57,27 @@ export async function rescan(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   await client.api('POST /api/folders/rescan');
   print(`Checked the music folders. ${SCANNING}`);
+}
+
+export async function inbox(
+  typed: string | undefined,
+  options: FolderOptions & { readonly quota?: string; readonly off?: boolean },
+): Promise<void> {
+  const { quota, off } = options;
+  if (off && typed !== undefined) throw new PeerError('BAD_USAGE', 'use either a folder or --off');
+  if (quota?.includes('%')) throw new PeerError('BAD_USAGE', 'the quota must be a size, such as 100GB');
+  const quotaBytes = quota === undefined ? undefined : parseSize(quota, 0);
+  const client = await Client.local(dataFolder(options));
+  let setting = await client.api('GET /api/inbox');
+  if (setting.isMissing && quota !== undefined && typed === undefined && !off)
+    throw new PeerError('INBOX_MISSING', 'the inbox folder is missing; connect its disk first');
+  if (off || typed !== undefined || quota !== undefined) {
+    const path = off ? null : typed === undefined ? setting.path : pathOf(typed);
+    setting = await client.api('POST /api/inbox', { body: { path, quotaBytes } });
+  }
+  if (options.json) return print(JSON.stringify(setting));
+  if (setting.path === null)
+    return print(`This computer doesn't accept uploads. To accept them, run: ${program} folders inbox DIR`);
+  const used = `${formatBytes(setting.usedBytes)} of ${formatBytes(setting.quotaBytes)} used`;
+  print(`Uploads go to ${printable(setting.path)} (${setting.isMissing ? 'missing; connect its disk' : used}).`);
 }

@@ -24,7 +24,7 @@ const MEASURED_MS = 60_000;
 export interface InboxOptions {
   readonly data: string;
   readonly clock: Clock;
-  readonly library: () => Promise<Pick<PlanOptions, 'catalog' | 'isOnline' | 'tagEncoding'>>;
+  readonly library: () => Promise<Pick<PlanOptions, 'catalog' | 'isOnline' | 'tagEncoding' | 'verify'>>;
   readonly onStored: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -78,6 +78,7 @@ export class Inbox {
       const { path } = this.setting;
       if (path !== null && path !== setting.path)
         await Promise.all([...this.#open.keys()].map((one) => this.cancel(one)));
+      await this.#sweep();
       await this.#saved.save(setting);
       if (path !== null && path !== setting.path) await rmdir(join(path, STAGING)).catch(() => undefined);
       [this.setting, this.#measured] = [setting, undefined];

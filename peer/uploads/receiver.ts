@@ -27,7 +27,7 @@ function albumsOf(results: readonly Result[], library: Library): UploadJson['alb
     albums.set(key, {
       id: album?.id ?? null,
       title: album?.name ?? audio.album,
-      artist: audio.albumArtist,
+      artist: album?.facts.artist ?? audio.albumArtist,
       songs,
     });
   }
@@ -119,7 +119,7 @@ export class LocalReceiver implements Receiver {
     return record;
   }
 
-  async #verify(check: Check): Promise<boolean> {
+  async verify(check: Check): Promise<boolean> {
     const { peer, description, companion, isOriginal } = check;
     const { core, music } = this.#host;
     const pace = (): void => this.#signal.throwIfAborted();
@@ -147,7 +147,7 @@ export class LocalReceiver implements Receiver {
     }));
     const results = state === 'done' ? record.results : [];
     const safety =
-      this.#safeties.get(record) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.#verify(check) });
+      this.#safeties.get(record) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.verify(check) });
     if (state === 'done') this.#safeties.set(record, safety);
     const computers = new Set([core.id, ...members.online()].filter((peer) => !catalog.leaves(peer)));
     return {

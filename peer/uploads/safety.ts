@@ -16,7 +16,7 @@ const STALLED_MS = 180_000;
 
 export interface Check extends RemoteFile {
   /** The cover or lyrics to read instead of the audio file. */
-  readonly companion: string | undefined;
+  readonly companion?: string | undefined;
 }
 
 export interface SafetyOptions {
@@ -81,7 +81,7 @@ export class Safety {
     const songs = rows.filter(({ audio }) => audio);
     const count = (id: PeerId, list: 'checks' | 'passed'): number =>
       songs.filter((song) => song[list].some(({ peer }) => peer === id)).length;
-    const areSongsSafe = songs.length > 0 && songs.every(({ isSafe }) => isSafe);
+    const areSongsSafe = songs.length > 0 && songs.every(({ isSafe, json }) => isSafe && !json.isLibraryFile);
     const mayImprove = ({ audio, checks, isSafe }: (typeof rows)[number]): boolean =>
       !isSafe && (checks.length >= COMPUTERS_NEEDED || (audio !== undefined && keepsCopies && computers.size > 1));
     return {

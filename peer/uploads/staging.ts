@@ -20,7 +20,8 @@ export class Staging {
   constructor(root: string, { id, files }: Pick<UploadRecord, 'id' | 'files'>) {
     this.folder = join(root, STAGING, id.slice(-16));
     const staged = stagedPaths(files.map(({ path }) => path));
-    this.files = files.map(({ path, bytes }, i) => ({
+    this.files = files.map(({ path, bytes, modifiedMs }, i) => ({
+      modifiedMs,
       path: withSlashes(path),
       staged: join(this.folder, staged[i] as string),
       bytes,

@@ -11,8 +11,9 @@ import type { Library } from '../../storage/library/library.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
 import { isSame } from '../../storage/scanner/tags/path-words.ts';
 import { publish } from '../recovery/target-folder.ts';
+import type { RemoteFile } from '../verification/remote-file.ts';
 import { areSameFiles, flush, inboxMissing, statsOf } from './disk.ts';
-import { examine, type Examined, isSong } from './examine.ts';
+import { examine, type Examined, isSong, type Song } from './examine.ts';
 import { layOut } from './layout.ts';
 import { isSystemFile } from './names.ts';
 import type { Result } from './records.ts';
@@ -26,6 +27,7 @@ export interface PlanOptions extends Pick<UnzipOptions, 'reserve' | 'signal'> {
   readonly tagEncoding: CodePage | undefined;
   readonly catalog: Catalog;
   readonly isOnline: (peer: PeerId) => boolean;
+  readonly verify: (file: RemoteFile) => Promise<boolean>;
 }
 
 function hasSimilar(library: Library, { song, tags, durationMs }: FileDescription): boolean {
@@ -37,8 +39,18 @@ function hasSimilar(library: Library, { song, tags, durationMs }: FileDescriptio
   });
 }
 
+/** Somebody may upload from a music folder, and deleting "their copy" would then remove the song from the library.
+ *  Browsers don't tell where a file is, so its time has to do, which some of them cut to whole seconds. */
+async function isLibraryFile({ audio, modifiedMs = 0 }: Song, catalog: Catalog): Promise<boolean> {
+  const toleranceMs = modifiedMs % 1000 === 0 ? 1000 : 1;
+  return (await catalog.holdingsOf(audio.description.song)).some(
+    ({ description: { file, details } }) =>
+      file === audio.description.file && Math.abs(details.changedMs - modifiedMs) <= toleranceMs,
+  );
+}
+
 export async function plan(uploaded: readonly StagedFile[], options: PlanOptions): Promise<Result[]> {
-  const { root, staging, tagEncoding, catalog, isOnline, signal } = options;
+  const { root, staging, tagEncoding, catalog, isOnline, verify, signal } = options;
   const unpacked: StagedFile[] = [];
   for (const [i, file] of uploaded.filter(({ path }) => !isSystemFile(path)).entries()) {
     const zipOptions = { ...options, to: join(staging, `zip${i}`), filesMax: UPLOAD_FILES_MAX - unpacked.length };
@@ -50,9 +62,15 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
   for (const song of files.filter(isSong)) {
     const { song: id, file } = song.audio.description;
     const same = (await catalog.encoding(id))?.files.find(({ description }) => description.file === file);
-    // A computer that is offline may never return, and a cached copy is no original.
-    if (same?.owners.some(isOnline)) known.add(song);
+    // Only an intact original makes the upload unnecessary, and a computer that is offline may never return.
+    for (const peer of same?.owners.filter(isOnline) ?? []) {
+      signal.throwIfAborted();
+      const original = { peer, description: song.audio.description, isOriginal: true };
+      if (!known.has(song) && (await verify(original).catch(() => false))) known.add(song);
+    }
   }
+  const inLibrary = new Set<Examined>();
+  for (const song of [...known].filter(isSong)) if (await isLibraryFile(song, catalog)) inLibrary.add(song);
   const places = await layOut(root, files, known);
   for (const { staged } of places.keys()) await flush(staged);
   const library = await catalog.library();
@@ -74,6 +92,7 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
         songId: shown?.song ?? null,
         title: audio?.tracks.length ? album : title,
         artist,
+        ...(inLibrary.has(file) && { isLibraryFile: true }),
         hasOtherVersion: outcome === 'added' && shown !== undefined && hasSimilar(library, shown),
       },
       ...(audio && {

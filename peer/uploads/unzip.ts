@@ -22,6 +22,8 @@ export interface StagedFile {
   readonly path: string;
   /** On this disk. */
   readonly staged: string;
+  /** On the uploader's device. */
+  readonly modifiedMs?: number | undefined;
 }
 
 export interface UnzipOptions {

@@ -50,7 +50,12 @@ export class MusicUploads {
       ...host,
       library: async () => {
         const { catalog, members } = await host.core.session();
-        return { catalog, isOnline: members.isOnline, tagEncoding: host.tagEncoding };
+        return {
+          catalog,
+          isOnline: members.isOnline,
+          tagEncoding: host.tagEncoding,
+          verify: (file) => this.#local.verify(file),
+        };
       },
       onStored: () => {
         if (this.#stop.signal.aborted) return;

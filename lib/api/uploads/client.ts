@@ -4,6 +4,8 @@ import type { OfferedFile, UploadJson } from './uploads.ts';
 
 /** Pieces shrink if a reverse proxy refuses them. */
 const PIECE_BYTES = { max: 16 * 2 ** 20, min: 2 ** 18 };
+/** They grow again after this many have passed, because a lost link looks like a refusal. */
+const PIECES_BEFORE_GROWING = 32;
 const RETRY_MS = { first: 250, max: 5_000 };
 const POLL_MS = 200;
 const TEMPORARY_STATUSES = [408, 429, 502, 503, 504];
@@ -82,6 +84,7 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
   }
 
   async function sendRest(upload: UploadJson): Promise<void> {
+    let passed = 0;
     for (const [index, file] of files.entries()) {
       for (let start = upload.files[index]?.receivedBytes ?? 0; start < file.bytes;) {
         report('sending');
@@ -97,6 +100,7 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
         });
         sentBytes += receivedBytes - start;
         start = receivedBytes;
+        if (++passed % PIECES_BEFORE_GROWING === 0) pieceBytes = Math.min(PIECE_BYTES.max, pieceBytes * 4);
         retryMs = RETRY_MS.first;
       }
     }

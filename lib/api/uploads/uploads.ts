@@ -45,24 +45,27 @@ const UploadsSchema = object({
 });
 export type UploadsJson = Infer<typeof UploadsSchema>;
 
-const ResultSchema = object({
-  path: { ...text, description: "As uploaded. A file in a ZIP has the ZIP's path in front." },
-  kind: oneOf(['song', 'cover', 'lyrics', 'cue', 'other']),
-  outcome: {
-    ...oneOf(['added', 'known', 'skipped']),
-    description: 'A known file is in the library already, byte for byte, and was not stored again',
+const ResultSchema = object(
+  {
+    path: { ...text, description: "As uploaded. A file in a ZIP has the ZIP's path in front." },
+    kind: oneOf(['song', 'cover', 'lyrics', 'cue', 'other']),
+    outcome: {
+      ...oneOf(['added', 'known', 'skipped']),
+      description: 'A known file is in the library already, byte for byte, and was not stored again',
+    },
+    reason: {
+      ...nullable(oneOf(['not-music', 'bad-audio', 'no-song'])),
+      description: "Why it was skipped: it isn't music, the scanner refused it, or it belongs to no stored song",
+    },
+    storedAs: { ...nullable(text), description: 'Path inside the inbox' },
+    songId: nullable(id),
+    title: text,
+    artist: text,
+    hasOtherVersion: { ...flag, description: 'Whether the library has this song with other tags or in another format' },
+    verified: { ...count, description: 'Online computers that have read this very file and found it intact' },
   },
-  reason: {
-    ...nullable(oneOf(['not-music', 'bad-audio', 'no-song'])),
-    description: "Why it was skipped: it isn't music, the scanner refused it, or it belongs to no stored song",
-  },
-  storedAs: { ...nullable(text), description: 'Path inside the inbox' },
-  songId: nullable(id),
-  title: text,
-  artist: text,
-  hasOtherVersion: { ...flag, description: 'Whether the library has this song with other tags or in another format' },
-  verified: { ...count, description: 'Online computers that have read this very file and found it intact' },
-});
+  { isLibraryFile: { ...flag, description: "Whether the uploader's copy seems to be the one in a music folder" } },
+);
 export type UploadResultJson = Infer<typeof ResultSchema>;
 
 const UploadSchema = object({

@@ -213,6 +213,18 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/autoplay', { body: { profile: 'Anna', isOn: false } });
   await api('GET /api/autoplay', { query: { profile: 'Anna' } });
   await api('GET /api/songs/ids');
+  await api('POST /api/inbox', { body: { path: (await api('GET /api/inbox')).suggestedPath } });
+  const offer = { body: { profile, files: [{ path: 'notes.txt', bytes: 1 }] } };
+  const uploaded = { params: { id: (await api('POST /api/uploads', offer)).id } };
+  await fetch(`${peer.httpUrl}/api/uploads/${uploaded.params.id}/files/0?offset=0`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/octet-stream' },
+    body: 'x',
+  });
+  await api('POST /api/uploads/:id/finish', uploaded);
+  await api('POST /api/uploads/:id/cancel', uploaded);
+  await api('GET /api/uploads/:id', uploaded);
+  await api('GET /api/uploads');
   const imported = { params: { id: (await api('POST /api/imports', { body: { profile } })).id } };
   await fetch(`${peer.httpUrl}/api/imports/${imported.params.id}/files?name=Mix.m3u`, {
     method: 'POST',

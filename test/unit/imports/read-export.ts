@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { crc32, deflateRawSync } from 'node:zlib';
 import t from 'tap';
 import { readExport } from '../../../peer/imports/read-export.ts';
 import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
+import { zipOf as zip } from '../../fixtures/uploads/uploading.ts';
 
 const path = join(t.testdir(), 'upload');
 
@@ -12,28 +12,6 @@ async function read(name: string, contents: Buffer | string): Promise<ImportReco
   const records: ImportRecord[] = [];
   for await (const { record } of readExport({ path, name })) records.push(record);
   return JSON.parse(JSON.stringify(records)) as ImportRecord[];
-}
-
-function zip(files: Record<string, string>): Buffer {
-  const [bodies, directory]: [Buffer[], Buffer[]] = [[], []];
-  for (const [file, text] of Object.entries(files)) {
-    const [name, packed, header] = [Buffer.from(file), deflateRawSync(text), Buffer.alloc(26)];
-    header.writeUInt16LE(8, 4);
-    header.writeUInt32LE(crc32(text), 10);
-    header.writeUInt32LE(packed.length, 14);
-    header.writeUInt32LE(Buffer.byteLength(text), 18);
-    header.writeUInt16LE(name.length, 22);
-    const place = Buffer.alloc(14);
-    place.writeUInt32LE(Buffer.concat(bodies).length, 10);
-    directory.push(Buffer.from('PK\x01\x02\0\0'), header, place, name);
-    bodies.push(Buffer.from('PK\x03\x04'), header, name, packed);
-  }
-  const end = Buffer.alloc(22);
-  end.write('PK\x05\x06');
-  end.writeUInt16LE(Object.keys(files).length, 10);
-  end.writeUInt32LE(Buffer.concat(directory).length, 12);
-  end.writeUInt32LE(Buffer.concat(bodies).length, 16);
-  return Buffer.concat([...bodies, ...directory, end]);
 }
 
 const song = { title: 'Café', artist: 'Nora Feld', album: 'Blue Hour' };

@@ -1,0 +1,124 @@
+// Uploads files and folders to an inbox, and waits until two computers have verified them.
+import { createReadStream } from 'node:fs';
+import { readdir, realpath, stat } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { UploadError, uploadFiles, type UploadTransport } from '../../../lib/api/uploads/client.ts';
+import { UPLOAD_FILES_MAX } from '../../../lib/api/uploads/limits.ts';
+import type { OfferedFile, UploadJson } from '../../../lib/api/uploads/uploads.ts';
+import { codeOf, type ErrorCode, messageOf, PeerError } from '../../../lib/errors.ts';
+import { Client } from '../../client.ts';
+import { dataFolder } from '../../options/data-folder.ts';
+import { profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { progressLine } from '../../output/progress-line.ts';
+import { formatBytes, printable } from '../../output/text.ts';
+import { resultLines, safetyLines } from '../../output/upload.ts';
+
+const POLL_MS = 500;
+const PATIENCE_MS = 120_000;
+
+interface UploadOptions extends ProfileOptions {
+  readonly json?: boolean;
+  readonly wait: boolean;
+  readonly to?: string;
+}
+
+interface LocalFile extends OfferedFile {
+  readonly onDisk: string;
+}
+
+async function filesOf(typed: readonly string[]): Promise<LocalFile[]> {
+  if (typed.includes('')) throw new PeerError('BAD_USAGE', 'a path is empty; check that any variable you used is set');
+  const files: LocalFile[] = [];
+  const seen = new Set<string>();
+  async function add(onDisk: string, path: string): Promise<void> {
+    try {
+      const [real, stats] = [await realpath(onDisk), await stat(onDisk)];
+      if (seen.has(real) || files.length > UPLOAD_FILES_MAX) return;
+      seen.add(real);
+      if (stats.isFile()) files.push({ onDisk, path, bytes: stats.size, modifiedMs: stats.mtimeMs });
+      if (stats.isDirectory())
+        for (const name of (await readdir(onDisk)).sort()) await add(join(onDisk, name), `${path}/${name}`);
+    } catch (error) {
+      if (error instanceof PeerError) throw error;
+      if (codeOf(error) === 'ENOENT') throw new PeerError('NOT_FOUND', `${printable(onDisk)} does not exist`);
+      throw new PeerError('UNREADABLE', `cannot read ${printable(onDisk)} (${codeOf(error)})`);
+    }
+  }
+  const paths = typed.map((path) => resolve(path));
+  // Files from different folders are kept apart, so that each album gets its own cover.
+  const areNeighbours = new Set(paths.map(dirname)).size === 1;
+  for (const path of paths) await add(path, (areNeighbours ? '' : `${basename(dirname(path))}/`) + basename(path));
+  if (files.length === 0) throw new PeerError('NOT_FOUND', 'there are no files to upload');
+  return files;
+}
+
+const transportOf =
+  (client: Client): UploadTransport<LocalFile> =>
+  async ({ method, path, json, piece }) => {
+    if (!piece) return client.exchange({ method, path }, json);
+    const { file, start, end } = piece;
+    const stream = createReadStream(file.onDisk, { start, end: end - 1 });
+    const response = await client
+      .exchange({ method, path }, stream)
+      .catch((error: unknown) => {
+        throw stream.errored ? new UploadError('UNREADABLE', `cannot read ${file.onDisk} (${codeOf(error)})`) : error;
+      })
+      .finally(() => stream.destroy());
+    const now = await stat(file.onDisk).catch(() => undefined);
+    if (now?.size === file.bytes && now.mtimeMs === file.modifiedMs) return response;
+    throw new UploadError('FILE_CHANGED', `${file.onDisk} changed during the upload; upload it again`);
+  };
+
+async function inboxNamed(client: Client, name: string): Promise<string> {
+  const { inboxes } = await client.api('GET /api/uploads');
+  const [inbox, other] = inboxes.filter((one) => one.name.toLowerCase() === name.toLowerCase() || one.id === name);
+  if (other) throw new PeerError('BAD_USAGE', `several computers have that name; use an ID such as ${other.id}`);
+  if (inbox) return inbox.id;
+  throw new PeerError('NOT_FOUND', `no online computer called ${printable(name)} accepts uploads`);
+}
+
+export async function upload(typed: readonly string[], options: UploadOptions): Promise<void> {
+  const [profile, files] = [profileOf(options), await filesOf(typed)];
+  const client = await Client.any(dataFolder(options));
+  const progress = progressLine(process.stderr);
+  const print = (lines: readonly string[]): void => {
+    progress.clear();
+    if (!options.json) for (const line of lines) process.stdout.write(`${printable(line)}\n`);
+  };
+  let result: UploadJson;
+  let lostAt: number | undefined;
+  try {
+    result = await uploadFiles({
+      profile,
+      files,
+      inbox: options.to === undefined ? undefined : await inboxNamed(client, options.to),
+      send: transportOf(client),
+      onProgress: ({ state, sentBytes, totalBytes }) => {
+        lostAt = state === 'waiting' ? (lostAt ?? performance.now()) : undefined;
+        if (lostAt !== undefined && performance.now() - lostAt > PATIENCE_MS)
+          throw new PeerError('NO_PEER', 'the inbox is not responding; run the same command later to continue');
+        const doing = { sending: 'Uploading', waiting: 'Reconnecting', checking: 'Checking' }[state];
+        progress.show(`${doing}: ${formatBytes(sentBytes)} of ${formatBytes(totalBytes)}`);
+      },
+    });
+    print(resultLines(result));
+    while (options.wait && result.isCopying) {
+      progress.show('Waiting for a second computer to verify its copy. Press Ctrl+C to stop waiting.');
+      await sleep(POLL_MS);
+      result = await client.api('GET /api/uploads/:id', { params: { id: result.id } });
+    }
+  } catch (error) {
+    progress.clear();
+    if (!(error instanceof UploadError)) throw error;
+    // The API's message for a full disk speaks of "this computer".
+    const message = error.code === 'DISK_FULL' ? "the inbox's disk is full; free up space on it" : messageOf(error);
+    throw new PeerError(error.code as ErrorCode, printable(message));
+  }
+  print(safetyLines(result));
+  if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
+  if (result.songs === 0)
+    throw new PeerError('NOT_AUDIO', 'nothing was added, because none of the files is playable music');
+  if (result.results.some(({ reason }) => reason === 'bad-audio'))
+    throw new PeerError('BAD_FILE', 'some audio files were skipped; replace or convert them, and upload them again');
+}

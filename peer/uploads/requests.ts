@@ -11,6 +11,13 @@ import type { Paths } from '../transport/paths.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { Piece } from './staging.ts';
 
+const UPLOAD_METHOD = 'upload';
+const UPLOAD_LIST_METHOD = 'upload-list';
+const UPLOAD_OFFER_METHOD = 'upload-offer';
+const UPLOAD_BYTES_METHOD = 'upload-bytes';
+const UPLOAD_CHANGED_METHOD = 'upload-changed';
+const VERIFY_COMPANION_METHOD = 'verify-companion';
+
 const JSON_BYTES_MAX = 32 * 2 ** 20;
 const TEXT_CHARACTERS_MAX = 1_024;
 /** A disk may have to spin up first. A dead connection is noticed sooner. */
@@ -78,20 +85,20 @@ export function remoteReceiver(peer: PeerId, paths: Pick<Paths, 'chunkLink' | 's
   };
   let bulk: ReturnType<typeof connect> | undefined;
   return {
-    list: () => call('upload-list', []),
+    list: () => call(UPLOAD_LIST_METHOD, []),
     async offer(person, files, mayCreate) {
       const packed = pack(files.map(({ path, bytes, modifiedMs = 0 }) => [path, bytes, modifiedMs]));
       if (packed.length > PIECE_BYTES_MAX) throw new PeerError('TOO_LARGE', 'too many files; upload them in parts');
-      return call('upload-offer', [person, packed, mayCreate]);
+      return call(UPLOAD_OFFER_METHOD, [person, packed, mayCreate]);
     },
-    act: ({ id, caller }, action) => call('upload', [id, caller, action]),
+    act: ({ id, caller }, action) => call(UPLOAD_METHOD, [id, caller, action]),
     async append({ id, caller }, { index, offset, bytes }) {
       const link = await (bulk ??= connect());
-      const answer = link.requestBytes('upload-bytes', [id, caller, index, offset, bytes], { timeoutMs });
+      const answer = link.requestBytes(UPLOAD_BYTES_METHOD, [id, caller, index, offset, bytes], { timeoutMs });
       return check.count(Number(Buffer.from(await answer.catch(failed)).toString()));
     },
-    hasCompanion: async (id, file) => (await call('verify-companion', [idToBytes(id), idToBytes(file)])) === true,
-    changed: () => call('upload-changed', []),
+    hasCompanion: async (id, file) => (await call(VERIFY_COMPANION_METHOD, [idToBytes(id), idToBytes(file)])) === true,
+    changed: () => call(UPLOAD_CHANGED_METHOD, []),
   };
 }
 
@@ -122,14 +129,14 @@ export function handlersOf(receiver: Receiver): ReadonlyMap<string, Handler> {
     (answer: (params: unknown[]) => Promise<unknown>): Handler =>
     async (params) => ({ kind: 'stream', frames: partsOf(pack(await answer(check.list(params)))) });
   const handlers: Record<string, Handler> = {
-    'upload-list': json(() => receiver.list()),
-    'upload-offer': json(([person, files, mayCreate]) =>
+    [UPLOAD_LIST_METHOD]: json(() => receiver.list()),
+    [UPLOAD_OFFER_METHOD]: json(([person, files, mayCreate]) =>
       receiver.offer(check.text(person, TEXT_CHARACTERS_MAX), filesOf(files), mayCreate === true),
     ),
-    upload: json(([id, caller, action]) =>
+    [UPLOAD_METHOD]: json(([id, caller, action]) =>
       receiver.act(refOf(id, caller), ACTIONS.find((known) => known === action) ?? check.fail('an action')),
     ),
-    'upload-bytes': async (params) => {
+    [UPLOAD_BYTES_METHOD]: async (params) => {
       const [id, caller, index, offset, bytes] = check.list(params, 5);
       const received = await receiver.append(refOf(id, caller), {
         index: check.count(index),
@@ -138,8 +145,8 @@ export function handlersOf(receiver: Receiver): ReadonlyMap<string, Handler> {
       });
       return { kind: 'bytes', bytes: Buffer.from(String(received)) };
     },
-    'verify-companion': json(([id, file]) => receiver.hasCompanion(check.id(id), check.id<FileId>(file))),
-    'upload-changed': json(() => receiver.changed()),
+    [VERIFY_COMPANION_METHOD]: json(([id, file]) => receiver.hasCompanion(check.id(id), check.id<FileId>(file))),
+    [UPLOAD_CHANGED_METHOD]: json(() => receiver.changed()),
   };
   return new Map(Object.entries(handlers));
 }

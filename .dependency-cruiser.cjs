@@ -17,6 +17,7 @@ const PEER_ORDER = [
   'core',
   'alarms',
   'stations',
+  'scrobbling',
   'internet',
   'imports',
   'recovery',

@@ -4,6 +4,7 @@ import { Command, Option } from 'commander';
 import { declareGettingStarted } from './command-groups/getting-started.ts';
 import { declareStations } from './command-groups/stations.ts';
 import { declareAlarms } from './command-groups/alarms.ts';
+import { declareScrobbling } from './command-groups/scrobbling.ts';
 import { declareDevices } from './command-groups/devices.ts';
 import { declareBrowseAndPlay } from './command-groups/browse-and-play.ts';
 import { declareCopiesAndRecovery } from './command-groups/copies-and-recovery.ts';
@@ -33,6 +34,7 @@ export function createCommandLine(): Command {
   declareStations(program);
   declareDevices(program);
   declareAlarms(program);
+  declareScrobbling(program);
   declarePlaylists(program);
   declareYourLibrary(program);
   declareCopiesAndRecovery(program);

@@ -549,6 +549,23 @@ export const STATION_STREAMS_MAX = 24;
 /** Long enough to restart a router. A speaker that has been silent for longer must not start by itself. */
 export const STATION_OUTAGE_MS_MAX = 5 * 60_000;
 
+// --- scrobbling
+
+/** Real tokens have 32 or 36 characters. Compatible servers choose their own. */
+export const SCROBBLE_TOKEN_CHARACTERS_MAX = 512;
+
+/** Last.fm repeats the tags of up to 50 songs in a response. */
+export const SCROBBLE_RESPONSE_BYTES_MAX = 1_000_000;
+
+/** In one register, which is replicated again with every play that is added. */
+export const SCROBBLE_RECEIPTS_MAX = 100;
+
+/** A wrong header, or a token that was rejected by mistake, must not stop scrobbling for good. */
+export const SCROBBLE_WAIT_MS_MAX = 86_400_000;
+
+/** A song that is still unknown this long after it was played is unlikely to return. */
+export const SCROBBLE_UNKNOWN_SONG_MS_MAX = 2_592_000_000;
+
 // --- alarms
 
 /** For each person. Every computer checks every alarm twice a minute. */

@@ -132,6 +132,15 @@ export const USER_DATA_KINDS = {
     keepsNetworksApart: true,
     backup: { counts: { alarms: ['alarm'] } },
   }),
+  // Links are private, but their keys name nobody. They have neither log entries nor events.
+  links: declareKind({
+    registers: ['link'],
+    privacy: 'public',
+    event: 'none',
+    logged: [],
+    keepsNetworksApart: true,
+    backup: { omitted: 'A link to a scrobbling service is useless without its token.' },
+  }),
   imports: declareKind({
     registers: ['import'],
     privacy: 'listening',

@@ -170,6 +170,7 @@ export class Peer {
     this.#interfaces.start();
     await this.#current.start();
     this.core.house.time.start();
+    this.core.scrobbling.start();
     await this.#writeRunning();
     // Saved last, so that a start that fails changes nothing for the next one.
     await this.#machine.settings.saveStart(this.plan.settings);

@@ -42,6 +42,10 @@ export class Passwords {
     }
   }
 
+  secret(question: string): Promise<string> {
+    return this.#ask(question, { isHidden: true });
+  }
+
   /** Something that is no secret. */
   text(question: string): Promise<string> {
     return this.#ask(question, { isHidden: false });

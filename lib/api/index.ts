@@ -20,6 +20,7 @@ import { queueRoutes } from './queues.ts';
 import { ratingRoutes } from './ratings.ts';
 import { recommendationRoutes } from './recommendations.ts';
 import { recoveryRoutes } from './recovery.ts';
+import { scrobblingRoutes } from './scrobbling/scrobbling.ts';
 import { searchRoutes } from './search.ts';
 import { sessionRoutes } from './session.ts';
 import { songListRoutes } from './song-list.ts';
@@ -56,6 +57,7 @@ export const routes = {
   ...recoveryRoutes,
   ...rendererRoutes,
   ...searchRoutes,
+  ...scrobblingRoutes,
   ...sessionRoutes,
   ...songListRoutes,
   ...songRoutes,

@@ -24,6 +24,8 @@ import { MoreSongs, type MoreSongsOptions } from '../playback/more-songs.ts';
 import { Party } from '../playback/party.ts';
 import { QueueRunner } from '../playback/queue-runner.ts';
 import { Remote } from '../playback/remote.ts';
+import { Scrobbling } from '../scrobbling/scrobbling.ts';
+import { TokenFiles } from '../scrobbling/token-files.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
 import { StationRelay } from '../stations/relay.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
@@ -96,6 +98,7 @@ export class Core {
   readonly party: Party;
   readonly queueRunner: QueueRunner;
   readonly alarms: AlarmClock;
+  readonly scrobbling: Scrobbling;
   readonly autoBookmarks: AutoBookmarks;
   readonly eventLog: EventLogApi;
   /** Logins of people and their music apps. They count on closed networks only. */
@@ -287,9 +290,17 @@ export class Core {
       onError: (error) => log('trouble', { what: 'alarm', why: messageOf(error) }),
     });
     shutdown.add(() => this.alarms.stop());
+    this.scrobbling = new Scrobbling({
+      core: this,
+      files: new TokenFiles(music.caches.data),
+      clock,
+      onError: (error) => log('trouble', { what: 'cannot scrobble', why: messageOf(error) }),
+    });
+    shutdown.add(() => this.scrobbling.stop());
     this.onEvent(({ kind, changes }) => {
       if (kind === 'userData' && (changes?.some((one) => one.kind === 'alarms' || one.kind === 'accounts') ?? true))
         this.alarms.check();
+      if (kind === 'userData' || kind === 'playing') this.scrobbling.wake();
       // A queue shows its station's name, and stops when the station is removed.
       if (changes?.some((change) => change.kind === 'stations')) this.emit('playing');
       if (kind !== 'playing') return;

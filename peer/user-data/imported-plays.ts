@@ -34,6 +34,16 @@ interface Recording {
  *  permanent, so a play that is imported again takes the next number. */
 const idPrefix = (at: WallClock): string => contentId('import', String(at)).slice(0, 12);
 
+/** The times of the plays that are stored under one song id and were not imported. */
+export async function ownPlayTimes({ imports }: PlayKinds, profile: Profile, song: SongId): Promise<Set<WallClock>> {
+  const times = new Set<WallClock>();
+  for await (const [key, winners] of winnersByKey(imports.writer, `play/${profilePart(profile)}/${song}`)) {
+    const at = newest(winners, decodePlay)?.record.at;
+    if (at && !parsePlayKey(key)?.play.startsWith(idPrefix(at))) times.add(at);
+  }
+  return times;
+}
+
 export const hasClearedPlays = ({ profile, clearedAt }: Part, people: PlayKinds): boolean =>
   clearedAt !== people.plays.historyOf(profile).clearedAt;
 

@@ -24,6 +24,7 @@ import { profileBackup } from './profile-backup.ts';
 import { profiles } from './profiles.ts';
 import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
+import { links } from './scrobbling/links.ts';
 import { stars } from './star.ts';
 import { stationBackup } from './stations/station-backup.ts';
 import { stations } from './stations/station.ts';
@@ -42,6 +43,7 @@ export const KINDS = {
   plays,
   bookmarks,
   alarms,
+  links,
   imports: pastImports,
   queues,
   party,

@@ -32,6 +32,16 @@ export async function viewerOf(caller: Caller): Promise<Viewer> {
   return caller.core.people((people) => new Viewer(people, identity));
 }
 
+export const isOwner = ({ access, core, request }: Caller): Promise<boolean> =>
+  access.check(request, { audience: 'owner', open: core.open }).then(Boolean, () => false);
+
+/** The profile with this name, if the caller may act as it. @throws PeerError FORBIDDEN */
+export async function ownProfile(caller: Caller, name: string, things: string): Promise<Profile> {
+  const [{ profile }, viewer] = [await caller.core.person(name), await viewerOf(caller)];
+  if (viewer.isUnrestricted || viewer.profile === profile) return profile;
+  throw new PeerError('FORBIDDEN', `you can only see your own ${things}`);
+}
+
 /** The profile with this name, if the caller may see its listening. @throws PeerError FORBIDDEN */
 export async function readableProfile(caller: Caller, person: string): Promise<Profile> {
   const { profile, name } = await caller.core.person(person);

@@ -25,6 +25,7 @@ import { ratingHandlers } from './ratings.ts';
 import { recommendationHandlers } from './recommendations.ts';
 import { recoveryHandlers } from './recovery.ts';
 import { rendererHandlers } from './renderers.ts';
+import { scrobblingHandlers } from './scrobbling/scrobbling.ts';
 import { searchHandlers } from './search.ts';
 import { sessionHandlers } from './session.ts';
 import { songListHandlers } from './song-list.ts';
@@ -61,6 +62,7 @@ export const handlers: Handlers<Api> = {
   ...recoveryHandlers,
   ...rendererHandlers,
   ...searchHandlers,
+  ...scrobblingHandlers,
   ...sessionHandlers,
   ...songListHandlers,
   ...songHandlers,

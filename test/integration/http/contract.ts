@@ -15,6 +15,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
+import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
 import { stationDirectory } from '../../fixtures/station-server.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -292,6 +293,13 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   );
   await visitor.stop();
   await api('POST /api/forget', { body: { peer: visitor.core.id } });
+
+  // Scrobbling.
+  const lastfm = { profile, service: 'lastfm', url: (await scrobbleServer(t)).url, ...SECRETS } as const;
+  await api('POST /api/scrobbling/connect', { body: lastfm });
+  await api('POST /api/scrobbling/finish', { body: { profile } });
+  await api('GET /api/scrobbling', { query: { profile } });
+  await api('POST /api/scrobbling/disconnect', { body: { profile } });
 
   // Internet radio.
   const station = await api('POST /api/stations', { body: jazz });

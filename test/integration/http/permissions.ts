@@ -222,6 +222,11 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/stations/:id/remove': ['member', ofSong],
   'POST /api/stations/import': ['member', DRY],
   'POST /api/stations/search': ['member', DRY],
+  // Scrobbling.
+  'GET /api/scrobbling': ['member', own],
+  'POST /api/scrobbling/connect': ['member', DRY],
+  'POST /api/scrobbling/finish': ['member', by({})],
+  'POST /api/scrobbling/disconnect': ['member', by({})],
   // Alarms.
   'GET /api/alarms': ['member', own],
   'GET /api/alarms/ringing': ['member', own],

@@ -449,6 +449,18 @@ const TRUST: readonly Mutation[] = [
     ],
     trace: { file: 'transport/perimeter', claim: 'an open network admits strangers only on a trusted LAN' },
   },
+  {
+    name: 'scrobbling-link-moves',
+    why: "A scrobbling link follows its computer to another household, and sends a namesake's plays.",
+    patches: [{ file: 'peer/core/networks/people/transfer.js', find: 'this.#link(operation)', replace: 'operation' }],
+    trace: { file: 'scrobbling/rules', claim: 'a link survives closing the network, but passes to no namesake' },
+  },
+  {
+    name: 'scrobbling-token-echoed',
+    why: 'A token that the service returns as the user name is replicated.',
+    patches: [{ file: 'peer/scrobbling/scrobbling.js', find: 's && name.includes(s)', replace: 'false' }],
+    trace: { file: 'scrobbling/rules', claim: "only the person's own new plays are sent, and the token shows nowhere" },
+  },
 ];
 
 export const FAULTS: readonly Mutation[] = [...RECOVERY, ...PRIVACY, ...MERGING, ...TRUST];

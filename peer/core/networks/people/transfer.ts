@@ -159,6 +159,7 @@ export class Transfer {
     party: (operation) => this.#withinHousehold(operation),
     devices: (operation) => (this.takesPerson(undefined) ? operation : undefined),
     stations: (operation) => this.#station(operation),
+    links: (operation) => this.#link(operation),
     profiles: (operation) => this.#identity(operation),
     privacy: (operation) => this.#identity(operation),
     corrections: (operation) => this.#correction(operation),
@@ -175,6 +176,13 @@ export class Transfer {
     const station = this.#people.stations.get(subjectOf(operation) as SongId);
     if (!station || !this.takesPerson(undefined) || theirs.get(station.id) || theirs.at(station.url)) return undefined;
     return { ...operation, ...stationChange({ ...station, isLocal: false }) };
+  }
+
+  /** A scrobbling link stays behind with its account, and never reaches a household that may have a namesake. */
+  #link(operation: Operation): Operation | undefined {
+    const link = this.#people.links.get(subjectOf(operation));
+    const isCarried = link ? !link.account && this.takesListening(link.profile) : operation.value === null;
+    return isCarried ? this.#withinHousehold(operation) : undefined;
   }
 
   #identity(operation: Operation): Operation | undefined {

@@ -9,16 +9,9 @@ import type { Core } from '../../../core/core.ts';
 import { isTimeZone } from '../../../user-data/alarms/alarm.ts';
 import { wasMissed } from '../../../user-data/alarms/ring.ts';
 import { dueTimes } from '../../../user-data/alarms/schedule.ts';
-import type { Profile } from '../../../user-data/base/profile.ts';
-import { type Caller, viewerOf } from '../../auth/viewers.ts';
+import { ownProfile } from '../../auth/viewers.ts';
 import type { Handlers } from '../../route.ts';
 import { found, written } from '../../shared.ts';
-
-async function ownProfile(caller: Caller, name: string): Promise<Profile> {
-  const [{ profile }, viewer] = [await caller.core.person(name), await viewerOf(caller)];
-  if (viewer.isUnrestricted || viewer.profile === profile) return profile;
-  throw new PeerError('FORBIDDEN', 'you can only see your own alarms');
-}
 
 /** The names of the online speakers. Browsers are left out, because they may not start playing by themselves. */
 async function speakersOf(core: Core): Promise<ReadonlyMap<DeviceId | null, string>> {
@@ -31,7 +24,7 @@ async function speakersOf(core: Core): Promise<ReadonlyMap<DeviceId | null, stri
 export const alarmHandlers: Handlers<typeof alarmRoutes> = {
   'GET /api/alarms': async (call) => {
     const { core, query } = call;
-    const profile = await ownProfile(call, query.profile);
+    const profile = await ownProfile(call, query.profile, 'alarms');
     const [alarms, speakers] = [await core.people((people) => people.alarms), await speakersOf(core)];
     const listed = alarms.of(profile).map(async (alarm): Promise<AlarmJson> => {
       const { id, time, timeZone, days, device, fallback, music, volume, fadeSeconds } = alarm;
@@ -76,7 +69,7 @@ export const alarmHandlers: Handlers<typeof alarmRoutes> = {
     written(core.people(({ alarms }) => alarms.remove(found(alarms.get({ profile, id }) ?? null, 'alarm')))),
 
   'GET /api/alarms/ringing': async (call) => {
-    const [own, rings] = [await ownProfile(call, call.query.profile), await call.core.alarms.active()];
+    const [own, rings] = [await ownProfile(call, call.query.profile, 'alarms'), await call.core.alarms.active()];
     const speakers = rings.length > 0 ? await speakersOf(call.core) : undefined;
     return rings.map(({ id, profile, device, state, startMs }) => ({
       id,

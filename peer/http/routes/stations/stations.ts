@@ -2,14 +2,8 @@
 import type { stationRoutes } from '../../../../lib/api/stations/stations.ts';
 import { searchDirectory } from '../../../stations/directory.ts';
 import { importStations, saveStation } from '../../../stations/manage.ts';
-import type { Handlers, RouteCall } from '../../route.ts';
-
-const isOwner = ({
-  access,
-  core,
-  request,
-}: Pick<RouteCall<unknown>, 'access' | 'core' | 'request'>): Promise<boolean> =>
-  access.check(request, { audience: 'owner', open: core.open }).then(Boolean, () => false);
+import { isOwner } from '../../auth/viewers.ts';
+import type { Handlers } from '../../route.ts';
 
 export const stationHandlers: Handlers<typeof stationRoutes> = {
   'GET /api/stations': ({ core }) =>

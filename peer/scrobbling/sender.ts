@@ -1,0 +1,213 @@
+// Sends one person's plays to one service, one request at a time, and deletes the token when its link has ended.
+import { codeOf } from '../../lib/errors.ts';
+import type { SongId } from '../../lib/ids.ts';
+import { SCROBBLE_UNKNOWN_SONG_MS_MAX, SCROBBLE_WAIT_MS_MAX } from '../../lib/limits.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { UNKNOWN_ARTIST } from '../../storage/library/tag-path.ts';
+import { toSongJson } from '../library/song-json.ts';
+import type { Link, Receipt } from '../user-data/scrobbling/links.ts';
+import type { People } from '../user-data/user-data.ts';
+import { type ScrobblingOptions, type ScrobblingSession, settledSession } from './host.ts';
+import { lastfm } from './lastfm.ts';
+import { listenbrainz } from './listenbrainz.ts';
+import type { Endpoint, Listen, Reply, Service, Track } from './service.ts';
+import type { TokenFile } from './token-files.ts';
+import { activeLinks, hasLostAccount, hasNamesake, type WaitingPlay, waitingPlays } from './waiting.ts';
+
+export const SERVICES = { listenbrainz, lastfm };
+
+/** A music app on another computer causes no event when it starts a song. */
+const POLL_MS: Millis = 10_000;
+const SOON_MS: Millis = 250;
+const SYNC_WAIT_MS: Millis = 15_000;
+const RETRY_MS: Millis = 1_000;
+const RETRY_MS_MAX: Millis = 15 * 60_000;
+
+/** Grows when another network is merged in. A new network has no id for a moment. */
+const networksOf = (session?: ScrobblingSession): number => session?.replica.networks.size || 1;
+
+function trackOf(id: SongId, library: Library): Track | undefined {
+  // A song in the trash has only an entry.
+  const entry = library.entry(id);
+  const song: Track | undefined =
+    toSongJson(id, { library, isOnline: () => true }) ??
+    (entry && {
+      title: entry.title,
+      artist: entry.credit.text,
+      album: entry.albumTags.name,
+      durationMs: entry.durationMs,
+    });
+  if (!song?.title || !song.artist || song.artist === UNKNOWN_ARTIST) return undefined;
+  const { title, artist, album, durationMs, musicBrainzId } = song;
+  return { title, artist, album, durationMs, ...(musicBrainzId && { musicBrainzId }) };
+}
+
+export class Sender {
+  file: TokenFile;
+  readonly ended: Promise<void>;
+  readonly #options: ScrobblingOptions;
+  readonly #service: Service;
+  readonly #stopping = new AbortController();
+  #session: ScrobblingSession | undefined;
+  #syncBy: Millis = 0;
+  #networks: number;
+  #notBefore: Millis = 0;
+  #failures = 0;
+  #batchSize: number;
+  #playing: readonly SongId[] = [];
+  #isWanted = false;
+  #resume: (() => void) | undefined;
+
+  /** @param session the session in which the person has just connected */
+  constructor(options: ScrobblingOptions, file: TokenFile, session?: ScrobblingSession) {
+    this.file = file;
+    this.#options = options;
+    this.#session = session;
+    this.#networks = networksOf(session);
+    this.#service = SERVICES[file.link.service];
+    this.#batchSize = this.#service.batchSize;
+    this.ended = this.#run();
+  }
+
+  wake(): void {
+    if (!this.#isWanted) this.#options.clock.after(SOON_MS, () => this.#resume?.(), { ref: false });
+    this.#isWanted = true;
+  }
+
+  stop(): Promise<void> {
+    this.#stopping.abort();
+    this.#resume?.();
+    return this.ended;
+  }
+
+  async #run(): Promise<void> {
+    const [{ clock, onError }, { signal }] = [this.#options, this.#stopping];
+    while (!signal.aborted) {
+      this.#isWanted = false;
+      const wantedMs = await this.#step().catch((error: unknown) => {
+        if (!signal.aborted && codeOf(error) !== 'CLOSED') onError(error);
+        this.#backOff({ problem: 'unreachable' });
+        return POLL_MS;
+      });
+      if (signal.aborted) return;
+      const pausedAt = clock.wall();
+      await new Promise<void>((resolve) => {
+        const cancel = clock.after(Math.min(wantedMs, this.#isWanted ? SOON_MS : POLL_MS), resolve, { ref: false });
+        this.#resume = () => resolve(cancel());
+      });
+      // A computer that was asleep has to sync again.
+      if (clock.wall() - pausedAt > 2 * POLL_MS) this.#session = undefined;
+    }
+  }
+
+  /** @returns the time until the next step */
+  async #step(): Promise<Millis> {
+    const { core, clock, files } = this.#options;
+    const session = await settledSession(this.#options);
+    const [{ people }, own] = [session, this.file.link];
+    if (!this.#hasSynced(session)) return SOON_MS;
+    const link = people.links.get(own.id);
+    if (people.links.isRemoved(own.id) || (link && (link.tokenId !== own.tokenId || hasLostAccount(people, link)))) {
+      if (link?.tokenId === own.tokenId) await people.links.remove([link]);
+      await files.remove(this.file);
+      this.#stopping.abort();
+      return 0;
+    }
+    // Anyone can rewrite a link on an open network, so it must still match the one that was saved with the token.
+    if (link?.profile !== own.profile || link.sinceMs !== own.sinceMs) return POLL_MS;
+    if (link.computer !== core.id || !activeLinks(people).includes(link)) return POLL_MS;
+    if (clock.now() < this.#notBefore) return this.#notBefore - clock.now();
+    const waiting = await waitingPlays(people, link);
+    if (await hasNamesake(people, link)) return people.links.report(link, 'namesake').then(() => POLL_MS);
+    return (await this.#sendPlays(people, link, waiting)) || (await this.#sendNowPlaying(people, link)) ? 0 : POLL_MS;
+  }
+
+  /** The person may have disconnected, or cleared their history, while this computer was off. */
+  #hasSynced(session: ScrobblingSession): boolean {
+    const now = this.#options.clock.now();
+    if (this.#session !== session || this.#networks !== networksOf(session)) {
+      [this.#session, this.#networks, this.#syncBy] = [session, networksOf(session), now + SYNC_WAIT_MS];
+      return false;
+    }
+    if (now >= this.#syncBy) return true;
+    const others = [...session.members.online()];
+    // The next step waits for the index to show the synced changes.
+    if (others.length > 0 && others.every((peer) => session.replica.isInSync(peer))) this.#syncBy = 0;
+    return false;
+  }
+
+  async #nextBatch(waiting: readonly WaitingPlay[]) {
+    const { core, clock } = this.#options;
+    const library = await (await core.session()).catalog.library();
+    const unconfirmed: Record<string, Listen> = {};
+    const batch = new Map<string, Listen>();
+    const skipped: Receipt[] = [];
+    for (const { song, at, mark, marks } of waiting) {
+      const tried = marks.map((one) => this.file.unconfirmed[one]).find(Boolean);
+      if (tried) unconfirmed[mark] = tried;
+      if (batch.size >= this.#batchSize) continue;
+      const track = tried ?? trackOf(song, library);
+      if (track && this.#service.accepts(track))
+        batch.set(mark, (unconfirmed[mark] = { ...track, atSeconds: Math.floor(at / 1_000) }));
+      else if (track || clock.wall() - at > SCROBBLE_UNKNOWN_SONG_MS_MAX) skipped.push([mark, 'skipped']);
+    }
+    return { batch, skipped, unconfirmed };
+  }
+
+  /** @returns whether a request was made */
+  async #sendPlays(people: People, link: Link, waiting: readonly WaitingPlay[]): Promise<boolean> {
+    const { batch, skipped, unconfirmed } = await this.#nextBatch(waiting);
+    await people.links.addReceipts(link, skipped);
+    if (JSON.stringify(unconfirmed) !== JSON.stringify(this.file.unconfirmed)) {
+      await this.#options.files.save({ ...this.file, unconfirmed });
+      this.file = { ...this.file, unconfirmed };
+    }
+    if (batch.size === 0) {
+      await people.links.report(link, waiting.length > skipped.length ? 'unknownSongs' : null);
+      return false;
+    }
+    const reply = await this.#request(people, link, (to) => this.#service.submit(to, [...batch.values()]));
+    // Halving a refused batch finds the play that is at fault.
+    const isInvalid = reply.problem === 'invalid';
+    this.#batchSize = isInvalid ? Math.ceil(batch.size / 2) : Math.min(2 * this.#batchSize, this.#service.batchSize);
+    const outcomes: Reply['outcomes'] = isInvalid && batch.size === 1 ? ['skipped'] : reply.outcomes;
+    const receipts = [...batch.keys()].flatMap((mark, i): Receipt[] => (outcomes?.[i] ? [[mark, outcomes[i]]] : []));
+    await people.links.addReceipts(link, receipts);
+    return true;
+  }
+
+  /** A failed announcement is not repeated. @returns whether a request was made */
+  async #sendNowPlaying(people: People, link: Link): Promise<boolean> {
+    const { core } = this.#options;
+    const before = this.#playing;
+    this.#playing = [...(await core.house.activities({ isExact: false })).values()]
+      .flatMap(({ listeners }) => listeners)
+      .flatMap(({ person, song }) => (people.profiles.idOf(person) === link.profile ? song : []));
+    const started = this.#playing.find((song) => !before.includes(song));
+    const session = await core.session();
+    const track = started && trackOf(started, await session.catalog.library());
+    // After a change of networks, the listener could be a namesake.
+    if (!track || session.people !== people) return false;
+    await this.#request(people, link, (to) => this.#service.nowPlaying(to, track));
+    return true;
+  }
+
+  async #request(people: People, link: Link, send: (to: Endpoint) => Promise<Reply>): Promise<Reply> {
+    const { signal } = this.#stopping;
+    signal.throwIfAborted();
+    const to = { ...this.file, internet: this.#options.core.internet, signal };
+    const reply = await send(to).catch((): Reply => ({ problem: 'unreachable' }));
+    const problem = reply.problem === 'invalid' ? undefined : reply.problem;
+    this.#backOff({ ...reply, problem });
+    if (!signal.aborted) await people.links.report(link, problem ?? null);
+    return reply;
+  }
+
+  #backOff({ problem, waitMs = 0 }: Reply): void {
+    const retryMs = problem === 'token' ? Infinity : Math.min(RETRY_MS * 2 ** this.#failures, RETRY_MS_MAX);
+    this.#failures = problem ? this.#failures + 1 : 0;
+    const pauseMs = Math.max(waitMs, problem ? retryMs : 0);
+    this.#notBefore = this.#options.clock.now() + Math.min(pauseMs, SCROBBLE_WAIT_MS_MAX);
+  }
+}

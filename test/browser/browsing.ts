@@ -11,3 +11,4 @@ import './app-parts/finding.ts';
 import './app-parts/widths.ts';
 import './app-parts/your-library.ts';
 import './app-parts/stations-page.ts';
+import './app-parts/scrobbling.ts';

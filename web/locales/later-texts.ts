@@ -37,6 +37,7 @@ export const {
   playlists,
   privacy,
   recovery,
+  scrobbling,
   settings,
   smart,
   smartRules,

@@ -18,6 +18,7 @@ export const logins = {
   steps: (computer: string): string =>
     `Open spotify-peer from the app menu on ${computer}, or run this command there and open the link it prints:`,
   to: {
+    scrobbling: 'To set up scrobbling',
     manage: 'To manage this computer’s files',
     computer: 'To rename this computer or use it as a speaker',
     folders: 'To add or remove folders',

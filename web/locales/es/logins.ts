@@ -20,6 +20,7 @@ export const logins: Texts['logins'] = {
   steps: (computer) =>
     `Abre spotify-peer desde el menú de aplicaciones de ${computer}, o ejecuta allí este comando y abre el enlace que aparece:`,
   to: {
+    scrobbling: 'Para configurar el registro de escuchas',
     manage: 'Para administrar los archivos de este ordenador',
     computer: 'Para cambiar el nombre de este ordenador o usarlo como altavoz',
     folders: 'Para añadir o quitar carpetas',

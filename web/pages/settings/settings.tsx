@@ -17,6 +17,7 @@ import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
 import { Apps } from './apps.tsx';
 import { Copies } from './copies.tsx';
 import { Folders } from './folders.tsx';
+import { Scrobbling } from './scrobbling.tsx';
 import { SectionNav } from './section-nav.tsx';
 import { LanguageSetting } from './language.tsx';
 import { Keys, Appearance } from './appearance.tsx';
@@ -55,6 +56,7 @@ export function Settings() {
             <PrivateListening />
           </Section>
           <NeverPlayed />
+          {!isGuest.value && <Scrobbling />}
           {!session.value?.open && <People />}
           <Logins />
           {!isGuest.value && <Apps />}

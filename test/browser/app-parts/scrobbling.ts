@@ -1,0 +1,42 @@
+// Connecting to scrobbling services in the settings.
+import { asMachine } from '../../fixtures/closed-house.ts';
+import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
+import { TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { PHONE, visit } from './visitor.ts';
+
+appTest('a person connects to both services, sees why a play is waiting, and disconnects', async (t, watch) => {
+  const [server, page] = [await scrobbleServer(t), await watch.open(PHONE)];
+  const peer = await startPeerOf(t, await home(t), { internet: TEST_INTERNET });
+  await visit(page, `${peer.httpUrl}/settings`, 'Anna');
+  await page.getByText('To set up scrobbling').waitFor();
+  await page.goto(peer.loginLink());
+  await page.goto(`${peer.httpUrl}/settings#scrobbling`);
+  const row = (name: string) => page.getByRole('group', { name });
+  const press = (name: string, within = page.getByRole('dialog')) =>
+    within.getByRole('button', { name, exact: true }).click();
+  await press('Connect', row('ListenBrainz'));
+  await page.getByLabel('User token').fill(SECRETS.token);
+  await page.getByLabel('Server address (optional)').fill(server.url);
+  await press('Connect');
+
+  await press('Connect', row('Last.fm'));
+  await page.getByLabel('API key').fill(SECRETS.apiKey);
+  await page.getByLabel('Shared secret').fill(SECRETS.apiSecret);
+  await page.getByLabel('Server address (optional)').fill(server.url);
+  server.isApproved = false;
+  await press('Connect');
+  await press('Finish');
+  await page.getByText('You haven’t allowed access yet.').waitFor();
+  t.match(await page.getByRole('link', { name: 'Open Last.fm' }).getAttribute('href'), `${server.url}/api/auth/`);
+  server.isApproved = true;
+  await press('Finish');
+  await row('Last.fm').getByText(`${peer.core.name} sends your plays`).waitFor();
+
+  await asMachine(peer, '/api/plays', { profile: 'Anna', song: '1'.repeat(32), listenedMs: 1 });
+  for (const text of ['Waiting: 1.', 'aren’t in the library']) await row('ListenBrainz').getByText(text).waitFor();
+  await press('Disconnect', row('Last.fm'));
+  await press('Disconnect');
+  await row('Last.fm').getByText('Not connected').waitFor();
+});

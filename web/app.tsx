@@ -1,5 +1,6 @@
 // The app's layout and routes.
-import type { ComponentType } from 'preact';
+import { signal } from '@preact/signals';
+import type { ComponentType, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
 import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
@@ -62,6 +63,14 @@ const Settings = page(() => import('./pages/settings/settings.tsx'), 'Settings')
 const MusicApp = page(() => import('./pages/settings/music-app.tsx'), 'MusicApp');
 const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery');
 const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
+const Upload = page(() => import('./pages/uploads/upload-page.tsx'), 'UploadPage');
+
+const uploadParts = signal<VNode | null>(null);
+lazyModule(async () => {
+  const { UploadsEverywhere } = await import('./pages/uploads/everywhere.tsx');
+  uploadParts.value = <UploadsEverywhere />;
+});
+const UploadOutlet = () => uploadParts.value;
 
 lazyModule(() => import('./state/player/remote-notices.ts'));
 lazyModule(() => import('./state/player/speaker-problem.ts'));
@@ -106,6 +115,7 @@ function Page() {
       <UnrestrictedBanner />
       <StorageBanner />
       <IndexingBanner />
+      <UploadOutlet />
       <WhosListening />
       <ErrorBoundary onError={showError}>
         <Router onRouteChange={arrive}>
@@ -140,6 +150,7 @@ function Page() {
           <Route path="/music-app" component={MusicApp} />
           <Route path="/recovery" component={Recovery} />
           <Route path="/import" component={Import} />
+          <Route path="/upload" component={Upload} />
           <Route default component={NoPage} />
         </Router>
       </ErrorBoundary>

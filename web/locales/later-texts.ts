@@ -21,6 +21,7 @@ export const {
   historySettings,
   house,
   imports,
+  inbox,
   jobs,
   liked,
   lists,
@@ -45,5 +46,6 @@ export const {
   stationProblems,
   takeover,
   unreachable,
+  uploads,
   welcome,
 } = translate(english);

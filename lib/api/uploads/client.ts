@@ -83,7 +83,7 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
 
   async function sendRest(upload: UploadJson): Promise<void> {
     for (const [index, file] of files.entries()) {
-      for (let start = upload.files[index]?.receivedBytes ?? 0; start < file.bytes; ) {
+      for (let start = upload.files[index]?.receivedBytes ?? 0; start < file.bytes;) {
         report('sending');
         const end = Math.min(file.bytes, start + pieceBytes);
         const { receivedBytes } = await call<{ receivedBytes: number }>({

@@ -21,6 +21,7 @@ export const logins = {
     manage: 'To manage this computer’s files',
     computer: 'To rename this computer or use it as a speaker',
     folders: 'To add or remove folders',
+    inbox: 'To accept uploads on this computer',
     copies: 'To change these settings or keep music on this computer',
     moveCopies: 'To change this location',
     network: 'To enter a join code or change the network',

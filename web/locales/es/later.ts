@@ -21,3 +21,4 @@ export * from './settings.ts';
 export * from './setup.ts';
 export * from './smart-rules.ts';
 export * from './storage.ts';
+export * from './uploads/uploads.ts';

@@ -23,6 +23,7 @@ export const logins: Texts['logins'] = {
     manage: 'Para administrar los archivos de este ordenador',
     computer: 'Para cambiar el nombre de este ordenador o usarlo como altavoz',
     folders: 'Para añadir o quitar carpetas',
+    inbox: 'Para aceptar subidas en este ordenador',
     copies: 'Para cambiar estos ajustes o guardar música en este ordenador',
     moveCopies: 'Para cambiar esta ubicación',
     network: 'Para introducir un código o cambiar la red',

@@ -16,8 +16,10 @@ import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
+import { UploadLink } from '../../widgets/library/upload-link.tsx';
+import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import './welcome.css';
-import { addDevices as devices, welcome as words } from '../../locales/later-texts.ts';
+import { addDevices as devices, inbox, welcome as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 /** A dark house. The lit windows are the computers that are on. */
@@ -141,6 +143,14 @@ export function Welcome(): VNode {
           <li>
             <b>{devices.computer}</b>
             <AddComputer />
+          </li>
+          <li>
+            <b>{inbox.step}</b>
+            <span class="soft">{inbox.about}</span>
+            {session.value?.machine && <InboxSetting />}
+            <p>
+              <UploadLink />
+            </p>
           </li>
         </ol>
         {songs > 0 && (

@@ -1,9 +1,11 @@
 // An album's storage locations, contributor and format.
 import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
 import { computers, nameOf } from '../../api/status.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Panes } from '../../components/panes.tsx';
 import { day, number } from '../../locales/format.ts';
-import { albumPage as words } from '../../locales/later-texts.ts';
+import { albumPage as words, uploads } from '../../locales/later-texts.ts';
+import { uploadersOf } from '../../state/uploads/uploaders.ts';
 
 /** Names of the computers that are on and have every song. */
 const holdersOf = (tracks: readonly TrackJson[]): string[] =>
@@ -27,6 +29,7 @@ export function AlbumFacts({ album, tracks }: AlbumPageJson) {
   const holders = holdersOf(tracks);
   const copies = Math.min(...tracks.map(({ machines = 0 }) => machines));
   const from = album.addedBy === null ? undefined : nameOf(album.addedBy);
+  const uploaders = uploadersOf(album.id, useQuery('GET /api/uploads', {}).value.value);
   return (
     <dl class="facts">
       <dt>{words.kept}</dt>
@@ -35,6 +38,12 @@ export function AlbumFacts({ album, tracks }: AlbumPageJson) {
       </dd>
       <dt>{words.added}</dt>
       <dd>{from === undefined ? day(album.addedAtMs) : words.addedFrom(day(album.addedAtMs), from)}</dd>
+      {uploaders.length > 0 && (
+        <>
+          <dt>{uploads.uploadedBy}</dt>
+          <dd>{uploaders.join(', ')}</dd>
+        </>
+      )}
       <dt>{words.sound}</dt>
       <dd>
         {soundOf(tracks)}, {sizeOf(album.sizeBytes)}

@@ -3,6 +3,7 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
@@ -46,6 +47,7 @@ export function Albums() {
       nothing={<NoAlbums {...choice} order={order} />}
     >
       <Order order={order} choose={choose} />
+      <UploadLink />
     </ListPage>
   );
 }

@@ -5,7 +5,7 @@ import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { apiHere } from '../../api/client.ts';
 import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { LimitForm } from './limit-form.tsx';
+import { LimitForm } from '../../components/forms/limit-form.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
 
 /** In bytes. */

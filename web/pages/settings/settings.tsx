@@ -8,6 +8,7 @@ import {
   addDevices as devices,
   computer,
   imports,
+  inbox,
   notices,
   recovery,
   historySettings as history,
@@ -29,6 +30,8 @@ import { PrivateListening } from '../../widgets/accounts/privacy.tsx';
 import '../../components/forms/forms.css';
 import { You } from './you.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
+import { UploadLink } from '../../widgets/library/upload-link.tsx';
+import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import { ThisComputer } from './this-computer.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { useLinkedSection } from './linked-section.ts';
@@ -74,6 +77,14 @@ export function Settings() {
               )}
               {!isGuest.value && <NetworkSpeakers />}
               <Folders />
+              <Section id="uploads" title={inbox.title} about={inbox.about}>
+                <LoginGate needs="machine" to="inbox">
+                  <InboxSetting />
+                </LoginGate>
+                <p>
+                  <UploadLink />
+                </p>
+              </Section>
               <Copies />
               {!isGuest.value && (
                 <Section id="import" title={imports.title} about={imports.about}>

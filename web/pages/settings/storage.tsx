@@ -10,7 +10,7 @@ import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { size } from '../../locales/format.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { LimitForm } from './limit-form.tsx';
+import { LimitForm } from '../../components/forms/limit-form.tsx';
 import { Offsite } from './offsite.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';

@@ -10,6 +10,7 @@ import { hasAccess, profile, session } from '../../api/session.ts';
 import { nameOf, status } from '../../api/status.ts';
 import { store, stored, storedJson } from '../../api/stored.ts';
 import { queueToast } from '../../components/toast.tsx';
+import { uploadersOf } from '../../state/uploads/uploaders.ts';
 import { isWanted } from './choice.ts';
 import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
 import { folders as folderWords, notices as words } from '../../locales/later-texts.ts';
@@ -44,10 +45,13 @@ function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<stri
 }
 
 /** Combines albums that arrived together into one message. */
-function musicOf(albums: readonly AlbumJson[]): string {
-  const machines = new Set(albums.map(({ addedBy }) => nameOf(addedBy ?? '')).filter((name) => name !== undefined));
+async function musicOf(albums: readonly AlbumJson[]): Promise<string> {
+  const uploads = await api('GET /api/uploads').catch(() => undefined);
+  const sources = new Set(
+    albums.flatMap(({ id, addedBy }) => uploadersOf(id, uploads)[0] ?? nameOf(addedBy ?? '') ?? []),
+  );
   return words.added(
-    [...machines],
+    [...sources],
     albums.map(({ name }) => name),
   );
 }
@@ -101,7 +105,7 @@ const look = oneAtATime(async () => {
   const { known: knowsAll, due, nextMs } = learnTroubles(knowsAlbums, troubles, Date.now());
   store(STORED, JSON.stringify({ ...all, [person]: knowsAll }));
   if (nextMs !== undefined) lookWithin(nextMs);
-  if (added.length > 0 && isWanted('music')) queueToast(musicOf(added));
+  if (added.length > 0 && isWanted('music')) queueToast(await musicOf(added));
   if (due.includes(ALONE) && isWanted('alone')) queueToast(words.alone(safe.songs['1'] ?? 0));
   const folders = safe.foldersMissing.filter(({ id }) => due.includes(id));
   if (folders.length > 0 && isWanted('folder')) queueToast(words.folder(folders.map(({ name }) => name)));

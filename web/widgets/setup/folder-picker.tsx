@@ -1,4 +1,4 @@
-// A dialog for browsing the computer's folders and adding one as a music folder.
+// A dialog for browsing the computer's folders and choosing one to share.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -55,7 +55,14 @@ function Subfolders({
   );
 }
 
-function FolderPicker(): VNode {
+interface Purpose {
+  readonly title: string;
+  /** The label of the confirm button. */
+  readonly action: string;
+  readonly act: (path: string) => Promise<unknown>;
+}
+
+function FolderPicker({ title, action, act }: Purpose): VNode {
   const listing = useSignal<ListingJson | undefined>(undefined);
   /** A path that has been typed but not opened yet. */
   const typed = useSignal<string | undefined>(undefined);
@@ -76,13 +83,13 @@ function FolderPicker(): VNode {
     if (chosen === undefined) return;
     if (chosen.containsHome && !isWarning.value) return void (isWarning.value = true);
     isAdding.value = true;
-    await apiHere('POST /api/folders/add', { body: { path: chosen.path } }).finally(() => (isAdding.value = false));
+    await act(chosen.path).finally(() => (isAdding.value = false));
     closeSheet();
   };
   useEffect(open, []);
 
   return (
-    <Sheet title={words.title(status.value?.peer.name ?? '')} onClose={closeSheet}>
+    <Sheet title={title} onClose={closeSheet}>
       <div class="line wrap">
         {listing.value?.places.map(({ kind, path, name }) => (
           <button
@@ -136,7 +143,7 @@ function FolderPicker(): VNode {
           aria-disabled={isBusy}
           onClick={(event) => isSecondClick(event) || void attempt(add, REASONS)}
         >
-          {isAdding.value ? words.adding : isWarning.value ? words.addAnyway : words.add}
+          {isAdding.value ? words.adding : isWarning.value ? words.addAnyway : action}
         </Button>
         <Button onClick={closeSheet}>{page.cancel}</Button>
       </div>
@@ -144,4 +151,11 @@ function FolderPicker(): VNode {
   );
 }
 
-export const openFolderPicker = (): void => openSheet(<FolderPicker />);
+export const pickFolder = (purpose: Purpose): void => openSheet(<FolderPicker {...purpose} />);
+
+export const openFolderPicker = (): void =>
+  pickFolder({
+    title: words.title(status.value?.peer.name ?? ''),
+    action: words.add,
+    act: (path) => apiHere('POST /api/folders/add', { body: { path } }),
+  });

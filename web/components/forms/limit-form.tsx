@@ -1,8 +1,8 @@
 // A numeric setting with a Save button.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { Button } from '../../components/controls.tsx';
-import { useAttempt } from '../../components/forms/attempt.tsx';
+import { Button } from '../controls.tsx';
+import { useAttempt } from './attempt.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
 
 interface LimitFormProps {

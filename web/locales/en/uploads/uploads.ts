@@ -1,0 +1,93 @@
+// Texts of the upload page and the inbox setting.
+import { counted, number } from '../intl.ts';
+
+const songs = counted({ one: 'song', other: 'songs' });
+const files = counted({ one: 'file', other: 'files' });
+const otherFiles = counted({ one: 'other file', other: 'other files' });
+
+export const uploads = {
+  title: 'Upload music',
+  about: 'Add songs, folders or a ZIP from this device. Everyone who uses your library can play them.',
+  drop: 'Drop music here, or on any other page',
+  dropNow: 'Drop to add to your library',
+  chooseFiles: 'Choose files',
+  chooseFolder: 'Choose folder',
+  chooseName: 'Choose your name to upload',
+  goesTo: (computer: string, free: string): string => `Uploads go to ${computer}, which has room for ${free}.`,
+  noGuests: 'Guests can’t upload music. Ask an owner to make you a member.',
+  noFiles: 'There are no files to upload.',
+  setUpInbox: 'Set up an inbox folder on one of your computers.',
+  maybeOffline: (names: string): string =>
+    `If the inbox is on a computer that’s offline (${names}), switch it on. Otherwise, set up an inbox folder.`,
+  missing: (computer: string): string => `The inbox on ${computer} is unavailable. Check that its drive is connected.`,
+  andMore: (first: string, more: number): string => `${first} and ${number(more)} more`,
+  queued: 'Waiting to upload…',
+  sending: (sent: string, total: string): string => `Uploading: ${sent} of ${total}.`,
+  waiting: 'Can’t reach the computer with the inbox. The upload will continue when the connection is back.',
+  checking: 'Checking the uploaded files…',
+  keepOpen: 'You can browse and listen meanwhile, but keep this tab open.',
+  finished: 'Upload finished.',
+  failed: 'Upload failed.',
+  show: 'Show details',
+  dismiss: 'Dismiss',
+  unfinished: 'This upload isn’t finished. Choose the same files again to continue where it stopped.',
+  expired: 'The details of this upload are no longer available.',
+  cannotCheck: 'Can’t check this upload. The computer with the inbox may be offline, so keep your copy for now.',
+  noMusic: 'No playable music was found, so nothing was added.',
+  outcomes: { added: 'Added', known: 'Already in your library', skipped: 'Not added' },
+  counts(audio: number, others: number): string {
+    if (audio === 0) return files(others);
+    return others === 0 ? songs(audio) : `${songs(audio)} and ${otherFiles(others)}`;
+  },
+  reasons: {
+    'not-music': 'Not a supported song, cover, lyrics file or cue sheet',
+    'bad-audio': 'Damaged, or in an unsupported format',
+    'no-song': 'Doesn’t belong to any song that was added',
+  },
+  storedAs: (path: string): string => `Saved as ${path}`,
+  otherVersion: 'Your library also has another version of this song',
+  holders: 'Computers that have these songs',
+  holds: (held: number, all: number, verified: number): string =>
+    `has ${number(held)} of ${songs(all)}, ${number(verified)} verified`,
+  advice: {
+    wait: ['Keep your copy for now.', 'Your computers are still copying and verifying the songs.'],
+    keep: [
+      'Keep your copy.',
+      'Two computers have to verify the songs. Check that a second one is online and has room.',
+    ],
+    songs: [
+      'You can delete your copy, except for the files below.',
+      'Two computers have verified the rest. If these files are in a ZIP, extract them first.',
+    ],
+    everything: ['You can delete your copy.', 'Two computers have verified every file.'],
+  },
+  keep: 'Keep',
+  recent: 'Recent uploads',
+  addedBy: (person: string, count: number): string => `${person} added ${songs(count)}`,
+  uploadedBy: 'Uploaded by',
+  errors: {
+    NO_INBOX: 'No computer is accepting uploads.',
+    INBOX_MISSING: 'The inbox folder is unavailable. Check that its drive is connected and writable.',
+    INBOX_FULL: 'The inbox doesn’t have enough room. Increase its size in Settings on that computer.',
+    DISK_FULL: 'The disk with the inbox is full. Free up some space and try again.',
+    ZIP_TOO_LARGE: 'This ZIP expands too far. Extract it, and upload only the music.',
+    BAD_ZIP: 'This ZIP is damaged or needs a password. Download it again, or extract it first.',
+    NOT_FOUND: 'It was cancelled or has expired.',
+    UNREADABLE: 'A file couldn’t be read. It may have been moved or changed, so choose the files again.',
+  },
+};
+
+export const inbox = {
+  title: 'Uploads',
+  step: 'Upload from any device (optional)',
+  about: 'With an inbox folder, people can add music from their phones and laptops.',
+  offer: (computer: string, quota: string): string => `${computer} can store up to ${quota} of uploads in:`,
+  accepts: (computer: string): string => `${computer} stores uploads in:`,
+  start: 'Accept uploads',
+  stop: 'Stop accepting uploads',
+  change: 'Change inbox',
+  pick: (computer: string): string => `Choose an inbox on ${computer}`,
+  use: 'Use as inbox',
+  quota: 'Inbox size in GB',
+  used: (used: string): string => `${used} used. Everything in the folder counts.`,
+};

@@ -148,9 +148,7 @@ export function Welcome(): VNode {
             <b>{inbox.step}</b>
             <span class="soft">{inbox.about}</span>
             {session.value?.machine && <InboxSetting />}
-            <p>
-              <UploadLink />
-            </p>
+            <UploadLink />
           </li>
         </ol>
         {songs > 0 && (

@@ -31,7 +31,11 @@ const NoAlbums = ({ q, only, order }: Choice) => {
   if (q) return <NoMatches text={q} />;
   if (only === 'loved') return <EmptyState title={words.noLovedAlbums} text={words.noLovedMore} />;
   if (order === 'played') return <EmptyState title={words.nonePlayed} text={words.nonePlayedMore} />;
-  return <EmptyState title={words.noAlbums} text={words.noAlbumsMore} />;
+  return (
+    <EmptyState title={words.noAlbums} text={words.noAlbumsMore}>
+      <UploadLink />
+    </EmptyState>
+  );
 };
 
 export function Albums() {
@@ -44,10 +48,10 @@ export function Albums() {
       heading={words.albumOrders[order as 'newest'] ?? common.albumsPage}
       filter={words.filterAlbums}
       tile={(album) => <AlbumTile album={album} />}
+      action={<UploadLink />}
       nothing={<NoAlbums {...choice} order={order} />}
     >
       <Order order={order} choose={choose} />
-      <UploadLink />
     </ListPage>
   );
 }

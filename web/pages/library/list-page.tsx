@@ -20,6 +20,8 @@ interface ListPageProps<T> extends Chosen<T> {
   readonly tile: (item: T) => VNode;
   /** Text that replaces an empty list. */
   readonly nothing: VNode;
+  /** A button after the filters, of which phones show only the icon. */
+  readonly action?: VNode;
   /** More controls at the end of the first line. */
   readonly children?: ComponentChildren;
 }
@@ -33,6 +35,7 @@ export function ListPage<T>({
   arePeople = false,
   tile,
   nothing,
+  action,
   children,
 }: ListPageProps<T>) {
   const [{ q = '', only }, choose] = useChoice();
@@ -70,6 +73,7 @@ export function ListPage<T>({
           <Icon name="heart" />
           {common.loved}
         </button>
+        {action}
       </div>
       <h2 class="unseen">{heading}</h2>
       {error !== undefined ? (

@@ -81,9 +81,7 @@ export function Settings() {
                 <LoginGate needs="machine" to="inbox">
                   <InboxSetting />
                 </LoginGate>
-                <p>
-                  <UploadLink />
-                </p>
+                <UploadLink />
               </Section>
               <Copies />
               {!isGuest.value && (

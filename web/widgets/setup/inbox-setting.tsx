@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { apiHere, type BodyOf } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
+import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
@@ -35,6 +36,7 @@ export function InboxSetting(): VNode | null {
         {path === null ? words.offer(computer, size(quotaBytes)) : words.accepts(computer)}
         <strong dir="auto">{path ?? suggestedPath}</strong>
         {path !== null && isMissing && <span class="setting-fault">{uploads.missing(computer)}</span>}
+        <span class="soft small">{session.value?.open ? words.forAnyone : words.forMembers}</span>
       </p>
       <div class="line wrap">
         <Button aria-disabled={isBusy} onClick={toggle}>

@@ -1,5 +1,7 @@
 // Texts of the upload page and the inbox setting.
-import { counted, number } from '../intl.ts';
+import { intlFor } from '../../shared/intl.ts';
+
+const { counted, number } = intlFor('en');
 
 const songs = counted({ one: 'song', other: 'songs' });
 const files = counted({ one: 'file', other: 'files' });
@@ -83,6 +85,8 @@ export const inbox = {
   about: 'With an inbox folder, people can add music from their phones and laptops.',
   offer: (computer: string, quota: string): string => `${computer} can store up to ${quota} of uploads in:`,
   accepts: (computer: string): string => `${computer} stores uploads in:`,
+  forAnyone: 'An inbox is open to anyone on your home network.',
+  forMembers: 'An inbox is open to owners and members, but not to guests.',
   start: 'Accept uploads',
   stop: 'Stop accepting uploads',
   change: 'Change inbox',

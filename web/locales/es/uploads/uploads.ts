@@ -1,5 +1,7 @@
 import type { Texts } from '../../en/types.ts';
-import { counted, number } from '../intl.ts';
+import { intlFor } from '../../shared/intl.ts';
+
+const { counted, number } = intlFor('es');
 
 const songs = counted({ one: 'canción', other: 'canciones' });
 const files = counted({ one: 'archivo', other: 'archivos' });
@@ -85,6 +87,8 @@ export const inbox: Texts['inbox'] = {
   about: 'Con una carpeta de entrada, se puede añadir música desde móviles y portátiles.',
   offer: (computer, quota) => `${computer} puede guardar hasta ${quota} de subidas en:`,
   accepts: (computer) => `${computer} guarda las subidas en:`,
+  forAnyone: 'Cualquier persona de tu red doméstica puede usar la carpeta de entrada.',
+  forMembers: 'Los propietarios y los miembros pueden usar la carpeta de entrada; los invitados, no.',
   start: 'Aceptar subidas',
   stop: 'Dejar de aceptar subidas',
   change: 'Cambiar carpeta de entrada',

@@ -12,5 +12,6 @@ const peer = await startPeer(await homeIn(folder), {
   cacheBytes: 0,
   // Open to the house, or other machines would not know its pages.
   http: { port: Number(port) },
+  ...JSON.parse(process.env['PEER_OPTIONS'] ?? '{}'),
 });
 console.log(peer.httpUrl);

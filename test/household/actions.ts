@@ -6,6 +6,7 @@ import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
+import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { ALARM_ACTIONS } from './people/actions/alarms.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
 import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
@@ -22,6 +23,7 @@ export const SONG_ACTIONS: Actions = {
   ...LISTENING_ACTIONS,
   ...RECOVERY_ACTIONS,
   ...STATION_ACTIONS,
+  ...UPLOAD_ACTIONS,
 };
 
 const { restart, restartAll, switchOff, switchOn, passMonth } = COMPUTER_ACTIONS;

@@ -42,6 +42,7 @@ export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
       'backUp',
       'removeStation',
       'restoreBackup',
+      'uploadAlbum',
     ],
     rules: ['loss', 'protection'],
   },

@@ -22,6 +22,7 @@ const all = [
   'library/store-titles',
   'web-app',
   'downloads',
+  'uploads',
   'replication/replication-join',
   'coordination/coordination',
   'coordination/gateway-name',

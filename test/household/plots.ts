@@ -43,6 +43,8 @@ export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
       'removeStation',
       'restoreBackup',
       'uploadAlbum',
+      'addComputer',
+      'uploadAlbum',
     ],
     rules: ['loss', 'protection'],
   },

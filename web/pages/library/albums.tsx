@@ -3,6 +3,7 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
@@ -30,7 +31,11 @@ const NoAlbums = ({ q, only, order }: Choice) => {
   if (q) return <NoMatches text={q} />;
   if (only === 'loved') return <EmptyState title={words.noLovedAlbums} text={words.noLovedMore} />;
   if (order === 'played') return <EmptyState title={words.nonePlayed} text={words.nonePlayedMore} />;
-  return <EmptyState title={words.noAlbums} text={words.noAlbumsMore} />;
+  return (
+    <EmptyState title={words.noAlbums} text={words.noAlbumsMore}>
+      <UploadLink />
+    </EmptyState>
+  );
 };
 
 export function Albums() {
@@ -43,6 +48,7 @@ export function Albums() {
       heading={words.albumOrders[order as 'newest'] ?? common.albumsPage}
       filter={words.filterAlbums}
       tile={(album) => <AlbumTile album={album} />}
+      action={<UploadLink />}
       nothing={<NoAlbums {...choice} order={order} />}
     >
       <Order order={order} choose={choose} />

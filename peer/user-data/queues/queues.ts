@@ -146,8 +146,10 @@ class QueuesOfPeople {
         const values = [...stored.write({ ...change, queue }, { ...context, sessionSongs })];
         const owner = { profile: who.profile, device };
         const started = start && i === 0 ? startChanges(who.profile, start.href, { ...start, atMs: context.at }) : [];
+        // During a first sync, a queue can arrive before its owner's profile, which must not be created again.
+        const isKnown = this.#data().stored.get(who.profile)?.has(device);
         return [
-          ...writer.introduce(who),
+          ...(isKnown ? [] : writer.introduce(who)),
           ...started,
           ...values.map(([part, value]) => ({ key: queueKey(owner, part), value })),
         ];

@@ -2,7 +2,8 @@
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { contentId, type SongId } from '../../../lib/ids.ts';
+import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
+import { profileKey } from '../../../peer/user-data/base/profile.ts';
 import { linesOf } from '../../fixtures/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { addPeople, asMachine, closedPeer } from '../../fixtures/closed-house.ts';
@@ -210,4 +211,15 @@ t.test("members connect only themselves, to public addresses, and may use an own
   t.equal(await connect('Anna', { url: `${url}/other` }), 'BAD_USAGE');
   t.equal(await connect('Anna', { service: 'listenbrainz', token: 'two\nlines' }), 'BAD_USAGE');
   t.match(await as.Anna.ask('GET /api/scrobbling', { query: { profile: 'Nora' } }), { status: 403 });
+});
+
+t.test('changing a queue that has synced before its profile creates no namesake', async (t) => {
+  const { peer, idOf } = await setUp(t);
+  const owner = { who: await peer.core.person(profile), device: contentId<DeviceId>('kitchen') };
+  const names = () => peer.core.people(({ profiles }) => profiles.all().map(({ name }) => name));
+  await peer.core.remote.change(owner, { songs: [idOf('One')], playing: true });
+  t.strictSame(await names(), [profile]);
+  await (await peer.core.session()).replica.write([{ key: profileKey(owner.who.profile), value: null }]);
+  await peer.core.remote.release(owner.device);
+  t.strictSame(await names(), []);
 });

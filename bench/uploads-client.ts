@@ -1,4 +1,4 @@
-// Sends a folder's files for uploads.ts, and prints the time taken. Arguments: plain or upload, address, folder.
+// Sends a folder's files for uploads.ts, and prints the time. Arguments: plain or upload, address, folder.
 import { createReadStream, readdirSync, statSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';

@@ -29,5 +29,8 @@ export function safetyLines({ mayDelete, holders, songs, results }: UploadJson):
   const where = `Verified on ${new Intl.ListFormat('en-GB').format(names)}.`;
   if (mayDelete === 'everything') return [`${where} You can delete your copy.`];
   const toKeep = results.filter(({ verified }) => verified < 2).map(({ path }) => `  ${path}`);
-  return [`${where} You can delete your copy, except for these files, which are not on two computers:`, ...toKeep];
+  return [
+    `${where} You can delete your copy, except for these files, which two computers have not verified:`,
+    ...toKeep,
+  ];
 }

@@ -158,7 +158,12 @@ export class LocalReceiver implements Receiver {
       error,
       files,
       albums: albumsOf(results, await catalog.library()),
-      ...(await safety.report(results, { catalog, computers, keepsCopies: session.copies.wanted > 1 })),
+      ...(await safety.report(results, {
+        catalog,
+        computers,
+        keepsCopies: session.copies.wanted > 1,
+        verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
+      })),
     };
   }
 }

@@ -31,6 +31,8 @@ export interface House {
   readonly computers: ReadonlySet<PeerId>;
   /** With a target of one copy, cached songs may be evicted at any time. */
   readonly keepsCopies: boolean;
+  /** Older releases can't be asked about covers and lyrics. */
+  readonly verifiesCompanions: (peer: PeerId) => boolean;
 }
 
 const keyOf = ({ peer, description, companion, isOriginal }: Check): string =>
@@ -50,25 +52,30 @@ export class Safety {
   /** Reports what is verified so far, and starts verifying the rest. */
   async report(
     results: readonly Result[],
-    { catalog, computers, keepsCopies }: House,
+    { catalog, computers, keepsCopies, verifiesCompanions }: House,
   ): Promise<Pick<UploadJson, 'results' | 'songs' | 'holders' | 'mayDelete' | 'isCopying'>> {
     const now = this.#options.clock.now();
     if (now - this.#askedAt > FRESH_MS) [this.#intact, this.#progressAt] = [new Set(), now];
     this.#askedAt = now;
-    const held = new Map<FileId | string | undefined, SongFile>();
+    // The songs of an album may be copied to different computers, and each takes the cover along.
+    const held = new Map<FileId | string | undefined, SongFile[]>();
     for (const { audio } of results) {
       const song = audio && (await catalog.encoding(audio.song));
       const file = song?.files.find(({ description }) => description.file === audio?.file);
-      if (file) for (const id of [file.description.file, ...companionsOf(file.description.details)]) held.set(id, file);
+      if (!file) continue;
+      for (const id of [file.description.file, ...companionsOf(file.description.details)]) {
+        if (!held.has(id)) held.set(id, []);
+        held.get(id)?.push(file);
+      }
     }
     const rows = results.map(({ json, audio, companion }) => {
-      const file = held.get(audio?.file ?? companion);
-      const checks = (file ? [...computers] : []).flatMap((peer): Check[] => {
-        const { description, owners, providers } = file as SongFile;
-        const isOriginal = owners.includes(peer);
-        return isOriginal || (keepsCopies && providers.includes(peer))
-          ? [{ peer, description, isOriginal, companion }]
-          : [];
+      const files = held.get(audio?.file ?? companion) ?? [];
+      const checks = [...computers].flatMap((peer): Check[] => {
+        const file = files.find(
+          ({ owners, providers }) => owners.includes(peer) || (keepsCopies && providers.includes(peer)),
+        );
+        if (!file || (companion && !verifiesCompanions(peer))) return [];
+        return [{ peer, description: file.description, isOriginal: file.owners.includes(peer), companion }];
       });
       const passed = checks.filter((check) => this.#intact.has(keyOf(check)));
       return { json, audio, checks, passed, isSafe: passed.length >= COMPUTERS_NEEDED };

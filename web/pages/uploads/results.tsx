@@ -8,6 +8,7 @@ export const AlbumLinks = ({ albums }: Pick<UploadJson, 'albums'>): VNode => (
   <ul>
     {albums.map(({ id, title, artist }, i) => {
       const name = [title, artist].filter(Boolean).join(' · ');
+      if (name === '') return null;
       return (
         <li key={i} dir="auto">
           {id === null ? (

@@ -146,8 +146,9 @@ class QueuesOfPeople {
         const values = [...stored.write({ ...change, queue }, { ...context, sessionSongs })];
         const owner = { profile: who.profile, device };
         const started = start && i === 0 ? startChanges(who.profile, start.href, { ...start, atMs: context.at }) : [];
-        // During a first sync, a queue can arrive before its owner's profile, which must not be created again.
-        const isKnown = this.#data().stored.get(who.profile)?.has(device);
+        // During a first sync, a queue can arrive before its owner's profile. Background work then has only the
+        // profile's id for a name, and must not create the profile again.
+        const isKnown = who.name === who.profile && this.#data().stored.get(who.profile)?.has(device);
         return [
           ...(isKnown ? [] : writer.introduce(who)),
           ...started,

@@ -10,6 +10,7 @@ import { PROGRAM, run } from '../../fixtures/command.ts';
 import { FIRST, releasedMissing, releasedProgram, SECOND } from '../../fixtures/released.ts';
 import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
 /** A home folder with one song in each of Music, usb and nas. */
 function computer(t: Test) {
@@ -25,7 +26,7 @@ function computer(t: Test) {
     '--network',
     networkOf(t),
     '--interface',
-    'lo',
+    LOOPBACK_NAME,
     '--port',
     '0',
     '--http',

@@ -11,6 +11,7 @@ import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
 t.test('a new name reaches the other computers and survives a restart', async (t) => {
   const [attic, hall] = [await computer(t, 'attic'), await computer(t, 'hall')];
@@ -38,7 +39,16 @@ t.test("sound cards are read from mpv's list", async (t) => {
 
 t.test('a real process follows the speaker setting, and ends with stop', async (t) => {
   const { music, data } = await home(t);
-  const where = ['--group', `${GROUP.host}:${GROUP.port}`, '--interface', 'lo', '--http', '127.0.0.1:0', '--port', '0'];
+  const where = [
+    '--group',
+    `${GROUP.host}:${GROUP.port}`,
+    '--interface',
+    LOOPBACK_NAME,
+    '--http',
+    '127.0.0.1:0',
+    '--port',
+    '0',
+  ];
   const child = spawn(
     process.execPath,
     [PROGRAM, 'start', music, '--data', data, '--network', networkOf(t), ...where],

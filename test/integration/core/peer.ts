@@ -43,6 +43,7 @@ import {
 import { until } from '../../lab/until.ts';
 import { parseHoldingKey } from '../../../lib/music/song.ts';
 import { seed } from '../../fixtures/effort.ts';
+import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
 // each has a network of its own, and waits for most of the time
 t.jobs = 3;
@@ -424,7 +425,7 @@ t.test('kill -9 at any moment loses nothing that was found, and needs no repair'
   t.comment(`seed ${seed} (SEED=${seed} repeats the moments)`);
   let found = 0;
   for (let round = 0; round < 3; round++) {
-    const child = spawn(process.execPath, [PROGRAM, 'start', music, '--data', data, '--network', networkOf(t), '--interface', 'lo', '--port', '0', '--http', '127.0.0.1:0', '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(process.execPath, [PROGRAM, 'start', music, '--data', data, '--network', networkOf(t), '--interface', LOOPBACK_NAME, '--port', '0', '--http', '127.0.0.1:0', '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
     let songs = 0;
     for await (const line of createInterface({ input: child.stdout })) {
       const event = JSON.parse(line) as { event: string; songs?: number; http?: string };
@@ -497,7 +498,7 @@ t.test('what was reported before the end is on disk at the end', async (t) => {
 t.test('a start that fails at its very end says why, and leaves nothing open', async (t) => {
   const one = await home(t);
   await mkdir(join(one.data, 'running.json'), { recursive: true });
-  const child = spawn(process.execPath, [PROGRAM, 'start', one.music, '--data', one.data, '--network', networkOf(t), '--interface', 'lo', '--http', '127.0.0.1:0', '--group', '239.255.83.91:21234'], { stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn(process.execPath, [PROGRAM, 'start', one.music, '--data', one.data, '--network', networkOf(t), '--interface', LOOPBACK_NAME, '--http', '127.0.0.1:0', '--group', '239.255.83.91:21234'], { stdio: ['ignore', 'ignore', 'pipe'] });
   t.teardown(() => child.kill('SIGKILL'));
   let said = '';
   child.stderr.on('data', (text) => (said += text));

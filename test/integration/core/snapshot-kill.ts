@@ -9,6 +9,7 @@ import { contentId, type NetworkId } from '../../../lib/ids.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { startProgram } from '../../fixtures/released.ts';
 import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
 const SONGS = 6_000;
 
@@ -27,7 +28,7 @@ t.test('a kill in the middle of writing the snapshot loses no song, and a clean 
     'start',
     ...args,
     '--interface',
-    'lo',
+    LOOPBACK_NAME,
     '--port',
     '0',
     '--http',

@@ -488,7 +488,7 @@ t.test('the gateway is well while the web address of this machine answers, and g
   t.match(await gaveUp('gateway'), /^gateway: this computer's web address returned status 500(, twice)?; this computer's web address failed \(.*ECONNREFUSED.*\)(, twice)?$/);
 });
 
-t.test('the gateway is well too where its page is served at one address only', async (t) => {
+t.test('the gateway is well too where its page is served at one address only', { skip: process.platform === 'darwin' && 'macOS has no 127.0.0.2' }, async (t) => {
   const server = createServer((_request, response) => response.end('ok\n'));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.2', resolve));
   t.teardown(() => server.close());

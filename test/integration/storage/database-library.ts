@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
+import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
 const PROGRAM = fileURLToPath(new URL('../../../program/spotify-peer.js', import.meta.url));
 
@@ -20,7 +21,7 @@ for (const [state, library] of Object.entries(libraries)) {
         'start',
         join(folder, 'music'),
         '--interface',
-        'lo',
+        LOOPBACK_NAME,
         '--http',
         '127.0.0.1:0',
         '--port',

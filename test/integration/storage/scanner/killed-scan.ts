@@ -11,6 +11,7 @@ import { PROGRAM } from '../../../fixtures/command.ts';
 import { startProgram } from '../../../fixtures/released.ts';
 import { home, networkOf, SOON_MS, startPeerOf } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
+import { LOOPBACK_NAME } from '../../../fixtures/loopback.ts';
 
 /** Enough for the folders to be listed by the worker. */
 const SONGS = 600;
@@ -33,7 +34,7 @@ t.test('songs play during a scan, and kills neither lose a song nor mark one as 
   };
 
   const killAfter = async (writes: number): Promise<void> => {
-    const command = [PROGRAM, 'start', ...args, '--interface', 'lo', '--port', '0', '--http', '127.0.0.1:0'];
+    const command = [PROGRAM, 'start', ...args, '--interface', LOOPBACK_NAME, '--port', '0', '--http', '127.0.0.1:0'];
     const child = spawn(process.execPath, command, { env: { ...env, KILL_AFTER: String(writes) }, stdio: 'ignore' });
     t.teardown(() => void child.kill('SIGKILL'));
     const [, signal] = await once(child, 'exit', { signal: AbortSignal.timeout(3 * SOON_MS) });

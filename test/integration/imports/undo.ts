@@ -217,11 +217,18 @@ for (const where of ['in two homes', 'on two unsynced computers'])
     t.test(`what was imported ${where} stays until both are undone, starting with import ${first + 1}`, async (t) => {
       const areHomes = where === 'in two homes';
       let { attic: one } = await withMusic(t);
+      let { attic: two } = await withMusic(t, networkOf(t) + (areHomes ? '-two' : ''));
       if (areHomes) await one.peer.core.network.close({ newKey: false });
+      else {
+        // They have to meet first. Computers that have each started a network and stored data in it stay apart.
+        for (const { api } of [one, two])
+          await eventually(async () => (await api.get('search')).songs[0].providers.length, 2);
+        await two.peer.stop();
+      }
       const ids = [await add(one, EVERYTHING)];
       if (!areHomes) await one.peer.stop();
-      const { attic: two } = await withMusic(t, networkOf(t) + (areHomes ? '-two' : ''));
       if (areHomes) await two.peer.core.network.close({ newKey: false });
+      else two = await computer(t, 'attic', two);
       // The later export has one more song, which gives the others different positions.
       ids.push(await add(two, EVERYTHING.with(0, list('Seaside', 'Gull', 'Pier', 'Cliff', 'Dunes'))));
       if (areHomes) {

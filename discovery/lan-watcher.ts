@@ -24,6 +24,8 @@ export interface Lan extends Subnet {
 export interface LanSystem {
   subnets(): readonly Subnet[];
   tables(): Promise<RouterTables>;
+  /** The interval between readings where they start other programs. Default: at every poll. */
+  readonly tablesEveryMs?: Millis;
   probe(router: string): void;
   upnpIds(router: string, options: { readonly from: string }): Promise<readonly string[]>;
   sleep(ms: Millis): Promise<void>;
@@ -33,13 +35,13 @@ export interface LanSystem {
 const SYSTEM: LanSystem = {
   subnets: listSubnets,
   tables: readRouterTables,
+  tablesEveryMs: HAS_PROC ? 0 : 30_000,
   probe: probeRouter,
   upnpIds: askUpnpIds,
   sleep,
   wall: Date.now,
 };
 
-const ROUTER_POLL_MS: Millis = HAS_PROC ? 0 : 30_000;
 const UPNP_POLL_MS: Millis = 20_000;
 /** After a gap this long between polls, the computer has probably slept, and may have woken up somewhere else. */
 const SLEEP_GAP_MS: Millis = 3_000;
@@ -134,7 +136,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
       this.#subnets = subnets;
       this.#move += 1;
     }
-    const isDue = Math.abs(this.#polledAt - this.#identifiedAt) >= ROUTER_POLL_MS;
+    const isDue = Math.abs(this.#polledAt - this.#identifiedAt) >= (this.#system.tablesEveryMs ?? 0);
     if (isDue || this.#identifiedMove !== this.#move) void this.#identifySoon();
   }
 

@@ -14,6 +14,7 @@ import { openDatabase } from '../../../storage/database.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
+import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const [A, B, C] = ['a', 'b', 'c'].map(openNetwork) as [ReturnType<typeof openNetwork>, ReturnType<typeof openNetwork>, ReturnType<typeof openNetwork>];
 const hashOf = (network: typeof A): string => hex(networkHash(network));
@@ -123,7 +124,7 @@ t.test('what could not be written down is tried again of itself, until the end',
 });
 
 t.test('what belongs here and cannot come is tried again at the next start, and not over and over', async (t) => {
-  const folder = t.testdir({});
+  const folder = temporaryFolder(t);
   const settings = await Settings.open(folder);
   await settings.saveNetwork(closeNetwork('a'));
   const here = settings.network as typeof A;

@@ -19,6 +19,7 @@ import { describeFile } from '../../fixtures/description.ts';
 import { emptyLibrary, putFiles } from '../../fixtures/library.ts';
 import { fillCache, madeSong, noise } from '../../fixtures/made-song.ts';
 import { operationOf, Registers } from '../../fixtures/registers.ts';
+import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const NOW = Date.UTC(2026, 5, 1);
 const HOUR_MS = 3_600_000;
@@ -40,7 +41,7 @@ const deleted = (title: string, goneAtMs = NOW - HOUR_MS): FileDescription => ({
 /** A computer that has a copy of each file, and of each of the `unlisted` songs, which its library doesn't know. */
 async function computerWith(t: Test, files: readonly FileDescription[], unlisted: readonly string[] = []) {
   const titles = [...new Set([...files.map(({ tags }) => tags.title), ...unlisted])];
-  const folder = t.testdir({ cache: {} });
+  const folder = temporaryFolder(t);
   const cache = await ChunkCache.open(join(folder, 'cache'), { bytesMax: 10e6, files: new OpenFiles() });
   for (const title of titles) await fillCache(cache, audioOf(title));
   const database = await openDatabase(join(folder, 'data'));

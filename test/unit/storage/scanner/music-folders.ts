@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import t, { type Test } from 'tap';
 import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
 import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
@@ -20,7 +20,7 @@ import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 const mountedAt =
   (folder: string, isMounted: () => boolean = () => true) =>
   ({ dev }: Stats, path: string): Partial<Stats> => ({
-    dev: dev + (isMounted() && `${resolve(path)}/`.startsWith(`${folder}/`) ? 1 : 0),
+    dev: dev + (isMounted() && (resolve(path) + sep).startsWith(folder + sep) ? 1 : 0),
   });
 
 /** A music folder whose looks are believed at once: what a look tells is known at the next one. */
@@ -60,7 +60,7 @@ class Music {
     return this.index
       .folders()
       .flatMap((folder) => this.index.filesIn(folder))
-      .map((path) => path.slice(this.folder.length + 1))
+      .map((path) => path.slice(this.folder.length + 1).replaceAll(sep, '/'))
       .sort();
   }
 
@@ -75,7 +75,7 @@ class Music {
       this.index.delete(from);
     }
     for (const file of look.changed) this.index.set(file.path, { ...file, song: true });
-    const short = (path: string): string => path.slice(this.folder.length + 1);
+    const short = (path: string): string => path.slice(this.folder.length + 1).replaceAll(sep, '/');
     return [
       ...look.changed.map(({ path }) => `changed ${short(path)}`).sort(),
       ...look.renamed.map(({ from, file }) => `renamed ${short(from)} to ${short(file.path)}`),
@@ -98,7 +98,7 @@ class Music {
     return new FolderTree({
       roots: [this.folder],
       index: this.index,
-      onFolder: ({ path }) => this.watched.push(path.slice(this.folder.length + 1)),
+      onFolder: ({ path }) => this.watched.push(path.slice(this.folder.length + 1).replaceAll(sep, '/')),
       stat: async (path) => {
         const stats = await stat(path);
         return Object.assign(stats, this.disk(stats, path));
@@ -372,7 +372,7 @@ t.test('a song that was recorded without its disk is recorded again, once', asyn
 t.test('a link to another disk keeps its songs while the disk is away, until the link is deleted', async (t) => {
   const music = new Music(t, 'local.mp3', '../mnt/usb/a.mp3');
   const usb = music.beside('mnt/usb');
-  symlinkSync(usb, music.at('link'));
+  symlinkSync(usb, music.at('link'), 'junction');
   let isMounted = true;
   // The link, its target and the music are on three devices.
   music.disk = ({ dev }, path) => {
@@ -391,7 +391,7 @@ t.test('a link to another disk keeps its songs while the disk is away, until the
 
 t.test('a linked folder whose disk is away, and a server that does not answer, lose no song', async (t) => {
   const music = new Music(t, 'server/b.mp3', 'local.mp3', '../usb/a.mp3');
-  symlinkSync(music.beside('usb'), music.at('link'));
+  symlinkSync(music.beside('usb'), music.at('link'), 'junction');
   t.strictSame(await music.look(), ['changed link/a.mp3', 'changed local.mp3', 'changed server/b.mp3']);
   rmSync(music.beside('usb'), { recursive: true });
   music.disk = (_stats, path) => {

@@ -7,7 +7,7 @@ import type { AlarmOptions } from './host.ts';
 import { Ringer, STEP_MS } from './ringer.ts';
 
 const SNOOZE_MS: Millis = 9 * 60_000;
-/** Timers stand still while a computer sleeps, so the time of day is checked this often. */
+/** Timers pause while a computer sleeps, so the time of day is checked this often. */
 const CHECK_MS: Millis = 30_000;
 /** A step that is this late means that the computer has slept. */
 const SLEPT_MS: Millis = 10_000;

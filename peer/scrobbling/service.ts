@@ -21,7 +21,7 @@ export type Listen = Track & { readonly atSeconds: number };
 export interface Reply {
   /** `invalid` means that the whole batch was refused because of something in it. */
   readonly problem?: 'invalid' | 'token' | 'rateLimit' | 'unreachable' | undefined;
-  /** One for each play; undefined for a play that has to be sent again. */
+  /** The outcome of each play; undefined for a play that has to be sent again. */
   readonly outcomes?: readonly ('sent' | 'skipped' | undefined)[];
   /** The least time before the next request. */
   readonly waitMs?: Millis;

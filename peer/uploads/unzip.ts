@@ -18,7 +18,7 @@ const HARMLESS_BYTES = 16 * 2 ** 20;
 const UTF8_FLAG = 0x800;
 
 export interface StagedFile {
-  /** As uploaded. */
+  /** The path that the uploader sent. */
   readonly path: string;
   /** On this disk. */
   readonly staged: string;

@@ -1,4 +1,4 @@
-// One TLS connection to a Cast device. It matches replies to requests, and closes itself when it is unused or broken.
+// A TLS connection to a Cast device. It matches replies to requests, and closes itself when it is unused or broken.
 import { randomInt } from 'node:crypto';
 import { connect, type TLSSocket } from 'node:tls';
 import { PeerError } from '../../../lib/errors.ts';

@@ -23,7 +23,7 @@ export function offsetAt(timeZone: string, at: WallClock): number {
   return (sign === '-' ? -60_000 : 60_000) * (Number(hours) * 60 + Number(minutes));
 }
 
-/** As in calendars (RFC 5545), a repeated time means the first one, and a skipped time moves on with the clocks. */
+/** A repeated time means the first one, and a skipped time moves on with the clocks, as in calendars (RFC 5545). */
 function momentOf(local: number, timeZone: string): WallClock {
   const [before, after] = [offsetAt(timeZone, local - DAY_MS), offsetAt(timeZone, local + DAY_MS)];
   return local - ([before, after].find((offset) => offsetAt(timeZone, local - offset) === offset) ?? before);

@@ -1,4 +1,4 @@
-// One house goes through every release, a computer at a time, and people keep using it on the way.
+// Upgrades a house through every release, a computer at a time, while people keep using it.
 import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -14,7 +14,7 @@ export const sendFromBrowser: UploadTransport<ChosenFile> = async ({ method, pat
   }
 
   const body = piece.file.content.slice(piece.start, piece.end);
-  // Browsers report a changed or deleted file as a network error, which would be retried for ever.
+  // Browsers report a changed or deleted file as a network error, which would be retried forever.
   try {
     await body.slice(0, 1).arrayBuffer();
   } catch {

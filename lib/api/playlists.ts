@@ -162,7 +162,6 @@ const DeletedPlaylistSchema = object({
   deletedBy: { ...nullable(text), description: 'Null if the client did not say who deleted it' },
   restorable: { ...flag, description: 'Whether the caller may restore it' },
 });
-export type DeletedPlaylistJson = Infer<typeof DeletedPlaylistSchema>;
 
 /** Stands for the playlists of all other people. */
 export const OTHERS_PLAYLISTS = 'others';

@@ -91,7 +91,3 @@ export async function play(peer: Peer, songId: string, output: string, options: 
   const { code, signal, stderr } = await command(peer, playArguments(songId, output, options.file), options.timeoutMs);
   if (code !== 0) throw new Error(`${peer.host.name}: play ${songId} ended with ${signal ?? code}: ${stderr}\nits peer said:\n${peer.process.tail()}`);
 }
-
-/** The same, in the background. */
-export const startPlay = (peer: Peer, songId: string, output: string, options: Pick<PlayOptions, 'file'> = {}): Running =>
-  peer.host.spawn(process.execPath, [PROGRAM, ...playArguments(songId, output, options.file), '--data', peer.data], { name: 'play' });

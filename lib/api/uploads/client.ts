@@ -42,7 +42,7 @@ export interface UploadOptions<File> {
   readonly onProgress?: (progress: UploadProgress) => void;
 }
 
-/** `code` is an UploadErrorCode, CANCELLED, or any other code of the API. */
+/** `code` is CANCELLED or an error code of the API. */
 export class UploadError extends Error {
   readonly code: string;
 

@@ -8,17 +8,6 @@ const uploadId = string({ pattern: '^[0-9a-f]{64}$' });
 const size = integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const computer = { id, name: text };
 
-/** The error codes that are specific to uploads. Each has a 4xx status, except DISK_FULL. */
-export type UploadErrorCode =
-  | 'NO_INBOX' // no online computer accepts uploads
-  | 'INBOX_OFFLINE'
-  | 'INBOX_MISSING' // the folder's disk is unplugged or read-only
-  | 'INBOX_FULL' // the quota
-  | 'DISK_FULL'
-  | 'TOO_LARGE' // a file of over 4 GB, or too many files
-  | 'ZIP_TOO_LARGE'
-  | 'BAD_ZIP'; // damaged, or protected by a password
-
 const InboxSettingSchema = object({
   path: { ...nullable(text), description: 'Null if this computer accepts no uploads' },
   suggestedPath: text,

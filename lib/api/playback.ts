@@ -49,6 +49,7 @@ export const SPEAKER_PROBLEM_CODES = [
   'songUnavailable',
   'songFailed',
   'stationFailed',
+  'noOutput',
 ] as const;
 export type SpeakerProblemCode = (typeof SPEAKER_PROBLEM_CODES)[number];
 
@@ -241,7 +242,7 @@ const DevicesSchema = array(
         ...flag,
         description: "Whether it is a UPnP or Cast device. Its volume is the device's own, or null if it has none.",
       },
-      problem: { ...nullable(text), description: 'Why a network speaker failed to play, in English' },
+      problem: { ...nullable(text), description: 'Why a speaker failed to play, in English' },
     },
     { hasFixedVolume, problemCode: { ...oneOf(SPEAKER_PROBLEM_CODES), description: 'The kind of problem, if known' } },
   ),

@@ -59,11 +59,13 @@ export const encodeActivity = ({ sends, listeners, devices }: Activity): unknown
       : [];
     return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros, ...speaker];
   }),
+  devices.flatMap(({ id, lacksOutput }) => (lacksOutput ? [idToBytes(id)] : [])),
 ];
 
 /** @throws PeerError BAD_MESSAGE */
 export function decodeActivity(value: unknown): Activity {
-  const [sends, listeners, devices = []] = check.list(value, 2);
+  const [sends, listeners, devices = [], withoutOutput = []] = check.list(value, 2);
+  const silent = new Set(check.list(withoutOutput).map((id) => check.id<DeviceId>(id)));
   return {
     sends: check.list(sends).map((sending) => {
       const [to, isCopy, bytesPerSecond] = check.list(sending, 3);
@@ -87,6 +89,7 @@ export function decodeActivity(value: unknown): Activity {
         person: check.text(person, 4 * PROFILE_CHARACTERS_MAX),
         isHere: isHere === 1,
         offMs: typeof offMicros === 'number' ? offMicros / 1_000 : undefined,
+        ...(silent.has(check.id<DeviceId>(id)) && { lacksOutput: true as const }),
         ...(speaker !== undefined && { network: parseNetworkSpeaker(speaker) }),
       };
     }),

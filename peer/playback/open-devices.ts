@@ -46,6 +46,8 @@ export interface OpenDevice {
   readonly isHere: boolean;
   /** Distance to the place where its queue should be, while several devices play it. Undefined otherwise. */
   readonly offMs?: Millis | undefined;
+  /** Set for a computer's speaker that found no audio output when it last tried to play. */
+  readonly lacksOutput?: true;
   /** Only for a network speaker. Every computer that sees one lists it. */
   readonly network?: NetworkSpeakerState | undefined;
 }
@@ -56,6 +58,7 @@ export class OpenDevices {
   readonly #off = new WeakMap<OpenDevice, Millis | undefined>();
   readonly #onChange: (gone?: DeviceId) => void;
   readonly #networkSpeakers = new Map<DeviceId, NetworkSpeaker>();
+  readonly #withoutOutput = new Set<DeviceId>();
 
   /** @param onChange is told which device has left, if one has */
   constructor(onChange: (gone?: DeviceId) => void) {
@@ -82,6 +85,13 @@ export class OpenDevices {
     this.#onChange();
   }
 
+  setLacksOutput(id: DeviceId, lacksOutput: boolean): void {
+    if (lacksOutput === this.#withoutOutput.has(id)) return;
+    if (lacksOutput) this.#withoutOutput.add(id);
+    else this.#withoutOutput.delete(id);
+    this.#onChange();
+  }
+
   networkSpeaker(id: DeviceId): NetworkSpeaker | undefined {
     return this.#networkSpeakers.get(id);
   }
@@ -96,9 +106,13 @@ export class OpenDevices {
   }
 
   all(): readonly OpenDevice[] {
-    const connected = [...this.#open.values()].map((connections) => {
+    const connected = [...this.#open.values()].map((connections): OpenDevice => {
       const latest = connections.at(-1) as OpenDevice;
-      return { ...latest, offMs: this.#off.get(latest) };
+      return {
+        ...latest,
+        offMs: this.#off.get(latest),
+        ...(this.#withoutOutput.has(latest.id) && { lacksOutput: true }),
+      };
     });
     const speakers = [...this.#networkSpeakers].map(([id, speaker]): OpenDevice => ({
       id,

@@ -43,6 +43,11 @@ async function checkGuest(
     throw new PeerError('FORBIDDEN', OWN_DEVICES_ONLY);
 }
 
+const NO_OUTPUT = {
+  problem: 'no audio output was found; connect one, or choose another in the settings of that computer',
+  problemCode: 'noOutput',
+} as const;
+
 export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'GET /api/queues': async (call) => {
     const all = await queuesFor(call.core, await viewerOf(call));
@@ -91,8 +96,21 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/devices': async ({ core }) =>
     (await core.remote.devices()).map(
-      ({ id, name = null, type, person, machine, offMs = null, volume = null, lateMs, hasFixedVolume, network }) => {
+      ({
+        id,
+        name = null,
+        type,
+        person,
+        machine,
+        offMs = null,
+        volume = null,
+        lateMs,
+        hasFixedVolume,
+        network,
+        lacksOutput,
+      }) => {
         const kind = { isNetworkSpeaker: network !== undefined };
+        const { problem = null, problemCode } = lacksOutput ? NO_OUTPUT : (network ?? {});
         return {
           id,
           name,
@@ -104,8 +122,8 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
           lateMs,
           ...(hasFixedVolume && { hasFixedVolume }),
           ...kind,
-          problem: network?.problem ?? null,
-          ...(network?.problemCode && { problemCode: network.problemCode }),
+          problem,
+          ...(problemCode && { problemCode }),
         };
       },
     ),

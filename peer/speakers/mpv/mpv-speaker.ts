@@ -3,6 +3,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { gainOf } from '../../../lib/music/loudness.ts';
+import type { OutputEvent } from '../output.ts';
 import type { SpeakerHost } from '../outputs.ts';
 import { Speaker, type SpeakerOptions } from '../speaker.ts';
 import { Mpv, type Track } from './mpv.ts';
@@ -32,9 +33,18 @@ export function mpvSpeaker({ host, program, arguments: more = [], ...options }: 
       return { url: UNPLAYABLE, gainDb };
     }
   }
-  return new Speaker({
-    ...options,
-    queues,
-    source: { open: (onEvent) => Mpv.open({ program, arguments: more, onEvent }), trackOf },
-  });
+  function open(onEvent: (event: OutputEvent) => void): Promise<Mpv> {
+    const { devices } = core.house;
+    devices.setLacksOutput(options.device, false);
+    return Mpv.open({
+      program,
+      arguments: more,
+      onEvent(event) {
+        if (event.kind === 'mute' || event.kind === 'playing')
+          devices.setLacksOutput(options.device, event.kind === 'mute');
+        onEvent(event);
+      },
+    });
+  }
+  return new Speaker({ ...options, queues, source: { open, trackOf } });
 }

@@ -131,5 +131,5 @@ effect(() => {
   if (hasAccess.value) refreshDevices();
 });
 
-/** The problem of the network speaker that this page's music is on. speaker-problem.ts sets it. */
+/** The problem of the speaker that this page's music is on. speaker-problem.ts sets it. */
 export const speakerProblem = signal<string | undefined>(undefined);

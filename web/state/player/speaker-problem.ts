@@ -1,4 +1,4 @@
-// Watches the network speaker that this page's music is on, and reports its problems.
+// Watches the speaker that this page's music is on, and reports its problems.
 import { computed, effect, signal } from '@preact/signals';
 import { showToast } from '../../components/toast.tsx';
 import { activeDevices } from './shared-queue.ts';
@@ -15,7 +15,7 @@ effect(() => {
 });
 
 const speaker = computed(() =>
-  devices.value.find(({ id, isNetworkSpeaker }) => isNetworkSpeaker && lastSounding.value.includes(id)),
+  devices.value.find(({ id, type }) => type === 'speaker' && lastSounding.value.includes(id)),
 );
 const isWatching = computed(() => speaker.value !== undefined);
 

@@ -17,6 +17,7 @@ const PROBLEMS: Readonly<Record<SpeakerProblemCode, string>> = {
   needsFfmpeg: 'Hay que convertir una canción. Instala ffmpeg en el ordenador que controla el altavoz.',
   songUnavailable: 'Una canción no está disponible ahora.',
   stationFailed: 'No se ha podido conectar con la emisora.',
+  noOutput: 'No hay salida de audio. Conecta una, o elige otra en los ajustes de ese ordenador.',
   songFailed: 'El altavoz no ha podido reproducir una canción.',
 };
 

@@ -1,0 +1,49 @@
+// A computer's speaker that has no audio output, as seen from another computer.
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import { contentId, type DeviceId } from '../../../../lib/ids.ts';
+import { findProgram } from '../../../../lib/programs.ts';
+import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
+import { wav } from '../../../fixtures/audio.ts';
+import { eventually, Listener } from '../../../fixtures/listener.ts';
+import { home, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
+
+const program = (await findProgram('mpv')) ?? '';
+const skip = program === '' && 'mpv is not installed';
+const KITCHEN = contentId<DeviceId>('kitchen');
+const QUEUE_PATH = `queues/Anna/${'5'.repeat(32)}`;
+
+t.test('other computers say why the speaker is silent, until it plays again', { skip }, async (t) => {
+  const [kitchen, hall] = [await home(t), await home(t)];
+  await writeFile(join(kitchen.music, 'rain.wav'), wav({ seconds: 60, tags: tags('Rain') }));
+  const peer = await startPeerOf(t, kitchen);
+  const api = new Listener((await startPeerOf(t, hall)).httpUrl, hall);
+  const folder = join(kitchen.data, 'sound-card');
+  const end = new AbortController();
+  const ended = mpvSpeaker({
+    host: peer.speakerHost,
+    device: KITCHEN,
+    program,
+    // This output only opens once its folder exists.
+    arguments: ['--ao=pcm', `--ao-pcm-file=${join(folder, 'sound.wav')}`],
+    now: () => peer.core.house.time.now(),
+    onTrouble: () => undefined,
+  }).run(end.signal);
+  t.teardown(() => end.abort());
+  const problems = async () => (await api.get('devices')).map(({ problemCode = null }: any) => problemCode);
+  await eventually(async () => (await api.get('search')).total, 1);
+  t.strictSame(...(await eventually(problems, [null])), 'nothing is wrong before it has tried');
+
+  const play = { songs: [(await api.get('search')).songs[0].id], playing: true, devices: [KITCHEN] };
+  await api.post(QUEUE_PATH, play);
+  await eventually(problems, ['noOutput']);
+  t.match((await api.get('devices'))[0].problem, 'no audio output');
+  await eventually(async () => (await api.get(QUEUE_PATH)).playing, false);
+
+  await mkdir(folder);
+  await api.post(QUEUE_PATH, { ...play, repeat: 'all' });
+  t.strictSame(...(await eventually(problems, [null])));
+  end.abort();
+  await ended;
+});

@@ -99,6 +99,8 @@ appTest('a damaged file is announced, and repaired with a button', async (t, wat
   await page.getByText('Some music files on attic are damaged').waitFor();
   await page.getByRole('link', { name: 'Review and restore' }).first().click();
   await page.getByText('1 file is damaged').waitFor();
+  await page.locator('#copy-only').waitFor();
+  t.equal(await page.locator('#damaged ~ #copy-only').count(), 1, 'repairing is offered before restoring');
   await page.getByRole('button', { name: 'Repair' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Repair' }).click();
   await page.getByText('Repaired 1 file').waitFor();
@@ -117,5 +119,5 @@ appTest("the house page names a folder that another computer can't read", async 
   await attic.peer.core.folders.rescan();
   const warning = `attic can’t read a music folder (${basename(attic.music)}). 1 song isn’t counted there.`;
   await page.getByText(warning).waitFor();
-  await page.getByText('There’s no original file for 1 song').waitFor();
+  await page.getByText('There’s no readable original for 1 song').waitFor();
 });

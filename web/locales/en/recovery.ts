@@ -14,7 +14,8 @@ export const recovery = {
 
   copyOnly: 'Songs that exist only as copies',
   copyOnlyMore: 'These songs are kept, but only spotify-peer can read them. Restore them to get ordinary files.',
-  fromDeparted: (songs: number): string => `From computers that have left: ${common.songs(songs)}.`,
+  withoutOriginal: (songs: number): string =>
+    `With files that are damaged, unreadable or on a computer that has left: ${common.songs(songs)}. To repair a damaged file in place, open this page on its computer.`,
   leftBehind: (songs: number): string => `From a previous network, and not shared here: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restore as files',
 

@@ -56,7 +56,7 @@ export const movedBanner: Texts['movedBanner'] = {
 export const storageBanner: Texts['storageBanner'] = {
   deleted: (songs, when) => `El ${when} desaparecieron ${common.songs(songs)} de tu biblioteca.`,
   deletedMore: 'Sus archivos se eliminaron o se sacaron de las carpetas de música.',
-  copyOnly: (songs) => `No hay archivo original de ${common.songs(songs)}, solo copias.`,
+  copyOnly: (songs) => `No hay original legible de ${common.songs(songs)}, solo copias.`,
   damaged: (computer) => `Hay archivos de música dañados en ${computer}.`,
   wipedTags: (songs) => `Se han borrado las etiquetas de ${common.songs(songs)}.`,
   review: 'Revisar y restaurar',

@@ -15,7 +15,8 @@ export const recovery: Texts['recovery'] = {
   copyOnly: 'Canciones que solo existen como copias',
   copyOnlyMore:
     'Estas canciones se conservan, pero solo spotify-peer puede leerlas. Restáuralas para obtener archivos normales.',
-  fromDeparted: (songs) => `De ordenadores que ya no están: ${common.songs(songs)}.`,
+  withoutOriginal: (songs) =>
+    `Con archivos dañados, ilegibles o en un ordenador que ya no está: ${common.songs(songs)}. Para reparar un archivo dañado, abre esta página en su ordenador.`,
   leftBehind: (songs) => `De una red anterior, sin compartir aquí: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restaurar como archivos',
 

@@ -43,7 +43,7 @@ function CopyOnlySongs(): VNode | null {
   const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true });
   return (
     <Section id="copy-only" title={words.copyOnly} about={words.copyOnlyMore}>
-      {songs > 0 && <p>{words.fromDeparted(songs)}</p>}
+      {songs > 0 && <p>{words.withoutOriginal(songs)}</p>}
       {leftBehind > 0 && <p>{words.leftBehind(leftBehind)}</p>}
       <LoginGate needs="machine" to="restore">
         <div class="line">
@@ -74,15 +74,18 @@ function LostComputers(): VNode {
 }
 
 export function Recovery(): VNode {
+  // A damaged song also exists only as copies. Repairing it is better than restoring it beside the damaged file.
+  const hasDamage = Boolean(status.value?.verification?.damaged);
   return (
     <>
       <h1>{words.title}</h1>
       <div class="settings recovery">
         <div>
           {session.value?.machine && <RestoreProgress />}
-          <CopyOnlySongs />
+          {!hasDamage && <CopyOnlySongs />}
           <DeletedSongs />
           <DamagedFiles />
+          {hasDamage && <CopyOnlySongs />}
           <LostComputers />
           {session.value?.machine ? (
             <Backups />

@@ -93,12 +93,18 @@ export async function list(options: ProfileOptions): Promise<void> {
     name,
     share,
   }));
+  const rings = await client.api('GET /api/alarms/ringing', { query: { profile } });
+  const nextOf = (alarm: AlarmJson): string => {
+    const ring = rings.find(({ id }) => id === alarm.id);
+    if (ring) return ring.snoozedUntilMs ? `snoozed until ${when(ring.snoozedUntilMs, alarm)}` : 'ringing now';
+    return alarm.nextAtMs ? when(alarm.nextAtMs, alarm) : 'off';
+  };
   const rows = alarms.map((alarm) => [
     alarm.time,
     alarm.days.map((day) => DAYS[day - 1]?.slice(0, 3)).join() || 'once',
     alarm.deviceName,
     alarm.musicName ?? 'Library shuffle',
-    alarm.nextAtMs ? when(alarm.nextAtMs, alarm) : 'off',
+    nextOf(alarm),
     shortId(alarm.id),
   ]);
   print(table(columns, rows, lookOf(process.stdout)).join('\n'));

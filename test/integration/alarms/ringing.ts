@@ -98,8 +98,9 @@ test('a laptop that wakes at noon reports a missed alarm, and a backup restores 
   skipTo(later.dueMs);
   await later.reaches('ringing');
   t.notOk(await alarm.ring());
-  t.match((await command('list')).stdout, 'Missed alarm');
+  t.match((await command('list')).stdout, /ringing now.*Missed alarm/s);
   t.match((await command('snooze')).stdout, 'Snoozed');
+  t.match((await command('list')).stdout, 'snoozed until');
   t.match((await command('stop')).stdout, 'Stopped');
   t.equal((await command('stop')).code, 4);
   t.equal((await command(`remove ${alarm.id}`)).code, 0);

@@ -105,7 +105,9 @@ export function tracks(count: number): Track[] {
 export function fill(hosts: readonly Host[], each: number): void {
   for (const [index, track] of tracks(hosts.length * each).entries()) {
     const host = hosts[index % hosts.length] as Host;
-    writeFileSync(join(musicFolder(host), `${index + 1}.wav`), wav(track, `filled/${index}`, FILLED_SOUND_BYTES));
+    // The catalog lists some songs twice, and the library would merge those.
+    const numbered = { ...track, title: `${track.title} ${index + 1}` };
+    writeFileSync(join(musicFolder(host), `${index + 1}.wav`), wav(numbered, `filled/${index}`, FILLED_SOUND_BYTES));
   }
 }
 

@@ -58,7 +58,7 @@ export class ComputerSettings {
     return this.#values.speaker ? { soundCard: this.#values.soundCard } : undefined;
   }
 
-  reportSpeakerProblem(why: string): void {
+  reportSpeakerProblem(why: string | null): void {
     this.#speakerProblem = why;
     this.#options.onChange();
   }

@@ -33,18 +33,23 @@ export function mpvSpeaker({ host, program, arguments: more = [], ...options }: 
       return { url: UNPLAYABLE, gainDb };
     }
   }
-  function open(onEvent: (event: OutputEvent) => void): Promise<Mpv> {
-    const { devices } = core.house;
-    devices.setLacksOutput(options.device, false);
-    return Mpv.open({
+  let lacksOutput = false;
+  function noteOutput({ kind }: OutputEvent): void {
+    if (kind !== (lacksOutput ? 'playing' : 'mute')) return;
+    lacksOutput = !lacksOutput;
+    core.house.devices.setLacksOutput(options.device, lacksOutput);
+    if (!lacksOutput) core.computer.reportSpeakerProblem(null);
+  }
+  const open = (onEvent: (event: OutputEvent) => void): Promise<Mpv> =>
+    Mpv.open({
       program,
       arguments: more,
       onEvent(event) {
-        if (event.kind === 'mute' || event.kind === 'playing')
-          devices.setLacksOutput(options.device, event.kind === 'mute');
+        noteOutput(event);
         onEvent(event);
       },
     });
-  }
+  // The speaker is made again when its settings change, which may have given it an output.
+  core.house.devices.setLacksOutput(options.device, false);
   return new Speaker({ ...options, queues, source: { open, trackOf } });
 }

@@ -28,7 +28,7 @@ t.test('other computers say why the speaker is silent, until it plays again', { 
     // This output only opens once its folder exists.
     arguments: ['--ao=pcm', `--ao-pcm-file=${join(folder, 'sound.wav')}`],
     now: () => peer.core.house.time.now(),
-    onTrouble: () => undefined,
+    onTrouble: (why) => peer.core.computer.reportSpeakerProblem(why),
   }).run(end.signal);
   t.teardown(() => end.abort());
   const problems = async () => (await api.get('devices')).map(({ problemCode = null }: any) => problemCode);
@@ -44,6 +44,7 @@ t.test('other computers say why the speaker is silent, until it plays again', { 
   await mkdir(folder);
   await api.post(QUEUE_PATH, { ...play, repeat: 'all' });
   t.strictSame(...(await eventually(problems, [null])));
+  t.equal((await peer.core.computer.describe()).speakerProblem, null, 'its settings no longer show the problem');
   end.abort();
   await ended;
 });

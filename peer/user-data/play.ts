@@ -463,7 +463,10 @@ const registerOf = (what: PlayOrSkip, did: string) =>
     unit: (once) => prefixOf(what, once),
     put: (heard, { profile, song }, winners) =>
       setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile))),
-    facts: (value) => ({ ...decodePlay(value) }),
+    facts: (value) => {
+      const { at, listenedMs } = decodePlay(value);
+      return { listenedMs, ...(at >= UNDATED_BEFORE && { at }) };
+    },
     sentence: {
       needs: ['profile', 'song'],
       words: async ({ profile, song = '' }, { event: { listenedMs }, deleted, names }) => {

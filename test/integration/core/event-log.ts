@@ -505,7 +505,8 @@ t.test('an event is told by the parts of its key and by its value, and what is n
   t.match(facts(`playlist/${id}`, encodePlaylist({ profile: anna, name: 'Road trip', born: 7, createdAt: 2_000, rest: [] })), { playlist: id, profile: 'anna', playlistName: 'Road trip', born: 7, at: '1970-01-01T00:00:02.000Z' });
   const [position] = positionsBetween(null, null, 1) as [Position];
   t.match(facts(`item/${id}/${half}`, encodeItem({ song, position, addedAt: 3_000, rest: [] })), { playlist: id, item: half, song: id, position, at: '1970-01-01T00:00:03.000Z' });
-  t.match(facts(`play/anna/${id}/${half}`, encodePlay({ at: 4_000, listenedMs: 61_000 })), { profile: 'anna', song: id, play: half, listenedMs: 61_000, at: '1970-01-01T00:00:04.000Z' });
+  t.match(facts(`play/anna/${id}/${half}`, encodePlay({ at: 1e12, listenedMs: 61_000 })), { profile: 'anna', song: id, play: half, listenedMs: 61_000, at: '2001-09-09T01:46:40.000Z' });
+  t.equal(facts(`play/anna/${id}/${half}`, encodePlay({ at: 4, listenedMs: 0 })).at, null, 'an imported play count has no date');
   const queue = { songs: [song], index: 0, positionMs: 5, playing: true, at: 5_000, rest: [] };
   t.match(facts(`session/anna/${id}`, encodeSession(queue)), { profile: 'anna', device: id, song: id, songs: 1, positionMs: 5, playing: true, at: '1970-01-01T00:00:05.000Z' });
   t.match(facts(`session/anna/${id}`, encodeSession({ ...queue, songs: [] })), { song: null, songs: 0 });

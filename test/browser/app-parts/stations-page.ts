@@ -37,3 +37,14 @@ appTest('stations are added, found, imported, edited and removed, on all devices
   await button('Remove').click();
   await button('Play Talk', phone).waitFor({ state: 'detached' });
 });
+
+appTest('a local station that no owner has allowed says how to allow it', async (t, watch) => {
+  const peer = await startPeerOf(t, await home(t));
+  const page = await watch.open();
+  await visit(page, `${peer.httpUrl}/stations`, 'Anna');
+  watch.expect(/status of 400.*stations/);
+  const buffer = Buffer.from(`#EXTINF:-1,Attic\n${peer.httpUrl}/attic`);
+  await page.locator('main [type=file]').setInputFiles({ name: 'a.m3u', mimeType: 'text/plain', buffer });
+  await page.getByRole('button', { name: 'Play Attic' }).click();
+  await page.getByText('an owner has to add its address again').waitFor();
+});

@@ -8,7 +8,13 @@ import { stayTuned } from '../engine/tuner.ts';
 
 export const isFailing = signal(false);
 
+const PROBLEMS: Readonly<Record<string, keyof typeof words>> = {
+  FORMAT: 'format',
+  LOCAL_ADDRESS: 'localAddress',
+  NEEDS_FFMPEG: 'needsFfmpeg',
+};
+
 export const tuneIn: Tuner = (tuning) =>
-  stayTuned(tuning, (fails) => (isFailing.value = fails)).catch(({ code }: Partial<ApiError>) =>
-    showToast(code === 'FORMAT' ? words.format : code === 'NEEDS_FFMPEG' ? words.needsFfmpeg : words.failed),
+  stayTuned(tuning, (fails) => (isFailing.value = fails)).catch(({ code = '' }: Partial<ApiError>) =>
+    showToast(words[PROBLEMS[code] ?? 'failed']),
   );

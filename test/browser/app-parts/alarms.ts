@@ -1,6 +1,8 @@
 // The alarms page, and snoozing from another page.
 import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
+import { logIn, makePrivate } from './login.ts';
 import { visit } from './visitor.ts';
 
 appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
@@ -30,4 +32,14 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   await click('Edit');
   await click('Remove');
   await page.getByText('No alarms yet').waitFor();
+});
+
+appTest('a guest is told why there are no alarms to set', async (t, watch) => {
+  const peer = await startPeerOf(t, await home(t));
+  await makePrivate(peer);
+  const page = await watch.open();
+  await page.goto(`${peer.httpUrl}/alarms`);
+  await logIn(page, 'Gast');
+  await page.getByText('Guests can’t set alarms').waitFor();
+  t.equal(await page.getByRole('button', { name: 'Add alarm' }).count(), 0);
 });

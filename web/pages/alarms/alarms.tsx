@@ -2,7 +2,7 @@
 import { useEffect } from 'preact/hooks';
 import type { AlarmJson } from '../../../lib/api/alarms/alarms.ts';
 import { changes } from '../../api/live.ts';
-import { profile } from '../../api/session.ts';
+import { isGuest, profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
@@ -61,7 +61,7 @@ function Row({ alarm }: { readonly alarm: AlarmJson }) {
   );
 }
 
-export function Alarms() {
+function OwnAlarms() {
   const query = { profile: profile.value };
   const { value, error } = useQuery('GET /api/alarms', { query }, ['alarms', 'playing', 'members']).value;
   useEffect(() => void refreshRings(), [changes.playing.value]);
@@ -90,3 +90,6 @@ export function Alarms() {
     </div>
   );
 }
+
+export const Alarms = () =>
+  isGuest.value ? <EmptyState title={common.alarmsPage} text={words.noGuests} /> : <OwnAlarms />;

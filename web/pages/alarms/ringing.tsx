@@ -34,7 +34,8 @@ export function Ringing({ ring: { id, deviceName, snoozedUntilMs } }: { readonly
   return (
     <div class="alarm-ring">
       <p role="status">
-        <strong>{snoozedUntilMs ? words.snoozed(timeOfDay(snoozedUntilMs)) : words.ringing}</strong>{' '}
+        <strong>{snoozedUntilMs ? words.snoozed(timeOfDay(snoozedUntilMs)) : words.ringing}</strong>
+        {deviceName && ' · '}
         <bdi>{deviceName}</bdi>
       </p>
       {!snoozedUntilMs && (

@@ -6,6 +6,7 @@ export const alarms = {
   remove: 'Remove',
   none: 'No alarms yet',
   noneMore: 'Wake up to a playlist, album, mix or station on one of your speakers.',
+  noGuests: 'Guests can’t set alarms. Ask an owner to make you a member.',
   ringing: 'Ringing',
   snooze: 'Snooze',
   stop: 'Stop',

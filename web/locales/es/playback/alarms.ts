@@ -8,6 +8,7 @@ export const alarms: Texts['alarms'] = {
   remove: 'Eliminar',
   none: 'Aún no hay alarmas',
   noneMore: 'Despierta con una lista, un álbum, un mix o una emisora en uno de tus altavoces.',
+  noGuests: 'Los invitados no pueden poner alarmas. Pide a un propietario que te haga miembro.',
   ringing: 'Sonando',
   snooze: 'Posponer',
   stop: 'Detener',

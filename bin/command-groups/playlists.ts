@@ -69,7 +69,7 @@ export function declarePlaylists(program: Command): void {
     .action(async (words, options) => (await commands()).create(words, all(options)));
   playlist
     .command('import')
-    .description('Import M3U, PLS, XSPF, WPL or NSP playlists')
+    .description('Import M3U, PLS, XSPF, WPL, ZPL or NSP playlists')
     .argument('[file...]', 'Playlist files (omit to list those in your music folders)', (file, files?: string[]) =>
       collect(filePath(file), files),
     )

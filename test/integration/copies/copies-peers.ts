@@ -213,8 +213,10 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   const file = wav({ seconds: 1, frequency: 410, tags: tags('Rain song') });
   await writeFile(join(one.music, 'a.wav'), file);
   await writeFile(join(one.music, 'b.wav'), wav({ seconds: 1, frequency: 420, tags: tags('Rain dance') }));
-  const [a, b] = [await start(t, one), await start(t, two)];
+  const a = await start(t, one);
+  // Set before b arrives, or b may already be copying the song that it doesn't pin.
   await (await a.core.session()).copiesApi.setCopies(1);
+  const b = await start(t, two);
   await until('b knows them', SOON_MS, () => songsOf(b), (songs) => songs.length === 2);
   t.match(await command(two, 'pin'), { code: 0, stdout: /^No songs are pinned/ });
   t.match(await command(two, 'pin', 'nothing'), { code: 4, stderr: /no song matches/ });

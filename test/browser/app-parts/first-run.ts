@@ -110,6 +110,28 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   t.pass('the next computer gets the welcome page too, although the house has songs and a listener');
 });
 
+appTest('the setup returns after the library has been indexed, and ends on another page', async (t, watch) => {
+  const page = await watch.open();
+  const peer = await machineWith(t, [SALT], { name: 'kitchen', http });
+  await page.goto(peer.loginLink());
+  const welcome = page.getByText(/songs? in your library/);
+  await welcome.waitFor();
+  await page.route('**/api/status', async (route) => {
+    const status = await peer.core.status();
+    await route.fulfill({ json: { ...status, catalog: { ...status.catalog, indexingPercent: 50 } } });
+  });
+  await peer.core.folders.rescan();
+  await welcome.waitFor({ state: 'detached' });
+  await page.unroute('**/api/status');
+  await peer.core.folders.rescan();
+  await welcome.waitFor();
+
+  await page.getByRole('link', { name: 'Albums' }).click();
+  await page.getByRole('link', { name: SALT.name }).first().waitFor();
+  await page.getByRole('link', { name: 'Home', exact: true }).click();
+  await page.getByText('Recently added').waitFor();
+});
+
 appTest('a new computer offers to join the private network that it finds', async (t, watch) => {
   const [page, other] = [await watch.open(), await watch.open()];
   const kitchen = await machineWith(t, [SALT], { name: 'kitchen', http });

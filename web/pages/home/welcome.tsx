@@ -94,8 +94,9 @@ export function Welcome(): VNode {
   const songs = status.value?.catalog.songs ?? 0;
   const transfer = status.value?.replication.transfer;
   const title = songs > 0 ? words.titleReady : online > 1 ? words.titleMany : words.title;
-  // Opening another page also ends the setup, once there is music.
-  useEffect(() => () => void (status.peek()?.catalog.songs && finishFirstRun()), []);
+  // Opening another page also ends the setup, once there is music. Home also hides this page while the library is being
+  // indexed, as it is after joining a network, and that must not end it.
+  useEffect(() => () => void (location.pathname !== '/' && status.peek()?.catalog.songs && finishFirstRun()), []);
   return (
     <div class="first">
       <div>

@@ -8,6 +8,7 @@ import { ACTIONS } from './actions.ts';
 import { MUTANTS } from './mutants.ts';
 import { PLOTS, topicOf } from './plots.ts';
 import { type RunOptions, runSeeds } from './runner.ts';
+import { likeliestFirst } from './story.ts';
 import type { Report } from './worker.ts';
 
 const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
@@ -99,7 +100,7 @@ async function playSeeds(): Promise<boolean> {
 
 async function huntMutants(): Promise<boolean> {
   const escaped = new Set(mutants.map(({ name }) => name));
-  for (const { name, why, patches, topic } of mutants) {
+  for (const { name, why, patches, topic, revealedBy } of mutants) {
     console.log(`== ${name}: ${why}`);
     const build = makeMutant({ name: `household-${name}`, patches }, MUTANT_PARTS);
     const onReport = (seed: number, report: Report): boolean => {
@@ -108,10 +109,8 @@ async function huntMutants(): Promise<boolean> {
       if (report.rule && PLOTS[topic].rules.includes(report.rule)) escaped.delete(name);
       return escaped.has(name);
     };
-    await runSeeds(
-      seeds.filter((seed) => topicOf(seed) === topic),
-      { ...options, build, onReport },
-    );
+    const candidates = seeds.filter((seed) => topicOf(seed) === topic);
+    await runSeeds(likeliestFirst(candidates, revealedBy), { ...options, build, onReport });
   }
   console.log(escaped.size > 0 ? `Not found: ${[...escaped].join(', ')}` : 'Every mutant was found.');
   return escaped.size === 0;

@@ -2,18 +2,28 @@
 import type { Mutation } from '../sim/mutation.ts';
 import { FAULTS } from '../sim/mutations/faults.ts';
 
-const fault = (name: string): Mutation => FAULTS.find((each) => each.name === name) as Mutation;
+interface Mutant extends Mutation {
+  /** Actions that tend to reveal it when they follow each other. Stories that have them early are played first. */
+  readonly revealedBy: readonly string[];
+}
 
-const SONG_MUTANTS: readonly Mutation[] = [
-  fault('last-copy-swept'),
+const fault = (name: string, revealedBy: readonly string[]): Mutant => ({
+  ...(FAULTS.find((each) => each.name === name) as Mutation),
+  revealedBy,
+});
+
+const SONG_MUTANTS: readonly Mutant[] = [
+  fault('last-copy-swept', ['leave', 'changeNetwork', 'passMonth']),
   {
     name: 'copies-not-brought',
     why: '--bring leaves behind the songs that exist only as copies.',
+    revealedBy: ['leave', 'changeNetwork'],
     patches: [{ file: 'peer/core/networks/migration.js', find: 'await leftBehind.toBring(move)', replace: '[]' }],
   },
   {
     name: 'leave-trusts-records',
     why: 'leave says that it is safe without having the copies read.',
+    revealedBy: ['damageCopy', 'leave'],
     patches: [
       {
         file: 'peer/verification/departure-check.js',
@@ -22,11 +32,12 @@ const SONG_MUTANTS: readonly Mutation[] = [
       },
     ],
   },
-  fault('damaged-original-wins'),
-  fault('truncated-original-wins'),
+  fault('damaged-original-wins', ['damageOriginal', 'verify']),
+  fault('truncated-original-wins', ['truncate', 'play']),
   {
     name: 'wiping-deletes-songs',
     why: 'Deleting the files on a computer that has left deletes its songs for everyone.',
+    revealedBy: ['leave'],
     patches: [
       {
         file: 'peer/replication/own-registers.js',
@@ -38,17 +49,19 @@ const SONG_MUTANTS: readonly Mutation[] = [
   {
     name: 'unreadable-files-count',
     why: 'The files on an unplugged disk still count as protection.',
+    revealedBy: ['unplugDisk'],
     patches: [
       { file: 'peer/copies/unreadable-files.js', find: 'await this.#find(new Set(folders))', replace: 'new Map()' },
     ],
   },
-  fault('trash-trusts-deleting-clock'),
+  fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong', 'correctClock']),
 ];
 
-const PEOPLE_MUTANTS: readonly Mutation[] = [
+const PEOPLE_MUTANTS: readonly Mutant[] = [
   {
     name: 'bring-unites-namesakes',
     why: '--bring takes two people with the same name for one.',
+    revealedBy: ['moveIn', 'addAccounts'],
     patches: [
       {
         file: 'peer/core/networks/people/arrivals.js',
@@ -60,6 +73,7 @@ const PEOPLE_MUTANTS: readonly Mutation[] = [
   {
     name: 'restore-takes-old-visibility',
     why: 'A playlist that was made private and deleted returns from a backup as shared.',
+    revealedBy: ['dropPlaylist', 'loadBackup'],
     patches: [
       {
         file: 'peer/user-data/playlists/playlist-backup.js',
@@ -72,11 +86,13 @@ const PEOPLE_MUTANTS: readonly Mutation[] = [
   {
     name: 'open-needs-no-consent',
     why: "network open takes everyone's private data along.",
+    revealedBy: ['openNetwork'],
     patches: [{ file: 'peer/core/networks/people/transfer.js', find: "exposed === 'everyone'", replace: 'true' }],
   },
   {
     name: 'app-publishes-playlist',
     why: 'An edit that comes with public=true publishes a private playlist.',
+    revealedBy: ['hidePlaylist', 'editInApp'],
     patches: [{ file: 'peer/http/subsonic/playlists.js', find: ' && (wasPublic || mayPublish)', replace: '' }],
   },
 ];

@@ -40,6 +40,16 @@ export function storyOf(seed: number): Step[] {
   return [...beginning, ...middle, ...ending.map(calm)];
 }
 
+/** Sorts seeds by how early their stories have these actions in a row. Those that don't have them come last. */
+export function likeliestFirst(seeds: readonly number[], actions: readonly string[]): number[] {
+  const scored = seeds.map((seed) => {
+    const story = storyOf(seed);
+    const start = story.findIndex((_, at) => actions.every((action, i) => story[at + i]?.action === action));
+    return { seed, start: start < 0 ? Number.MAX_SAFE_INTEGER : start };
+  });
+  return scored.toSorted((a, b) => a.start - b.start).map(({ seed }) => seed);
+}
+
 /**
  * Gives each detail a score, and takes the choice with the best total. Removing other steps therefore doesn't change
  * a step as long as its choice is still possible, and steps with the same taste prefer the same computer and song.

@@ -92,6 +92,9 @@ t.test(
     const browser = await openBrowser(sofa, chromium as string);
     t.teardown(() => browser.close());
     const page = await openPage(browser);
+    // Only a person with a name can resume in another browser. A change of quality would start a second audio context,
+    // whose wait for its turn would be taken for silence.
+    await page.addInitScript("Object.assign(localStorage, { profile: 'Nora', quality: 'original' })");
 
     /** Name of the machine that the page uses. */
     const used = (): Promise<string> => page.locator('.source b').innerText();
@@ -195,7 +198,7 @@ t.test(
           `${name} went offline, now playing from ${attic.name}`,
           'it is read out',
         );
-        await useEverything(t, second, 'Guest');
+        await useEverything(t, second, 'Nora');
         await hear(t, 'meanwhile');
         await page.goto(urlOf(attic));
         const goOn = page.getByRole('button', { name: 'Resume from' });
@@ -220,7 +223,7 @@ t.test(
         await page.locator('.table-row', { hasText: 'Bell' }).waitFor();
         t.comment(`songs came ${Math.round(performance.now() - since)} ms after the cable was pulled`);
         await movedFrom(study.name);
-        await useEverything(t, second, 'Guest');
+        await useEverything(t, second, 'Nora');
         await hear(t, 'meanwhile');
         await lab.cable(study, 'up');
         await areReady();
@@ -252,7 +255,7 @@ t.test(
           ({ silentMs }) => silentMs < 1,
         );
         await areReady();
-        await useEverything(t, first, 'Guest');
+        await useEverything(t, first, 'Nora');
       });
     }
 

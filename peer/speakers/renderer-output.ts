@@ -357,7 +357,11 @@ export class RendererOutput implements Output<SongJson> {
     if (state === 'paused' && aim.isFresh && waitedMs > SETTLE_MS) return this.#followPause('paused');
     if (state !== 'playing') {
       if (waitedMs < (aim.isFresh || state === 'loading' ? RENDERER_START_MS_MAX : SETTLE_MS)) return;
-      return aim.isFresh ? this.#failSong(NOT_STARTED) : loadAgain();
+      if (aim.isFresh) return this.#failSong(NOT_STARTED);
+      // A device that is slow to answer may have played the rest of the song meanwhile.
+      const reached = aim.seconds + (aim.since - aim.sentAt) / 1_000;
+      const isOver = state === 'stopped' && song.durationMs > 0 && reached > song.durationMs / 1_000 - END_SECONDS;
+      return isOver ? this.#end() : loadAgain();
     }
     const actual = media.startSeconds + (seconds ?? 0);
     const latest = aim.seconds + (this.#clock.now() - aim.sentAt) / 1_000;

@@ -127,6 +127,19 @@ t.test('a Play that is never answered does not restart the song', async (t) => {
   t.strictSame(outcome, { problems: [], completed: ['a'], waiting: [], loads: 1 });
 });
 
+t.test('a song that ends while Play is being answered is not repeated', async (t) => {
+  const quirks = { actsFirst: true, isGapless: false, answerMs: { ...QUICK.answerMs, play: 15_000 } };
+  const { clock, output, play, completed } = start(quirks);
+  play('a', 'b');
+  await clock.advance(0);
+  await clock.advance(45_000);
+  output.pause();
+  await clock.advance(0);
+  output.resume();
+  await clock.advance(300_000);
+  t.strictSame(completed(), ['a', 'b']);
+});
+
 t.test('a song is only skipped if the device has requested it', async (t) => {
   t.strictSame(await outcomeOf({}, 'damaged', 'b'), {
     problems: ['skipped: songFailed'],

@@ -192,6 +192,8 @@ export class Model {
     for (const holding of this.holdings) {
       if (holding.computer !== name || holding.kind !== 'copy' || !this.isReachable(holding, name)) continue;
       if (safe.has(holding.song) || deletedSongs.has(holding.song)) this.#spares.add(keyOf(holding));
+      // --bring takes a copy along without reading it.
+      if (this.isDamageUnnoticed(holding)) this.#unnoticedDamage.add(keyOf({ ...holding, network }));
     }
     this.computer(name).network = network;
     if (this.othersOf(name).length === 0) this.networks[network] = emptyNetwork();

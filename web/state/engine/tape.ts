@@ -82,11 +82,13 @@ export class Tape {
       }
       this.#late -= gained;
       // A beginning in mid-song is faded in, so that nothing clicks.
-      if (isFirst && at + begin.skip > 0)
+      if (isFirst && at + begin.skip > 0) {
+        // Rounding can start the fade one sample after the sound, and that sample would be played at full volume.
+        gain.gain.value = 0;
         gain.gain
           .setValueAtTime(0, begin.start / rate)
           .linearRampToValueAtTime(level, begin.start / rate + FADE_SECONDS);
-      else if (isFirst) gain.gain.value = level;
+      } else if (isFirst) gain.gain.value = level;
       const piece: Piece = { sound, source, ...begin, end: begin.start + length, speed: samples / length };
       source.onended = () => {
         track.pieces.splice(track.pieces.indexOf(piece), 1);

@@ -8,7 +8,14 @@ import { testElementFailover } from './engine-parts/dying-machines.ts';
 import { testEncodings } from './engine-parts/encodings.ts';
 import { testKilledFlacOwner } from './engine-parts/killed-peers.ts';
 import { encode, songOf, withFfmpeg } from './engine-parts/sounds.ts';
-import { type Controlled, type Damaged, isSame, type SliceDifference, withoutWaits } from './engine-parts/types.ts';
+import {
+  type Controlled,
+  type Damaged,
+  type FadeIns,
+  isSame,
+  type SliceDifference,
+  withoutWaits,
+} from './engine-parts/types.ts';
 
 t.setTimeout(900_000);
 
@@ -36,6 +43,13 @@ t.test('the audio engine', withChromium, async (t) => {
       const options = { rounds: effort({ short: 10, long: 500 }), seed };
       const { refused, slices } = await call<Damaged>('cutDamaged', songOf(id, seconds), options);
       t.ok(slices > 0, `${id}: ${refused} refused, ${slices} slices`);
+    }
+  });
+
+  await t.test('a start in mid-song fades in without a click, at whichever sample it falls', async (t) => {
+    for (const sampleRate of [44_100, 48_000]) {
+      const found = await call<FadeIns>('renderFadeIns', sampleRate, 300);
+      t.same(found, { played: 300, clicks: 0 }, `at ${sampleRate} Hz`);
     }
   });
 

@@ -12,6 +12,8 @@ import { cutSong, decode } from '../../../web/state/engine/sound.ts';
 import type { Engine } from '../../../web/state/engine/types.ts';
 import type { Controlled, Damaged, Difference, Heard, SliceDifference, Stepped, TestSong } from './types.ts';
 
+export { renderFadeIns } from './fade-ins.ts';
+
 const audioUrl = ({ id }: TestSong): string => urlOf('GET /api/songs/:id/audio', { params: { id } });
 
 const RECORDER = `registerProcessor('recorder', class extends AudioWorkletProcessor {

@@ -40,6 +40,11 @@ export interface Heard extends Difference {
   readonly events: readonly string[];
 }
 
+export interface FadeIns {
+  readonly played: number;
+  readonly clicks: number;
+}
+
 /** Results of cutting damaged files. */
 export interface Damaged {
   readonly refused: number;

@@ -101,7 +101,7 @@ export class FormerNetworks {
   /** Copies what people made from another house's network. Settings stay there, since each house has its own.
    *  @returns how much people had made there; undefined when none of it was new */
   async copy(move: NetworkMove, songs?: BroughtSongs): Promise<UserDataCounts | undefined> {
-    const { from, to, only, namesKnown = false, exposed = 'everyone' } = move;
+    const { from, to, only, exposed = 'everyone' } = move;
     const source = await this.read(from);
     const here = await this.#open(to);
     try {
@@ -110,7 +110,7 @@ export class FormerNetworks {
       const transfer = await Transfer.prepare({
         source,
         exposed,
-        household: { people: target.people, arrivals, only, namesKnown },
+        household: { people: target.people, arrivals, only },
       });
       // This comes first, so that a copy that is repeated after a kill recognises the same people.
       const introductions = arrivals.flatMap(({ introduction }) => introduction ?? []);

@@ -5,6 +5,7 @@ import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { wasMovedFrom } from '../../user-data/accounts/moved-names.ts';
 import { type NamedProfile, PARTY, type Profile } from '../../user-data/base/profile.ts';
+import { movedFinder } from '../../user-data/playlists/moved-ids.ts';
 import { copiedId } from '../../user-data/playlists/playlist-backup.ts';
 import { strictestSince, visibilityByName } from '../../user-data/playlists/restored-visibility.ts';
 import { fingerprintOf } from '../../user-data/profile-backup.ts';
@@ -35,18 +36,20 @@ const namesakesOf = (person: SavedPerson, { profiles }: People): readonly Profil
 /** Recognises people by their account or by a playlist that they made, whatever they are called here. */
 function recognised(persons: readonly SavedPerson[], people: People): Map<Profile, Recipient> {
   const accounts = new Map(people.accounts.all().map((account) => [fingerprintOf(account), account.profile]));
-  const playlists = new Map(people.playlists.all().map((playlist) => [playlist.id, playlist]));
+  const records = people.playlists.records();
+  const movedTo = movedFinder(records);
   const byPlaylist = (person: SavedPerson): Profile | undefined => {
     const namesakes = namesakesOf(person, people);
     for (const { id, createdAtMs } of person.playlists) {
-      for (const one of [id, ...namesakes.map((profile) => copiedId(id, profile))]) {
-        const playlist = playlists.get(one) ?? people.playlists.deleted(one);
+      const moved = movedTo({ id, profile: person.profile, createdAt: createdAtMs }) ?? [];
+      for (const one of [id, moved, namesakes.map((profile) => copiedId(id, profile))].flat()) {
+        const playlist = records.get(one);
         if (playlist?.createdAt === createdAtMs) return playlist.profile;
       }
     }
-    // A move to a network with unknown names gives private playlists new ids.
+    // After a move to a network with unknown names, the profile itself shows whose it was.
     const times = new Set(person.playlists.map(({ createdAtMs }) => createdAtMs));
-    return [...people.playlists.records().values()].find(
+    return [...records.values()].find(
       ({ profile, createdAt }) => times.has(createdAt) && wasMovedFrom(person.profile, profile),
     )?.profile;
   };
@@ -142,14 +145,16 @@ export function accountsGettingPrivateData(recipients: Recipients, { accounts, p
 export function exposesPrivateData(recipients: Recipients, { accounts, playlists, privacy }: People): boolean {
   if (accounts.all().length > 0) return false;
   const ofNamesake = visibilityByName(playlists);
+  const movedTo = movedFinder(playlists.records());
   return [...recipients.values()].some(
     ({ person, profile, hasPrivateNamesake }) =>
       person.hasPrivateData ||
       hasPrivateNamesake ||
       [profile, person.profile].some((one) => privacy.isListeningPrivate(one)) ||
-      person.playlists.some(({ id, name }) =>
-        [strictestSince(playlists, id), ofNamesake({ profile, name })].includes('private'),
-      ),
+      person.playlists.some(({ id, name, createdAtMs }) => {
+        const ids = [id, movedTo({ id, profile: person.profile, createdAt: createdAtMs }) ?? id];
+        return [...ids.map((one) => strictestSince(playlists, one)), ofNamesake({ profile, name })].includes('private');
+      }),
   );
 }
 

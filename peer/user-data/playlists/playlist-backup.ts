@@ -26,6 +26,7 @@ import {
   playlistName,
 } from './playlist-records.ts';
 import type { Item, Playlist, playlists as playlistKind } from './playlist.ts';
+import { movedFinder } from './moved-ids.ts';
 import { isPosition, type Position } from './position.ts';
 import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
 import { twinFinder } from './twins.ts';
@@ -52,8 +53,8 @@ export interface PlaylistRecord {
   readonly cover: string;
   readonly rules: object | null;
   readonly items: readonly ItemRecord[];
-  /** Whether it is being restored to another profile than the one in the file. Never saved. */
-  readonly isReassigned?: boolean;
+  /** The profile in the file, if it is being restored to another one. Never saved. */
+  readonly formerProfile?: Profile;
 }
 
 interface People {
@@ -132,9 +133,9 @@ function lacking(items: readonly Item[], present: readonly Item[], { recordings 
 export const copiedId = (id: PlaylistId, profile: Profile): PlaylistId => contentId('restored', `${id}/${profile}`);
 
 /** A playlist never merges into someone else's. Imports derive ids from a name, so two homes can have the same id. */
-function firstIdOf({ id, profile, isReassigned }: PlaylistRecord, { playlists }: People): PlaylistId {
+function firstIdOf({ id, profile, formerProfile }: PlaylistRecord, { playlists }: People): PlaylistId {
   const owner = (playlists.find(playlists.currentId(id)) ?? playlists.deleted(id))?.profile;
-  const isOwn = owner === undefined ? !isReassigned : owner === profile;
+  const isOwn = owner === undefined ? formerProfile === undefined : owner === profile;
   return isOwn ? id : copiedId(id, profile);
 }
 
@@ -180,9 +181,14 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord)
   const ofNamesake = visibilityByName(people.playlists);
   const known = people.playlists.records();
   const twinOf = twinFinder(known);
+  const movedTo = movedFinder(known);
+  const afterMove = ({ id, profile, formerProfile, createdAtMs }: PlaylistRecord): PlaylistId | undefined => {
+    const moved = formerProfile && movedTo({ id, profile: formerProfile, createdAt: createdAtMs });
+    return moved && known.get(moved)?.profile === profile ? moved : undefined;
+  };
   return async (saved) => {
     const isKnown = known.get(saved.id)?.profile === saved.profile;
-    const twin = isKnown ? undefined : twinOf({ ...saved, createdAt: saved.createdAtMs });
+    const twin = isKnown ? undefined : (afterMove(saved) ?? twinOf({ ...saved, createdAt: saved.createdAtMs }));
     const record = { ...saved, id: twin ?? saved.id };
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
@@ -235,7 +241,7 @@ export const playlistBackup: Backup<People, PlaylistRecord> = {
   merger: playlistMerger,
   withPeople: (record, map) => ({
     ...record,
-    ...(map(record.profile) !== record.profile && { isReassigned: true }),
+    ...(map(record.profile) !== record.profile && { formerProfile: record.profile }),
     items: record.items.map((item) => ({ ...item, addedBy: item.addedBy && map(item.addedBy) })),
   }),
   coverIn: ({ cover }) => cover,

@@ -1,9 +1,11 @@
 // Tests which data is copied when a computer joins another household, moves out, or opens its network.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { Client } from '../../../bin/client.ts';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
 import { type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
 import { hashOf } from '../../../peer/core/networks/migration.ts';
@@ -69,6 +71,8 @@ class Computer {
     this.as(name, ({ accounts }) => accounts.add({ name, rank: 'owner', password: PASSWORD }));
   create = async (owner: string, name: string, more: Partial<NewPlaylist> = {}): Promise<PlaylistId> =>
     (await this.as(owner, ({ playlists }, who) => playlists.create(who, { name, ...more }))).id;
+  playlistOf = (name: string) =>
+    this.as(name, ({ playlists }, { profile }) => playlists.all(profile)[0]?.id as PlaylistId);
   play = (name: string) => this.as(name, ({ plays }, who) => plays.played(who, randomId<SongId>(), { listenedMs: 1 }));
   clear = (name: string) => this.as(name, ({ plays }, who) => plays.clear(who));
   setPrivate = (name: string, isPrivate = true) =>
@@ -145,7 +149,7 @@ async function family(t: Test): Promise<Computer> {
 const SECRETS = /secret|play\/mum|password\//;
 
 t.test('a namesake is brought under a new name, the same from every computer', async (t) => {
-  const { ours, theirs, diary, code } = await twoAnnas(t);
+  const { ours, theirs, code } = await twoAnnas(t);
   const second = await computer(t, { networkKey: await ours.code() });
   await second.syncsWith(ours);
   t.match(await ours.run(['join', code, '--bring']), { code: 0, stdout: /Copied Anna as Anna-2/ });
@@ -161,6 +165,7 @@ t.test('a namesake is brought under a new name, the same from every computer', a
       [1, true],
     ],
   );
+  const diary = await theirs.playlistOf('Anna-2');
   t.equal(await theirs.as('Anna', ({ playlists }) => playlists.items(diary)[0]?.addedBy), 'Anna-2');
   t.match(await ours.run(['join', '--bring', '--same', 'Anna']), { code: 2, stderr: /already here as Anna-2/ });
 });
@@ -434,6 +439,55 @@ t.test('a backup from before a move finds people and playlists under their new i
   t.strictSame(await one.lists(), ['Anna: Diary (private)']);
   t.strictSame(await one.as('Ben', ({ profiles }) => profiles.all().map(({ name }) => name)), ['Anna', 'Ben']);
   t.strictSame(await one.listening('Ben'), [1, true]);
+});
+
+/** Our Anna has moved into a household with another Anna. The backup is from before that. */
+async function movedIn(t: Test, before?: (ours: Computer, id: PlaylistId) => Promise<unknown>) {
+  const [ours, theirs] = [await household(t, 'Anna'), await household(t, 'Anna')];
+  const id = await ours.create('Anna', 'Dancing', { songs: [song('One')] });
+  await before?.(ours, id);
+  const file = join(ours.home.data, 'before.jsonl.gz');
+  await carryOut({ args: ['backup', file, '--data', ours.home.data], input: '' });
+  await ours.network.join(await theirs.code(), { bring: true });
+  await theirs.syncsWith(ours);
+  const moved = await ours.playlistOf('Anna-2');
+  const restore = () => carryOut({ args: ['restore', '--backup', file, '--data', ours.home.data], input: '' });
+  return { ours, theirs, id, moved, file, restore };
+}
+
+t.test("a playlist stays with its owner when a namesake's restored copy of it arrives later", async (t) => {
+  const { theirs, id } = await movedIn(t);
+  await theirs.runAhead();
+  const changes = await theirs.as('Anna', ({ playlists }, { profile }) =>
+    playlists.recreation(id, { ...PRIVATE, profile, name: 'Copy', createdAt: 1, rest: [], comment: '', cover: '' }, []),
+  );
+  await (await theirs.peer.core.session()).replica.write(changes);
+  t.strictSame(await theirs.lists(), ['Anna-2: Dancing', 'Anna: Copy (private)']);
+});
+
+t.test('a backup from before a move finds a playlist that was renamed and made private since', async (t) => {
+  const { ours, theirs, moved, file, restore } = await movedIn(t);
+  await ours.as('Anna-2', ({ playlists }) => playlists.rename(moved, 'Waltzes'));
+  await ours.as('Anna-2', ({ playlists }) => playlists.changeDetails(moved, PRIVATE));
+  t.has(await restore(), { code: 0 });
+  t.strictSame(await ours.lists(), ['Anna-2: Waltzes (private)']);
+  await theirs.syncsWith(ours);
+  await theirs.network.open({ exposeOthers: true });
+  const client = await Client.local(theirs.home.data);
+  const { question } = await client.upload('POST /api/backup/upload', { query: { ask: true } }, createReadStream(file));
+  t.equal(question, 'exposed', 'an open network asks first');
+});
+
+t.test('a backup from before a move finds a playlist that had been deleted and restored', async (t) => {
+  const { ours, moved, restore } = await movedIn(t, (one, id) =>
+    one.as('Anna', async ({ playlists }, who) => {
+      await playlists.delete(id, who);
+      await playlists.restore(id);
+    }),
+  );
+  await ours.as('Anna-2', ({ playlists }) => playlists.rename(moved, 'Waltzes'));
+  t.has(await restore(), { code: 0 });
+  t.strictSame(await ours.lists(), ['Anna-2: Waltzes']);
 });
 
 t.test('private data stays out of an open network even before there are accounts', async (t) => {

@@ -33,7 +33,6 @@ export interface TransferOptions {
     readonly people: People;
     readonly arrivals: readonly Arrival[];
     readonly only: Profile | undefined;
-    readonly namesKnown: boolean;
   };
 }
 
@@ -70,20 +69,14 @@ export class Transfer {
   readonly #isUnchanged: boolean;
 
   private constructor(options: TransferOptions, settings: PrivacySettings) {
-    const { arrivals = [], only, namesKnown, people: target } = options.household ?? {};
+    const { arrivals = [], only, people: target } = options.household ?? {};
     this.#options = options;
     this.#people = options.source.people;
     this.#private = privateDataOf(this.#people);
     this.#settings = settings;
     this.#arrivals = new Map(arrivals.map((arrival) => [arrival.from.profile, arrival]));
     this.#newIds =
-      target &&
-      newPlaylistIds({
-        source: this.#people,
-        target,
-        newProfile: (profile) => this.#newProfile(profile),
-        isAtRisk: (id) => !namesKnown && this.#private.playlists.has(id),
-      });
+      target && newPlaylistIds({ source: this.#people, target, newProfile: (profile) => this.#newProfile(profile) });
     this.#isUnchanged =
       only === undefined &&
       [...this.#private.owners].every((owner) => this.#exposes(owner)) &&

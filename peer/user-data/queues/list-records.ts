@@ -11,7 +11,7 @@ import { QUEUE_SOURCE_HREF } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
-import { idToBytes, type SongId } from '../../../lib/ids.ts';
+import { idToBytes, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
@@ -82,6 +82,20 @@ export const encodeSource = (list: number, { name, href, isShuffled, radio, libr
     radio ? [radio.from, radio.far, radio.skipped.map(idToBytes), radio.since, radio.isStale] : null,
     library ? [library.seed, library.last ? idToBytes(library.last) : null] : null,
   ]);
+
+/** Follows the playlists in a source's link and radio seeds when a move gives them other ids.
+ *  @param elements of a stored source, including any that a later version has added */
+export function withSourcePlaylists(
+  elements: readonly unknown[],
+  newId: (id: PlaylistId) => PlaylistId | undefined,
+): unknown[] {
+  const follow = (element: unknown): unknown => {
+    if (Array.isArray(element)) return element.map(follow);
+    if (typeof element !== 'string') return element;
+    return element.replace(/(?<=^\/playlists\/|\bpl-)[0-9a-f]{32}/g, (id) => newId(id as PlaylistId) ?? id);
+  };
+  return elements.map(follow);
+}
 
 function decodeRadio(value: unknown): Radio {
   const [from, far, skipped, since, isStale] = check.list(value, 5);

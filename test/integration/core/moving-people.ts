@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
-import { type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
+import { type DeviceId, type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
 import { hashOf } from '../../../peer/core/networks/migration.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import { Settings } from '../../../peer/core/settings/settings.ts';
@@ -549,6 +549,39 @@ t.test('merging open networks lists equal names, and neither side overrides the 
       [1, true],
     ],
   );
+});
+
+t.test('a queue and a radio follow their playlist to its new id', async (t) => {
+  const { ours, diary, code } = await twoAnnas(t);
+  await ours.setPrivate('Anna', false);
+  const sourcesOf = (id: PlaylistId) => [
+    { name: 'Diary', href: `/playlists/${id}`, isShuffled: false },
+    {
+      name: 'Diary',
+      href: `/radio/pl-${id}`,
+      isShuffled: false,
+      radio: { from: [`pl-${id}`], far: 50, skipped: [], since: 1, isStale: false },
+    },
+  ];
+  const devices = [randomId<DeviceId>(), randomId<DeviceId>()];
+  const state = {
+    entries: [{ id: 1, song: randomId<SongId>(), isAdded: false }],
+    index: 0,
+    positionMs: 0,
+    playing: false,
+  };
+  await ours.as('Anna', ({ queues }, who) =>
+    queues.change(() =>
+      sourcesOf(diary).map((source, i) => ({ who, device: devices[i] as DeviceId, queue: { ...state, source } })),
+    ),
+  );
+  await ours.network.join(code, { bring: true });
+  const moved = await ours.playlistOf('Anna-2');
+  const sources = await ours.as('Anna-2', ({ queues }, { profile }) =>
+    devices.map((device) => queues.of(profile).get(device)?.source),
+  );
+  t.not(moved, diary);
+  t.match(sources, sourcesOf(moved));
 });
 
 t.test("a person's folders move with her playlists, and not to her namesake", async (t) => {

@@ -22,6 +22,7 @@ import type { NetworkData } from './stored-people.ts';
 import { elementsOf, isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
 import { OTHERS_PLAYLISTS } from '../../../../lib/api/playlists.ts';
 import { decodePlacement, placementChange } from '../../../user-data/playlists/placements.ts';
+import { SOURCE_PART, withSourcePlaylists } from '../../../user-data/queues/list-records.ts';
 import { startedPathOf } from '../../../user-data/queues/started.ts';
 
 export interface TransferOptions {
@@ -210,13 +211,21 @@ export class Transfer {
     if (mayReveal && !this.#exposes(profile)) return undefined;
     // Another household doesn't know when the history was cleared.
     if (startedPathOf(operation.key)) return this.#withinHousehold(operation);
-    return register === 'import' ? this.#import(operation, profile) : this.#rekeyed(operation, profile);
+    if (register === 'import') return this.#import(operation, profile);
+    const isSource = register === 'session' && operation.key.endsWith(`/${SOURCE_PART}`);
+    return this.#rekeyed(isSource ? this.#queueSource(operation) : operation, profile);
+  }
+
+  readonly #newIdOf = (id: PlaylistId): PlaylistId | undefined =>
+    this.#newIds?.get(this.#people.playlists.currentId(id));
+
+  #queueSource(operation: Operation): Operation {
+    const elements = this.#newIds?.size && operation.value && readable(operation.value, elementsOf);
+    return elements ? { ...operation, value: encode(withSourcePlaylists(elements, this.#newIdOf)) } : operation;
   }
 
   readonly #alarmMusic = (music: unknown): unknown =>
-    typeof music === 'string'
-      ? withPlaylistId(music, (id) => this.#newIds?.get(this.#people.playlists.currentId(id)))
-      : music;
+    typeof music === 'string' ? withPlaylistId(music, this.#newIdOf) : music;
 
   #placement(operation: Operation, profile: Profile): Operation | undefined {
     const placement = operation.value && readable(operation.value, decodePlacement);

@@ -1,5 +1,5 @@
 // The questions about people that come before a change of networks. Scripts get the answers that expose the least.
-import type { NamesakeJson, NetworkJson } from '../../lib/api/network.ts';
+import type { MovePreviewJson, NamesakeJson, NetworkJson } from '../../lib/api/network.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
@@ -94,6 +94,23 @@ async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOpti
   }
 }
 
+const unprotectedLine = (names: readonly string[]): string =>
+  `Until this network has accounts, everyone in it can see the private playlists and listening of: ${listed(names)}`;
+
+/** @throws PeerError CANCELLED */
+async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson): Promise<void> {
+  const warnings: string[] = [];
+  if (!namesKnown && people.length > 0)
+    warnings.push(
+      "Couldn't compare names, because no computer of another household answered. That is expected for a new network of your own.",
+      `Otherwise, people with the same name may end up sharing a profile. To avoid that, switch one on and run: ${program} network join --bring`,
+    );
+  if (unprotected.length > 0) warnings.push(unprotectedLine(unprotected));
+  if (warnings.length === 0) return;
+  process.stderr.write(`${warnings.join('\n')}\n`);
+  if (!/^y(es)?$/.test(await ask('Copy now? [y/N] '))) throw new PeerError('CANCELLED', 'nothing was copied');
+}
+
 /** Joins without copying first, because only members can learn a household's names. */
 async function askAndBring(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
   if (code !== undefined) {
@@ -102,13 +119,7 @@ async function askAndBring(client: Client, code: string | undefined, options: Br
   }
   const who = { self: selfOf(options), profile: options.profile };
   const preview = await client.api('GET /api/network/preview', { query: { action: 'bring', ...who } });
-  if (!preview.namesKnown && preview.people.length > 0 && mayAsk(options)) {
-    process.stderr.write(
-      `Couldn't compare names, because no computer of another household answered. That is expected for a new network of your own.\n` +
-        `Otherwise, people with the same name may end up sharing a profile. To avoid that, switch one on and run: ${program} network join --bring\n`,
-    );
-    if (!/^y(es)?$/.test(await ask('Copy now? [y/N] '))) throw new PeerError('CANCELLED', 'nothing was copied');
-  }
+  if (mayAsk(options)) await confirmCopy(preview);
   const exposeOthers = await exposesOthers(preview.othersPrivate, options);
   const same = await chooseSame(preview.namesakes, options);
   return client.api('POST /api/network/join', { body: { bring: true, ...who, exposeOthers, same } });
@@ -128,7 +139,7 @@ export async function bringData(client: Client, code: string | undefined, option
   return network;
 }
 
-export function peopleLines({ namesakes = [], namesUnknown, leftOut }: NetworkJson): string {
+export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut }: NetworkJson): string {
   const lines = namesakes.map(({ name, newName, namesake }) =>
     printable(`Copied ${name} as ${newName}, separately from this network's ${namesake}.`),
   );
@@ -138,6 +149,7 @@ export function peopleLines({ namesakes = [], namesUnknown, leftOut }: NetworkJs
     lines.push(
       `Names weren't compared. If a namesake turns up, someone with private data becomes NAME-2, and must then run: ${program} profile NAME-2`,
     );
+  if (unprotected) lines.push(unprotectedLine(unprotected));
   if (leftOut) {
     lines.push(
       `Left out the private playlists and private listening of: ${listed(leftOut)}`,

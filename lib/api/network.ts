@@ -92,9 +92,14 @@ const NamesakeSchema = object({
 });
 export type NamesakeJson = Infer<typeof NamesakeSchema>;
 
+const unprotected = array(text, {
+  description: 'With `bring`: people whose private data everyone in this private network can see until it has accounts',
+});
+
 const MovePreviewSchema = object({
   people: array(text, { description: 'The people whom `bring` copies, or the names that both sides of a merge have' }),
   othersPrivate: array(text, { description: 'The people whose private data `exposeOthers` would make visible' }),
+  unprotected,
   namesakes: array(NamesakeSchema),
   namesKnown: { ...flag, description: "False if the other network's names could not be compared" },
 });
@@ -134,6 +139,7 @@ const NetworkSchema = object(
       description: 'User data left in the network that this computer has just left. Join with `bring` to copy it.',
     },
     namesakes: array(NamesakeSchema, { description: 'People whom `bring` has just kept apart from a namesake' }),
+    unprotected,
     leftOut: array(text, { description: 'People whose private data has just been left in the private network' }),
     heldBack: array(text, {
       description:

@@ -29,6 +29,7 @@ import {
   othersWithPrivateData,
   personIn,
   type SameRequest,
+  unprotectedAmong,
 } from './people/choices.ts';
 
 export interface NetworkApiOptions {
@@ -49,7 +50,7 @@ export interface JoinRequest extends ExposureRequest {
   readonly same?: readonly SameRequest[] | undefined;
 }
 
-const NOBODY: MovePreviewJson = { people: [], othersPrivate: [], namesakes: [], namesKnown: true };
+const NOBODY: MovePreviewJson = { people: [], othersPrivate: [], unprotected: [], namesakes: [], namesKnown: true };
 
 /** The beginning of a network id: as many digits as people are shown, or more. */
 const NETWORK_ID_START = /^[0-9a-f]{8,32}$/;
@@ -169,7 +170,7 @@ export class NetworkApi {
   }
 
   async #bring(from: Network, request: JoinRequest): Promise<NetworkJson> {
-    const { source, target, arrivals, move, othersPrivate } = await this.#planBringing(from, request);
+    const { source, target, arrivals, move, othersPrivate, unprotected } = await this.#planBringing(from, request);
     const same: SamePerson[] = [];
     for (const wanted of request.same ?? []) {
       const profile = personIn(source.people, wanted.name);
@@ -193,6 +194,7 @@ export class NetworkApi {
       ...(await this.#accountsIn(move.from)),
       ...(namesakes.length > 0 && { namesakes }),
       ...(!move.namesKnown && arrivals.some(({ isKnown }) => !isKnown) && { namesUnknown: true }),
+      ...(unprotected.length > 0 && { unprotected }),
       ...leftOut(othersPrivate, request),
     };
   }
@@ -224,16 +226,19 @@ export class NetworkApi {
       ...(to.open && { exposed }),
     };
     const othersPrivate = isExposing ? othersWithPrivateData(request, source.people) : [];
-    return { source, target, move, othersPrivate, arrivals: await planArrivals({ source, target }, move) };
+    const arrivals = await planArrivals({ source, target }, move);
+    const unprotected = to.open ? [] : unprotectedAmong(arrivals, source.people, target.people);
+    return { source, target, move, othersPrivate, unprotected, arrivals };
   }
 
   /** Lists the people that `join` with `bring` would affect in the current network. @throws PeerError NOT_FOUND */
   async previewBringing(request: JoinRequest): Promise<MovePreviewJson> {
     const from = this.#options.settings.networkBefore;
     if (from === undefined) return NOBODY;
-    const { target, arrivals, move, othersPrivate } = await this.#planBringing(from, request);
+    const { target, arrivals, move, othersPrivate, unprotected } = await this.#planBringing(from, request);
     const namesakes = namesakesAmong(arrivals, target.people);
-    return { people: arrivals.map((one) => one.from.name), othersPrivate, namesakes, namesKnown: move.namesKnown };
+    const people = arrivals.map((one) => one.from.name);
+    return { people, othersPrivate, unprotected, namesakes, namesKnown: move.namesKnown };
   }
 
   async previewSwitch(action: 'open' | 'back', request: ExposureRequest): Promise<MovePreviewJson> {

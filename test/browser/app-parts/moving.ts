@@ -54,3 +54,19 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   await dialog.waitFor({ state: 'detached' });
   t.strictSame(await lists(), ['Anna: Ours', 'Anna: Theirs', 'Dad: Theirs', 'Dad-2: Ours']);
 });
+
+appTest('copying to a network without accounts says whose private data it shows', async (t, watch) => {
+  const [ours, theirs] = [await household(t, 'Ours'), await startPeerOf(t, await home(t))];
+  await theirs.core.network.close({ newKey: false });
+  await ours.core.network.join((await theirs.core.network.show()).code as string);
+  const page = await watch.open();
+  await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
+  await page.goto(`${ours.httpUrl}/settings`);
+  await page.getByText('Previous network', { exact: true }).click();
+  await page.getByRole('button', { name: 'Copy them to this network' }).click();
+  const warning = page.getByRole('dialog').getByText('Until this network has accounts');
+  t.match(await warning.textContent(), /of: Anna, Dad\.$/);
+  await page.getByLabel('Whose data').selectOption('Dad');
+  await warning.filter({ hasNotText: 'Anna' }).waitFor();
+  t.match(await warning.textContent(), /of: Dad\.$/);
+});

@@ -287,6 +287,24 @@ t.test('a terminal is asked before anything is exposed or copied', { skip: !scri
   await ours.network.back();
   t.match(await answer(`join ${code} --bring`, 'y', PASSWORD), 'Both networks have these names: Anna');
   t.strictSame(await ours.lists(), ['Anna: Diary (private)', 'Anna: Gym']);
+  const withoutAccounts = await household(t);
+  t.match(
+    await answer(`join ${await withoutAccounts.code()} --bring`, ''),
+    /Until this network has accounts.*: Anna.*nothing was copied/s,
+  );
+  t.strictSame(await ours.lists(), []);
+});
+
+t.test('a move names the people whose private data a network without accounts shows', async (t) => {
+  const [ours, theirs] = [await family(t), await household(t)];
+  const [own, code] = [await ours.code(), await theirs.code()];
+  await ours.addAccount('Dad');
+  await ours.create('Dad', 'Garage');
+  const warning = async (...args: string[]) =>
+    /Until this network has accounts.*: (.*)/.exec((await ours.run(['join', ...args, '--bring'])).stdout)?.[1];
+  t.equal(await warning(code, '--profile', 'Ben'), 'Ben');
+  t.equal(await warning(), 'Ben, Mum');
+  t.equal(await warning(own), undefined, 'accounts protect it');
 });
 
 t.test('a child moves out with only their own data, and comes home as the same person', async (t) => {

@@ -39,6 +39,8 @@ export const network = {
   bringTitle: 'Copy playlists and likes to this network?',
   bringMore: 'The copy is permanent. The previous network keeps everything too.',
   bringOpen: 'This network is open, so anyone on your Wi-Fi can see what you copy, even if it’s private.',
+  unprotected: (names: readonly string[]): string =>
+    `Until this network has accounts, everyone in it can see the private playlists and listening of: ${names.join(', ')}.`,
   bringIt: 'Copy',
   whose: 'Whose data',
   everyone: 'Everyone',

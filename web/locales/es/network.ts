@@ -38,6 +38,8 @@ export const network: Texts['network'] = {
   bringTitle: '¿Copiar las listas y los «Me gusta» a esta red?',
   bringMore: 'La copia es permanente. La red anterior también lo conserva todo.',
   bringOpen: 'Esta red está abierta: cualquiera en tu wifi podrá ver lo que copies, aunque sea privado.',
+  unprotected: (names) =>
+    `Hasta que esta red tenga cuentas, todos en ella podrán ver las listas y escuchas privadas de: ${names.join(', ')}.`,
   bringIt: 'Copiar',
   whose: 'Datos de',
   everyone: 'Todos',

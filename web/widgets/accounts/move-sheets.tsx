@@ -70,8 +70,9 @@ function Namesake({ name, newName, namesake, account }: NamesakeJson) {
   );
 }
 
-function BringSheet({ people, namesakes, namesKnown, othersPrivate }: MovePreviewJson) {
+function BringSheet({ people, namesakes, namesKnown, othersPrivate, unprotected }: MovePreviewJson) {
   const only = useSignal('');
+  const isChosen = (name: string): boolean => name === (only.value || name);
   const { user, open } = session.value ?? {};
   const isOwn = (name: string): boolean => comparable(name) === comparable(profile.value);
   const bring = async (_: string, form: FormData): Promise<void> => {
@@ -108,10 +109,11 @@ function BringSheet({ people, namesakes, namesKnown, othersPrivate }: MovePrevie
         </select>
       </label>
       {namesakes
-        .filter(({ name }) => name === (only.value || name))
+        .filter(({ name }) => isChosen(name))
         .map((one) => (
           <Namesake key={one.name} {...one} />
         ))}
+      {unprotected.some(isChosen) && <p>{words.unprotected(unprotected.filter(isChosen))}</p>}
       {only.value === '' && <OthersPrivate names={othersPrivate} />}
     </ChangeSheet>
   );

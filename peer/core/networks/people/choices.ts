@@ -31,6 +31,13 @@ export function othersWithPrivateData({ self = '' }: ExposureRequest, people: Pe
   return [...privateDataOf(people).owners].flatMap((owner) => (owner === idOf(self) ? [] : nameOf(owner))).sort();
 }
 
+/** The people whose private data everyone in the target network can see, because it has no accounts. */
+export function unprotectedAmong(arrivals: readonly Arrival[], source: People, target: People): readonly string[] {
+  if (target.accounts.all().length > 0) return [];
+  const { owners } = privateDataOf(source);
+  return arrivals.flatMap(({ from }) => (owners.has(from.profile) ? from.name : [])).sort();
+}
+
 /** @throws PeerError BAD_USAGE, NOT_FOUND */
 export function personIn({ profiles }: People, typed: string): Profile {
   const { profile, name } = profiles.named(typed);

@@ -48,3 +48,9 @@ export function sleep(clock: Clock, ms: Millis, signal?: AbortSignal): Promise<v
     signal?.addEventListener('abort', onAbort, { once: true });
   });
 }
+
+/** Work during which the computer slept seems to have taken hours, and must not hold up the next round for days. */
+const REST_MS_MAX: Millis = 3_600_000;
+
+/** The pause after repeated work that keeps it within about `share` of the time. */
+export const restAfter = (tookMs: Millis, share: number): Millis => Math.min(REST_MS_MAX, tookMs / share);

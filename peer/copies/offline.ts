@@ -8,7 +8,7 @@ import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { PINNED_COLLECTIONS_MAX } from '../../lib/limits.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, restAfter } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -229,7 +229,7 @@ export class Offline {
       this.#options.offsiteRate() !== undefined && this.#enqueue('offsite', library.encodings(isOffsite));
     clearTimeout(this.#retry);
     if (isWaiting || isCopying || isBackingUp) this.#retry = setTimeout(() => this.changed(), RETRY_MS).unref();
-    this.#delayMs = Math.max(DELAY_MS, (performance.now() - startedAt) / BUSY_SHARE);
+    this.#delayMs = Math.max(DELAY_MS, restAfter(performance.now() - startedAt, BUSY_SHARE));
   }
 
   /** Queues the first songs that fit. @returns whether there were any songs */

@@ -1,7 +1,7 @@
 // When the holder of the role `music` looks for songs that lack copies. A pure machine. It waits until changes have come
 // to rest, but not for long, and looking takes at most a twentieth of the time, unless a copier is about to run out of
 // songs. Nothing is looked at while nothing changes; but where something is left to do, there is a next time.
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, restAfter } from '../../lib/time.ts';
 
 /** Changes come in bursts: a scan writes hundreds of songs in a row. */
 export const QUIET_MS: Millis = 500;
@@ -73,7 +73,7 @@ export function step(state: Rounds, input: RoundsInput): RoundsEffect[] {
       return next(state, now);
     case 'looked':
       state.looking = false;
-      state.restUntil = now + Math.max(REST_MS_MIN, REST_FACTOR * input.tookMs);
+      state.restUntil = now + Math.max(REST_MS_MIN, restAfter(input.tookMs, 1 / REST_FACTOR));
       if (!state.held) return [];
       state.againAt = input.left === 'nothing' ? Number.POSITIVE_INFINITY : now + (input.left === 'soon' ? SOON_MS : state.laterMs);
       state.laterMs = input.left === 'later' ? Math.min(LATER_MS_MAX, 2 * state.laterMs) : LATER_MS;

@@ -3,7 +3,7 @@ import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Shutdown } from '../../lib/shutdown.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import { type Clock, type Millis, restAfter } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
@@ -78,7 +78,7 @@ export class LateLikeResolver {
     if (replica.behind > 0) return this.#schedule();
     const startedAt = clock.now();
     const songs = await match(likes.map(({ song }) => song));
-    this.#delayMs = Math.max(DELAY_MS, (clock.now() - startedAt) / BUSY_SHARE);
+    this.#delayMs = Math.max(DELAY_MS, restAfter(clock.now() - startedAt, BUSY_SHARE));
     const found = likes.flatMap((like, i) => (songs[i] ? { like, song: songs[i] } : []));
     for (const profile of new Set(found.map(({ like }) => like.profile))) {
       if (this.#isStopped) return;

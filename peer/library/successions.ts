@@ -6,7 +6,7 @@ import type { Trouble } from '../../lib/log.ts';
 import { descriptionKey, encodeHolding } from '../../lib/music/song.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Shutdown } from '../../lib/shutdown.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import { type Clock, type Millis, restAfter } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { Change } from '../replication/transaction.ts';
@@ -80,7 +80,7 @@ export class Successions {
       }
       await (changes.length > 0 ? replica.write(changes) : setImmediate());
     }
-    this.#delayMs = Math.max(DELAY_MS, (clock.now() - startedAt) / BUSY_SHARE);
+    this.#delayMs = Math.max(DELAY_MS, restAfter(clock.now() - startedAt, BUSY_SHARE));
     if (this.#waiting.size > 0) this.#schedule();
   }
 }

@@ -3,7 +3,7 @@
 import type { SongId } from '../../../lib/ids.ts';
 import { kindOf } from '../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import type { Clock, Millis } from '../../../lib/time.ts';
+import { type Clock, type Millis, restAfter } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { albumIdOf, splitDisc } from '../../../storage/library/names.ts';
@@ -60,7 +60,7 @@ export class Favourites {
       this.#chosen.clear();
       for (const [song, plays] of people.plays.ofAll()) this.#add(audioOf(library, song), plays);
       this.#updateChoices(library);
-      this.#expiresAt = clock.now() + Math.max(AGE_MS_MIN, (clock.now() - startedAt) / BUSY_SHARE);
+      this.#expiresAt = clock.now() + Math.max(AGE_MS_MIN, restAfter(clock.now() - startedAt, BUSY_SHARE));
     } else if (this.#areChoicesStale) this.#updateChoices(library);
     return this.#weights;
   }

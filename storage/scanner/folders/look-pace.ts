@@ -1,11 +1,9 @@
 // How often all folders may be looked at: a look costs a second per 20,000 files, and whoever finds a file changed may ask for one
 // with every chunk of it. Looking takes a bounded share of the time, however often it is asked for.
-import type { Clock, Millis } from '../../../lib/time.ts';
+import { type Clock, type Millis, restAfter } from '../../../lib/time.ts';
 
 /** Of all time, what looking may take when a library is so large that a look takes minutes. */
 const LOOK_SHARE_MAX = 0.05;
-/** A look during which the computer slept seems to have taken hours. */
-const REST_MS_MAX: Millis = 3_600_000;
 
 export class LookPace {
   readonly #clock: Clock;
@@ -25,7 +23,7 @@ export class LookPace {
   /** A look that began at `begun` has just ended. */
   ended(begun: Millis): void {
     const now = this.#clock.now();
-    this.#restedAt = now + Math.min(REST_MS_MAX, (now - begun) / LOOK_SHARE_MAX);
+    this.#restedAt = now + restAfter(now - begun, LOOK_SHARE_MAX);
   }
 
   /** @returns when the next look may begin, or on close. One caller at a time. */

@@ -270,6 +270,15 @@ t.test('looking takes at most a twentieth of the time, however much changes', as
   t.ok(apart.every((ms) => ms >= 2_000 + REST_FACTOR * 2_000), String(apart));
 });
 
+t.test('a computer that sleeps through the night while planning copies plans again within an hour', async (t) => {
+  const [world, hourMs] = [new RoundsWorld(), 3_600_000];
+  world.feed({ kind: 'held' });
+  world.run(8 * hourMs);
+  world.feed({ kind: 'looked', tookMs: 8 * hourMs, left: 'soon' });
+  world.run(hourMs);
+  t.equal(world.looks.length, 2);
+});
+
 t.test('while songs are on their way there is a next look soon, and a later one when nobody has room', async (t) => {
   const world = new RoundsWorld();
   world.feed({ kind: 'held' });

@@ -3,8 +3,8 @@ import { createReadStream, readdirSync, statSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { uploadFiles, type UploadTransport } from '../lib/api/uploads/client.ts';
-import type { OfferedFile } from '../lib/api/uploads/uploads.ts';
+import { uploadFiles, type UploadTransport } from '../lib/api/upload-client.ts';
+import type { OfferedFile } from '../lib/api/uploads.ts';
 
 export interface Timing {
   readonly sentMs: number;

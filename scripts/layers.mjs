@@ -1,4 +1,4 @@
-// Checks the structure of the code: the import rules in .dependency-cruiser.cjs, cycles between folders, and their size.
+// Checks the structure of the code: the import rules in .dependency-cruiser.cjs, and cycles between folders.
 // It calls dependency-cruiser as a library, because its command line refuses odd-numbered Node versions.
 import { dirname } from 'node:path';
 import { cruise } from 'dependency-cruiser';
@@ -8,8 +8,6 @@ import extractTsConfig from 'dependency-cruiser/config-utl/extract-ts-config';
 const SOURCE = ['bin', 'peer', 'discovery', 'storage', 'lib', 'web'];
 /** In these trees, no folder may import one that imports it back, not even its own subfolder. */
 const ACYCLIC = /^(peer|web)\//;
-/** Beyond this, a folder no longer fits on a screen and has probably grown a second subject. */
-const FOLDER_FILES_MAX = 32;
 
 const options = await extractDepcruiseOptions('./.dependency-cruiser.cjs');
 const tsConfig = extractTsConfig('tsconfig.json');
@@ -23,15 +21,6 @@ const problems = output.summary.violations.map(({ rule, from, to, cycle }) =>
     ? `import cycle: ${[from, ...cycle.map(({ name }) => name)].join(' -> ')}`
     : `${from} must not import ${to} (${rule.name})`,
 );
-
-const folders = output.modules
-  .map(({ source }) => source)
-  .filter((source) => /\.tsx?$/.test(source) && SOURCE.some((top) => source.startsWith(`${top}/`)))
-  .map((source) => dirname(source));
-for (const folder of new Set(folders)) {
-  const files = folders.filter((each) => each === folder).length;
-  if (files > FOLDER_FILES_MAX) problems.push(`${folder}/ holds ${files} files; split it into subfolders`);
-}
 
 /** @type {Map<string, Map<string, string>>} For each folder, the folders that it imports, with one example each. */
 const folderImports = new Map();

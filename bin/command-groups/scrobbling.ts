@@ -1,6 +1,6 @@
 // Commands for scrobbling.
 import { Argument, type Command } from 'commander';
-import { SCROBBLE_SERVICES } from '../../lib/api/scrobbling/names.ts';
+import { SCROBBLE_SERVICES } from '../../lib/api/scrobbling-names.ts';
 import { allOptions, examples, PROFILE } from './shared.ts';
 
 const file = () => import('../commands/playback/scrobble.ts');

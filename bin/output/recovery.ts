@@ -1,6 +1,6 @@
 // Text for the trash, restores and backups.
 import type { DeletedSongJson, MergedJson, RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
-import { RESTORE_SKIPS, SKIP_REASONS } from '../../lib/reports/restore-skips.ts';
+import { RESTORE_SKIPS, SKIP_REASONS } from '../../lib/restore-skips.ts';
 import { RESTORE_COUNTS } from '../../lib/user-data-kinds.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';

@@ -1,5 +1,5 @@
 // The report of an upload.
-import type { UploadJson } from '../../lib/api/uploads/uploads.ts';
+import type { UploadJson } from '../../lib/api/uploads.ts';
 import { plural } from './text.ts';
 
 const REASONS = {

@@ -1,7 +1,7 @@
 // Plays music on another device, or moves the current playback there. The peers run the queue, so the command can exit.
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import type { StationJson } from '../../lib/api/stations/stations.ts';
+import type { StationJson } from '../../lib/api/stations.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { PARTY } from '../../peer/user-data/base/profile.ts';

@@ -1,5 +1,5 @@
 // Plays an internet radio station in the terminal, and prints each new title.
-import type { StationJson } from '../../lib/api/stations/stations.ts';
+import type { StationJson } from '../../lib/api/stations.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';

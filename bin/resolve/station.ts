@@ -1,5 +1,5 @@
 // Finds an internet radio station by its ID, its name or a part of its name.
-import type { StationJson } from '../../lib/api/stations/stations.ts';
+import type { StationJson } from '../../lib/api/stations.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';

@@ -1,5 +1,5 @@
 // Every route of the HTTP API. The server registers this table, /api/openapi.json prints it, and clients take their types from it.
-import { alarmRoutes } from './alarms/alarms.ts';
+import { alarmRoutes } from './alarms.ts';
 import { artworkRoutes } from './artwork.ts';
 import { computerRoutes } from './computer.ts';
 import { copyRoutes } from './copies.ts';
@@ -20,16 +20,16 @@ import { queueRoutes } from './queues.ts';
 import { ratingRoutes } from './ratings.ts';
 import { recommendationRoutes } from './recommendations.ts';
 import { recoveryRoutes } from './recovery.ts';
-import { scrobblingRoutes } from './scrobbling/scrobbling.ts';
+import { scrobblingRoutes } from './scrobbling.ts';
 import { searchRoutes } from './search.ts';
 import { sessionRoutes } from './session.ts';
 import { songListRoutes } from './song-list.ts';
 import { rendererRoutes, songRoutes } from './songs.ts';
 import { starRoutes } from './stars.ts';
-import { stationRelayRoutes } from './stations/relay.ts';
-import { stationRoutes } from './stations/stations.ts';
+import { stationRelayRoutes } from './station-relay.ts';
+import { stationRoutes } from './stations.ts';
 import { statusRoutes } from './status.ts';
-import { uploadRoutes } from './uploads/uploads.ts';
+import { uploadRoutes } from './uploads.ts';
 import { userRoutes } from './users.ts';
 
 export const routes = {

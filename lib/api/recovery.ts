@@ -1,5 +1,5 @@
 // Recovering from accidents: recently deleted songs, restoring and verifying files, and backups of user data.
-import { forEachReason, RESTORE_SKIPS } from '../reports/restore-skips.ts';
+import { forEachReason, RESTORE_SKIPS } from '../restore-skips.ts';
 import { forEachCount } from '../user-data-kinds.ts';
 import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX, VERIFY_PROBLEMS_MAX, VERIFY_SONGS_MAX } from '../limits.ts';
 import {

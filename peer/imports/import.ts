@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { ImportJson } from '../../lib/api/imports.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { randomId, type SongId } from '../../lib/ids.ts';
-import { importCounts } from '../../lib/reports/import-counts.ts';
+import { importCounts } from '../../lib/import-counts.ts';
 import type { SerialQueue } from '../../lib/serial-queue.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';

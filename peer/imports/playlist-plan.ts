@@ -1,6 +1,6 @@
 // Works out which playlists an import creates, and which it adds to.
 import { contentId, type ItemId, type PlaylistId, type SongId } from '../../lib/ids.ts';
-import type { Tally } from '../../lib/reports/import-counts.ts';
+import type { Tally } from '../../lib/import-counts.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { restoredId } from '../user-data/playlists/deleted.ts';

@@ -1,14 +1,14 @@
 // Connects people to scrobbling services, and runs a sender for each token on this computer.
 import { randomBytes } from 'node:crypto';
-import type { ServiceName } from '../../lib/api/scrobbling/names.ts';
-import type { ScrobblingJson } from '../../lib/api/scrobbling/scrobbling.ts';
+import type { ServiceName } from '../../lib/api/scrobbling-names.ts';
+import type { ScrobblingJson } from '../../lib/api/scrobbling.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { parseUrl } from '../internet/internet.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
-import type { Link, Receipt } from '../user-data/scrobbling/links.ts';
+import type { Link, Receipt } from '../user-data/scrobbling-links.ts';
 import { type ScrobblingOptions, settledSession } from './host.ts';
 import { fetchSession, requestAccess } from './lastfm.ts';
 import { validateToken } from './listenbrainz.ts';

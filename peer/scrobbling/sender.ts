@@ -6,7 +6,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { UNKNOWN_ARTIST } from '../../storage/library/tag-path.ts';
 import { toSongJson } from '../library/song-json.ts';
-import type { Link, Receipt } from '../user-data/scrobbling/links.ts';
+import type { Link, Receipt } from '../user-data/scrobbling-links.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type ScrobblingOptions, type ScrobblingSession, settledSession } from './host.ts';
 import { lastfm } from './lastfm.ts';

@@ -5,7 +5,7 @@ import { codeOf, PeerError } from '../../lib/errors.ts';
 import { isId } from '../../lib/ids.ts';
 import { makeFolder, syncFolder } from '../../storage/database.ts';
 import { rename } from '../../storage/rename.ts';
-import type { Link } from '../user-data/scrobbling/links.ts';
+import type { Link } from '../user-data/scrobbling-links.ts';
 import type { Credentials, Listen } from './service.ts';
 
 export interface TokenFile extends Credentials {

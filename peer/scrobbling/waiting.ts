@@ -5,7 +5,7 @@ import type { WallClock } from '../../lib/time.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { ownPlayTimes } from '../user-data/imported-plays.ts';
 import type { Times } from '../user-data/play.ts';
-import type { Link } from '../user-data/scrobbling/links.ts';
+import type { Link } from '../user-data/scrobbling-links.ts';
 import type { People } from '../user-data/user-data.ts';
 
 export interface WaitingPlay {

@@ -1,5 +1,5 @@
 // Searches the Radio Browser directory. Its servers come and go, so each search looks them up.
-import type { FoundStationJson } from '../../lib/api/stations/stations.ts';
+import type { FoundStationJson } from '../../lib/api/stations.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { STATION_DIRECTORY_BYTES_MAX } from '../../lib/limits.ts';
 import { shuffle } from '../../lib/music/queue-edits.ts';

@@ -1,6 +1,6 @@
 // Relays stations to players. Each player gets its own connection to the station, so it starts with the headers and the
 // few seconds of buffer that the station sends first. A dropout is bridged without ending the player's stream.
-import type { NowPlayingJson } from '../../lib/api/stations/relay.ts';
+import type { NowPlayingJson } from '../../lib/api/station-relay.ts';
 import { checker } from '../../lib/check.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { idToBytes, type SongId } from '../../lib/ids.ts';
@@ -9,7 +9,7 @@ import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import { failure, type Internet } from '../internet/internet.ts';
 import type { Members } from '../members/members.ts';
 import type { Handler } from '../transport/stream/connection.ts';
-import type { Station } from '../user-data/stations/station.ts';
+import type { Station } from '../user-data/station.ts';
 import { connectTo, type StationAudio, type StationFormat } from './connection.ts';
 
 export interface RelayOptions {

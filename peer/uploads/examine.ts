@@ -1,6 +1,6 @@
 // Finds out what each uploaded file is. Audio is read by the scanner's own worker.
 import { extname, posix } from 'node:path';
-import type { UploadResultJson } from '../../lib/api/uploads/uploads.ts';
+import type { UploadResultJson } from '../../lib/api/uploads.ts';
 import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
 import { coverId, lyricsId } from '../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../lib/music/song.ts';

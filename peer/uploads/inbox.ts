@@ -7,7 +7,7 @@ import {
   UPLOAD_IDLE_MS,
   UPLOADS_KEPT_MAX,
   UPLOADS_OPEN_MAX,
-} from '../../lib/api/uploads/limits.ts';
+} from '../../lib/api/upload-limits.ts';
 import { formatBytes } from '../../lib/bytes-text.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';

@@ -1,6 +1,6 @@
 // Answers requests about this computer's inbox, from its own API and from other computers.
 import { randomBytes } from 'node:crypto';
-import type { OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads/uploads.ts';
+import type { OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads.ts';
 import { networkHash } from '../../lib/crypto/network-key.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, hex, ID_BYTES, type SongId } from '../../lib/ids.ts';

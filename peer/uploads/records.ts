@@ -1,8 +1,8 @@
 // The inbox setting and the uploads, as JSON files in the data folder.
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { INBOX_QUOTA_BYTES } from '../../lib/api/uploads/limits.ts';
-import type { OfferedFile, UploadJson, UploadResultJson } from '../../lib/api/uploads/uploads.ts';
+import { INBOX_QUOTA_BYTES } from '../../lib/api/upload-limits.ts';
+import type { OfferedFile, UploadJson, UploadResultJson } from '../../lib/api/uploads.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import { rename } from '../../storage/rename.ts';
 

@@ -1,8 +1,8 @@
 // The requests with which computers forward uploads. docs/internals/PROTOCOL.md lists their fields.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { type OfferedFile, type UploadJson, type UploadsJson } from '../../lib/api/uploads/uploads.ts';
-import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from '../../lib/api/uploads/limits.ts';
+import { type OfferedFile, type UploadJson, type UploadsJson } from '../../lib/api/uploads.ts';
+import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from '../../lib/api/upload-limits.ts';
 import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { type FileId, idToBytes, type PeerId } from '../../lib/ids.ts';

@@ -1,5 +1,5 @@
 // Has the computers that hold an upload's files read them back, and says what the uploader may delete.
-import type { UploadJson } from '../../lib/api/uploads/uploads.ts';
+import type { UploadJson } from '../../lib/api/uploads.ts';
 import type { FileId, PeerId } from '../../lib/ids.ts';
 import { companionsOf } from '../../lib/music/sidecars.ts';
 import type { Clock } from '../../lib/time.ts';

@@ -1,7 +1,7 @@
 // Turns a complete upload into files in the inbox: first a plan, and then all of its moves or none.
 import { mkdir, rm, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { UPLOAD_FILES_MAX } from '../../lib/api/uploads/limits.ts';
+import { UPLOAD_FILES_MAX } from '../../lib/api/upload-limits.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';

@@ -8,7 +8,7 @@ import {
   UPLOAD_FILES_MAX,
   UPLOAD_PATH_CHARACTERS_MAX,
   UPLOAD_ZIP_RATIO_MAX,
-} from '../../lib/api/uploads/limits.ts';
+} from '../../lib/api/upload-limits.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { bytesOf } from '../imports/readers/zip.ts';
 import { isSystemFile, stagedPaths, withSlashes } from './names.ts';

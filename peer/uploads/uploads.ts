@@ -2,8 +2,8 @@
 import { mkdir, realpath } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { UPLOADS_KEPT_MAX } from '../../lib/api/uploads/limits.ts';
-import type { InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads/uploads.ts';
+import { UPLOADS_KEPT_MAX } from '../../lib/api/upload-limits.ts';
+import type { InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads.ts';
 import { command } from '../../lib/command.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../lib/ids.ts';

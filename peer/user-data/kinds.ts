@@ -24,10 +24,10 @@ import { profileBackup } from './profile-backup.ts';
 import { profiles } from './profiles.ts';
 import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
-import { links } from './scrobbling/links.ts';
+import { links } from './scrobbling-links.ts';
 import { stars } from './star.ts';
-import { stationBackup } from './stations/station-backup.ts';
-import { stations } from './stations/station.ts';
+import { stationBackup } from './station-backup.ts';
+import { stations } from './station.ts';
 
 export const KINDS = {
   profiles,

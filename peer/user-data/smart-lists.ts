@@ -3,7 +3,7 @@
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
-import { inTurns } from '../../lib/lists/in-turns.ts';
+import { inTurns } from '../../lib/in-turns.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';

@@ -3,7 +3,7 @@ import { skip } from '../lab/world.ts'; // first: it runs this file again in a w
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import t from 'tap';
-import type { NowPlayingJson } from '../../lib/api/stations/relay.ts';
+import type { NowPlayingJson } from '../../lib/api/station-relay.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { speakerIdOf } from '../../peer/playback/open-devices.ts';
 import { mpvMissing } from '../fixtures/computers.ts';

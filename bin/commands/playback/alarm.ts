@@ -1,5 +1,5 @@
 // Adds, lists, removes and silences alarms.
-import { ALARM_TIME, type AlarmJson } from '../../../lib/api/alarms/alarms.ts';
+import { ALARM_TIME, type AlarmJson } from '../../../lib/api/alarms.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { shortId } from '../../../lib/ids.ts';
 import { ALARM_FADE_SECONDS_MAX } from '../../../lib/limits.ts';

@@ -1,7 +1,7 @@
 // Connects a person to a scrobbling service, and shows their connections.
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ScrobbleProblem, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling/names.ts';
+import { type ScrobbleProblem, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling-names.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';

@@ -1,6 +1,6 @@
 // Manages and plays internet radio stations.
 import { readFile } from 'node:fs/promises';
-import type { StationJson } from '../../../lib/api/stations/stations.ts';
+import type { StationJson } from '../../../lib/api/stations.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';

@@ -1,7 +1,7 @@
 // The handlers of all routes. A route without a handler is a compile error here.
 import type { Api } from '../../../lib/api/index.ts';
 import type { Handlers } from '../route.ts';
-import { alarmHandlers } from './alarms/alarms.ts';
+import { alarmHandlers } from './alarms.ts';
 import { artworkHandlers } from './artwork.ts';
 import { computerHandlers } from './computer.ts';
 import { copyHandlers } from './copies.ts';
@@ -25,16 +25,16 @@ import { ratingHandlers } from './ratings.ts';
 import { recommendationHandlers } from './recommendations.ts';
 import { recoveryHandlers } from './recovery.ts';
 import { rendererHandlers } from './renderers.ts';
-import { scrobblingHandlers } from './scrobbling/scrobbling.ts';
+import { scrobblingHandlers } from './scrobbling.ts';
 import { searchHandlers } from './search.ts';
 import { sessionHandlers } from './session.ts';
 import { songListHandlers } from './song-list.ts';
 import { songHandlers } from './songs.ts';
 import { starHandlers } from './stars.ts';
-import { stationRelayHandlers } from './stations/relay.ts';
-import { stationHandlers } from './stations/stations.ts';
+import { stationRelayHandlers } from './station-relay.ts';
+import { stationHandlers } from './stations.ts';
 import { statusHandlers } from './status.ts';
-import { uploadHandlers } from './uploads/uploads.ts';
+import { uploadHandlers } from './uploads.ts';
 import { userHandlers } from './users.ts';
 
 export const handlers: Handlers<Api> = {

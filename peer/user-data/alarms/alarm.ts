@@ -2,7 +2,7 @@
 //
 // `alarm/<profile>/<id>` -> [...ALARM_FIELDS, …]; last write wins, including removals
 // `alarm/<profile>/<id>/state` -> see ring.ts
-import { ALARM_MUSIC, ALARM_TIME } from '../../../lib/api/alarms/alarms.ts';
+import { ALARM_MUSIC, ALARM_TIME } from '../../../lib/api/alarms.ts';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type DeviceId, isId, type PlaylistId } from '../../../lib/ids.ts';

@@ -4,7 +4,7 @@ import { checker } from '../../../lib/check.ts';
 import { isHalfId, isId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import type { SkipReason } from '../../../lib/reports/restore-skips.ts';
+import type { SkipReason } from '../../../lib/restore-skips.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { RestoreCount } from '../../../lib/user-data-kinds.ts';
 import type { Library } from '../../../storage/library/library.ts';

@@ -8,7 +8,7 @@ import { writeAlbum } from '../../fixtures/album-files.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
-import { flacFile } from '../../fixtures/tags/tagged-files.ts';
+import { flacFile } from '../../fixtures/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const [one, two] = [await home(t), await home(t)];

@@ -8,7 +8,7 @@ import { ChangeTimes } from '../../../peer/library/change-times.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
-import { flacFile } from '../../fixtures/tags/tagged-files.ts';
+import { flacFile } from '../../fixtures/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const MBID = '01234567-89ab-cdef-0123-456789abcdef';

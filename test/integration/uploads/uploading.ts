@@ -3,8 +3,8 @@ import { mkdir, readdir, readFile, rename, rmdir, writeFile } from 'node:fs/prom
 import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import t from 'tap';
-import { UPLOAD_IDLE_MS } from '../../../lib/api/uploads/limits.ts';
-import type { UploadJson } from '../../../lib/api/uploads/uploads.ts';
+import { UPLOAD_IDLE_MS } from '../../../lib/api/upload-limits.ts';
+import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { STAGING } from '../../../peer/uploads/disk.ts';
 import { flac, mp3, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
@@ -13,7 +13,7 @@ import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/cue.ts';
 import { damage } from '../../fixtures/damage.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
-import { type Files, offered, transportTo, uploadTo, zipOf } from '../../fixtures/uploads/uploading.ts';
+import { type Files, offered, transportTo, uploadTo, zipOf } from '../../fixtures/uploading.ts';
 import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

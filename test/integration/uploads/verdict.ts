@@ -1,14 +1,14 @@
 // The advice to delete an uploaded album, beside an older computer and after damage.
 import { join } from 'node:path';
 import t from 'tap';
-import type { UploadJson } from '../../../lib/api/uploads/uploads.ts';
+import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { Computer } from '../../fixtures/computers.ts';
 import { damage } from '../../fixtures/damage.ts';
 import { releasedMissing, releasedProgram, THIRD } from '../../fixtures/released.ts';
-import { uploadTo } from '../../fixtures/uploads/uploading.ts';
+import { uploadTo } from '../../fixtures/uploading.ts';
 import { networkOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { readExport } from '../../../peer/imports/read-export.ts';
 import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
-import { zipOf as zip } from '../../fixtures/uploads/uploading.ts';
+import { zipOf as zip } from '../../fixtures/uploading.ts';
 
 const path = join(t.testdir(), 'upload');
 

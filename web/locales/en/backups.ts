@@ -1,5 +1,5 @@
 // Texts about whose data a backup holds, and what a restore left out. They are part of the `recovery` group.
-import { RESTORE_SKIPS, type SkipReason } from '../../../lib/reports/restore-skips.ts';
+import { RESTORE_SKIPS, type SkipReason } from '../../../lib/restore-skips.ts';
 import { number } from './intl.ts';
 
 export const backupTexts = {

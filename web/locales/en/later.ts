@@ -22,4 +22,4 @@ export * from './settings.ts';
 export * from './setup.ts';
 export * from './smart-rules.ts';
 export * from './storage.ts';
-export * from './uploads/uploads.ts';
+export * from './uploads.ts';

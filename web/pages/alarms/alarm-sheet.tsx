@@ -1,6 +1,6 @@
 // The dialog that adds, edits or removes an alarm.
 import { useSignal } from '@preact/signals';
-import type { AlarmJson } from '../../../lib/api/alarms/alarms.ts';
+import type { AlarmJson } from '../../../lib/api/alarms.ts';
 import { ALARM_DEFAULTS } from '../../../lib/playback/alarm-defaults.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';

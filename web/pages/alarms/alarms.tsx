@@ -1,6 +1,6 @@
 // The page of a person's alarms.
 import { useEffect } from 'preact/hooks';
-import type { AlarmJson } from '../../../lib/api/alarms/alarms.ts';
+import type { AlarmJson } from '../../../lib/api/alarms.ts';
 import { changes } from '../../api/live.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';

@@ -1,7 +1,7 @@
 // Snooze and Stop. They appear over any page when one of this person's alarms starts ringing.
 import { effect, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { RingJson } from '../../../lib/api/alarms/alarms.ts';
+import type { RingJson } from '../../../lib/api/alarms.ts';
 import { api } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
-import { SKIP_REASONS } from '../../../lib/reports/restore-skips.ts';
+import { SKIP_REASONS } from '../../../lib/restore-skips.ts';
 import { RESTORE_COUNTS } from '../../../lib/user-data-kinds.ts';
 import { apiHere, uploadHere, urlOf } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';

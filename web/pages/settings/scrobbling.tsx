@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { SCROBBLE_SERVICES, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling/names.ts';
-import type { ScrobblingJson } from '../../../lib/api/scrobbling/scrobbling.ts';
+import { SCROBBLE_SERVICES, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling-names.ts';
+import type { ScrobblingJson } from '../../../lib/api/scrobbling.ts';
 import { api } from '../../api/client.ts';
 import { profile, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';

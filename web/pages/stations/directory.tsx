@@ -1,7 +1,7 @@
 // Searches the Radio Browser directory. Nothing is sent until the form is submitted.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import type { FoundStationJson, StationJson } from '../../../lib/api/stations/stations.ts';
+import type { FoundStationJson, StationJson } from '../../../lib/api/stations.ts';
 import { api } from '../../api/client.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';

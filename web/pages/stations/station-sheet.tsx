@@ -1,7 +1,7 @@
 // The dialog for adding or editing a station.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import type { StationJson } from '../../../lib/api/stations/stations.ts';
+import type { StationJson } from '../../../lib/api/stations.ts';
 import { api } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';

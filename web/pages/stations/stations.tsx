@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { StationJson } from '../../../lib/api/stations/stations.ts';
+import type { StationJson } from '../../../lib/api/stations.ts';
 import { api, base64Of } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';

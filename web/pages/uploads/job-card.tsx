@@ -1,6 +1,6 @@
 // An upload that this tab has queued, is sending, or has failed to send.
 import type { ComponentChildren, VNode } from 'preact';
-import { UploadError, type UploadProgress } from '../../../lib/api/uploads/client.ts';
+import { UploadError, type UploadProgress } from '../../../lib/api/upload-client.ts';
 import { Button } from '../../components/controls.tsx';
 import { errorMessage } from '../../components/error-message.ts';
 import { Meter } from '../../components/forms/meter.tsx';

@@ -1,7 +1,7 @@
 // An earlier upload, in the state that its inbox reports now.
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
-import type { UploadJson } from '../../../lib/api/uploads/uploads.ts';
+import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { changes, isConnected } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';

@@ -1,6 +1,6 @@
 // The outcome of an upload: its files, the computers that hold them, and whether the person's own copy may go.
 import type { VNode } from 'preact';
-import type { UploadJson, UploadResultJson } from '../../../lib/api/uploads/uploads.ts';
+import type { UploadJson, UploadResultJson } from '../../../lib/api/uploads.ts';
 import { Icon } from '../../components/icon.tsx';
 import { uploads as words } from '../../locales/later-texts.ts';
 

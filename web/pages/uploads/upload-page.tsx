@@ -2,7 +2,7 @@
 import { useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { UploadsJson } from '../../../lib/api/uploads/uploads.ts';
+import type { UploadsJson } from '../../../lib/api/uploads.ts';
 import { currentNameIn } from '../../../lib/profile-names.ts';
 import { hasName, isGuest, profiles } from '../../api/session.ts';
 import { computers } from '../../api/status.ts';

@@ -1,6 +1,6 @@
 // Starts internet radio stations, and follows the title or the problem of the one that is playing.
 import { computed, effect, signal } from '@preact/signals';
-import type { NowPlayingJson } from '../../../lib/api/stations/relay.ts';
+import type { NowPlayingJson } from '../../../lib/api/station-relay.ts';
 import { stationAsSong } from '../../../lib/playback/station-id.ts';
 import { urlOf } from '../../api/client.ts';
 import { fetchWithFailover } from '../../api/machines.ts';

@@ -1,6 +1,6 @@
 // Lists the files that were picked or dropped, including those inside folders.
-import { UPLOAD_FILES_MAX } from '../../../lib/api/uploads/limits.ts';
-import type { OfferedFile } from '../../../lib/api/uploads/uploads.ts';
+import { UPLOAD_FILES_MAX } from '../../../lib/api/upload-limits.ts';
+import type { OfferedFile } from '../../../lib/api/uploads.ts';
 
 export type ChosenFile = OfferedFile & { readonly content: Blob };
 

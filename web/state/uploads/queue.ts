@@ -1,7 +1,7 @@
 // The uploads of this tab. They run one at a time, whichever page is open.
 import { computed, effect, signal, untracked } from '@preact/signals';
-import { uploadFiles, type UploadProgress } from '../../../lib/api/uploads/client.ts';
-import type { UploadJson } from '../../../lib/api/uploads/uploads.ts';
+import { uploadFiles, type UploadProgress } from '../../../lib/api/upload-client.ts';
+import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { hasName, permanentName } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
 import { uploads as words } from '../../locales/later-texts.ts';

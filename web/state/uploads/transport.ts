@@ -1,5 +1,5 @@
 // Sends the upload client's requests from a browser. Pieces use XMLHttpRequest, because fetch reports no progress.
-import { UploadError, type UploadTransport } from '../../../lib/api/uploads/client.ts';
+import { UploadError, type UploadTransport } from '../../../lib/api/upload-client.ts';
 import { accessToken, fetchWithFailover, machines } from '../../api/machines.ts';
 import type { ChosenFile } from './files.ts';
 

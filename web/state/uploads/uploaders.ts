@@ -1,5 +1,5 @@
 // Finds the people who uploaded an album.
-import type { UploadsJson } from '../../../lib/api/uploads/uploads.ts';
+import type { UploadsJson } from '../../../lib/api/uploads.ts';
 import { currentNameIn } from '../../../lib/profile-names.ts';
 import { profiles } from '../../api/session.ts';
 

@@ -2,7 +2,7 @@
 // UTC, and the machine's language does not affect the order of names. Songs that sort alike are ordered by their ids.
 // A random order depends on the playlist and the day alone.
 import { contentId } from '../../../../lib/ids.ts';
-import { sortedIndexes, type Steps } from '../../../../lib/lists/in-turns.ts';
+import { sortedIndexes, type Steps } from '../../../../lib/in-turns.ts';
 import { mix } from '../../../../lib/mix.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import { compareSortTexts } from '../../../../storage/library/collation.ts';

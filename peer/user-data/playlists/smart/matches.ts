@@ -1,7 +1,7 @@
 // Finds the songs of one smart playlist. After a change, only the songs that it concerns are tested again.
 import type { SongId } from '../../../../lib/ids.ts';
-import type { Steps } from '../../../../lib/lists/in-turns.ts';
-import { updateSorted } from '../../../../lib/lists/sorted-update.ts';
+import type { Steps } from '../../../../lib/in-turns.ts';
+import { updateSorted } from '../../../../lib/sorted-update.ts';
 import type { LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { limitOf, type Moment, Selection } from './evaluate.ts';

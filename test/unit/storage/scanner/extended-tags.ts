@@ -13,7 +13,7 @@ import {
   mp4File,
   scannerIn,
   wavWithId3,
-} from '../../../fixtures/tags/tagged-files.ts';
+} from '../../../fixtures/tagged-files.ts';
 
 const scan = scannerIn(t.testdir({}));
 

@@ -1,5 +1,5 @@
 // Texts of the upload page and the inbox setting.
-import { intlFor } from '../../shared/intl.ts';
+import { intlFor } from '../shared/intl.ts';
 
 const { counted, number } = intlFor('en');
 

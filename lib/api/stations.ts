@@ -1,8 +1,8 @@
 // The house's internet radio stations.
-import { STATION_NAME_CHARACTERS_MAX, STATION_PLAYLIST_BYTES_MAX, URL_CHARACTERS_MAX } from '../../limits.ts';
-import { acknowledged, count, id, songId, text, WrittenSchema } from '../fields.ts';
-import type { Routes } from '../route.ts';
-import { array, flag, type Infer, input, object, string } from '../schema.ts';
+import { STATION_NAME_CHARACTERS_MAX, STATION_PLAYLIST_BYTES_MAX, URL_CHARACTERS_MAX } from '../limits.ts';
+import { acknowledged, count, id, songId, text, WrittenSchema } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, object, string } from './schema.ts';
 
 const StationSchema = object({ id, name: text, url: text, homePage: text });
 export type StationJson = Infer<typeof StationSchema>;

@@ -1,7 +1,7 @@
 // The audio and the current title of internet radio stations.
-import { songId, text } from '../fields.ts';
-import type { Routes } from '../route.ts';
-import { type Infer, input, nullable, object } from '../schema.ts';
+import { songId, text } from './fields.ts';
+import type { Routes } from './route.ts';
+import { type Infer, input, nullable, object } from './schema.ts';
 
 const NowPlayingSchema = object({
   title: { ...nullable(text), description: 'Null if the station sends none, or if nobody is listening' },

@@ -1,15 +1,15 @@
 // Routes for the audio and the current title of internet radio stations.
 import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
-import type { stationRelayRoutes } from '../../../../lib/api/stations/relay.ts';
-import type { SongId } from '../../../../lib/ids.ts';
-import { STATION_OUTAGE_MS_MAX } from '../../../../lib/limits.ts';
-import type { HouseQueue } from '../../../playback/remote.ts';
-import { ICY_INTERVAL, withIcyBlocks } from '../../../stations/titles.ts';
-import { goneSignal } from '../../audio.ts';
-import { queuesFor } from '../../auth/device-access.ts';
-import { viewerOf } from '../../auth/viewers.ts';
-import type { Handlers, RouteCall } from '../../route.ts';
+import type { stationRelayRoutes } from '../../../lib/api/station-relay.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { STATION_OUTAGE_MS_MAX } from '../../../lib/limits.ts';
+import type { HouseQueue } from '../../playback/remote.ts';
+import { ICY_INTERVAL, withIcyBlocks } from '../../stations/titles.ts';
+import { goneSignal } from '../audio.ts';
+import { queuesFor } from '../auth/device-access.ts';
+import { viewerOf } from '../auth/viewers.ts';
+import type { Handlers, RouteCall } from '../route.ts';
 
 export async function sendStation(
   { core, request, reply }: Pick<RouteCall<unknown>, 'core' | 'reply' | 'request'>,

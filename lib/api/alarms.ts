@@ -1,8 +1,8 @@
 // A person's alarms, and the alarms that are ringing in the house.
-import { ALARM_FADE_SECONDS_MAX } from '../../limits.ts';
-import { acknowledged, count, deviceId, id, profile, text, time, WrittenSchema } from '../fields.ts';
-import type { Routes } from '../route.ts';
-import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from '../schema.ts';
+import { ALARM_FADE_SECONDS_MAX } from '../limits.ts';
+import { acknowledged, count, deviceId, id, profile, text, time, WrittenSchema } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from './schema.ts';
 
 export const ALARM_TIME = /^([01]\d|2[0-3]):[0-5]\d$/;
 export const ALARM_MUSIC = /^((playlist:|album:al-|mix:|station:)[0-9a-f]{32}|library)$/;

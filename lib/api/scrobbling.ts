@@ -1,9 +1,9 @@
 // Sending a person's plays to ListenBrainz or Last.fm.
-import { SCROBBLE_TOKEN_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../../limits.ts';
-import { count, id, profile, text, time, WrittenSchema } from '../fields.ts';
-import type { Routes } from '../route.ts';
-import { array, choice, flag, type Infer, input, nullable, object, oneOf, string } from '../schema.ts';
-import { SCROBBLE_PROBLEMS, SCROBBLE_SERVICES } from './names.ts';
+import { SCROBBLE_TOKEN_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../limits.ts';
+import { count, id, profile, text, time, WrittenSchema } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, choice, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { SCROBBLE_PROBLEMS, SCROBBLE_SERVICES } from './scrobbling-names.ts';
 
 const service = choice(SCROBBLE_SERVICES);
 const secret = string({ maxLength: SCROBBLE_TOKEN_CHARACTERS_MAX });

@@ -1,5 +1,5 @@
 // The resumable upload client of the command line and the web app. It uses nothing from Node or the DOM.
-import { UPLOAD_FILES_MAX } from './limits.ts';
+import { UPLOAD_FILES_MAX } from './upload-limits.ts';
 import type { OfferedFile, UploadJson } from './uploads.ts';
 
 /** Pieces shrink if a reverse proxy refuses them. */

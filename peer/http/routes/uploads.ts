@@ -1,8 +1,8 @@
 // Routes for adding music.
-import type { uploadRoutes } from '../../../../lib/api/uploads/uploads.ts';
-import type { UploadRef } from '../../../uploads/requests.ts';
-import { type Caller, viewerOf } from '../../auth/viewers.ts';
-import type { Handlers } from '../../route.ts';
+import type { uploadRoutes } from '../../../lib/api/uploads.ts';
+import type { UploadRef } from '../../uploads/requests.ts';
+import { type Caller, viewerOf } from '../auth/viewers.ts';
+import type { Handlers } from '../route.ts';
 
 /** On a private network, only the person who started an upload may see or change it. */
 async function uploadOf(call: Caller & { readonly params: { readonly id: string } }): Promise<UploadRef> {

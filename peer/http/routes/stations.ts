@@ -1,9 +1,9 @@
 // Routes for the house's internet radio stations.
-import type { stationRoutes } from '../../../../lib/api/stations/stations.ts';
-import { searchDirectory } from '../../../stations/directory.ts';
-import { importStations, saveStation } from '../../../stations/manage.ts';
-import { isOwner } from '../../auth/viewers.ts';
-import type { Handlers } from '../../route.ts';
+import type { stationRoutes } from '../../../lib/api/stations.ts';
+import { searchDirectory } from '../../stations/directory.ts';
+import { importStations, saveStation } from '../../stations/manage.ts';
+import { isOwner } from '../auth/viewers.ts';
+import type { Handlers } from '../route.ts';
 
 export const stationHandlers: Handlers<typeof stationRoutes> = {
   'GET /api/stations': ({ core }) =>

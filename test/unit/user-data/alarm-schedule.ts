@@ -1,5 +1,5 @@
 import t from 'tap';
-import { dueTimes, type Schedule } from '../../../../peer/user-data/alarms/schedule.ts';
+import { dueTimes, type Schedule } from '../../../peer/user-data/alarms/schedule.ts';
 
 function rings(from: string, settings: Partial<Schedule>): string[] {
   const daily = { time: '02:30', timeZone: 'Europe/Madrid', days: [1, 2, 3, 4, 5, 6, 7], isOn: true };

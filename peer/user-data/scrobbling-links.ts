@@ -4,16 +4,16 @@
 // `link/<id>` -> [...FIELDS, …]; last write wins, and a removal is final
 // `link/<id>/state` -> [token id, problem or null, …]
 // `link/<id>/<random page id>` -> [[[play's mark, outcome], …], …]
-import { SCROBBLE_PROBLEMS, SCROBBLE_SERVICES, type ScrobbleProblem } from '../../../lib/api/scrobbling/names.ts';
-import { encode } from '../../../lib/codec.ts';
-import { isId, type PeerId, randomHalfId } from '../../../lib/ids.ts';
-import { SCROBBLE_RECEIPTS_MAX } from '../../../lib/limits.ts';
-import type { Value } from '../../../lib/protocol/operation.ts';
-import { fieldsOf } from '../alarms/ring.ts';
-import { parse } from '../base/backup.ts';
-import { defineKind, defineRegister } from '../base/kind.ts';
-import { isDeleted, newest } from '../base/merge.ts';
-import { checkProfile, type NamedProfile, type Profile, profileKey } from '../base/profile.ts';
+import { SCROBBLE_PROBLEMS, SCROBBLE_SERVICES, type ScrobbleProblem } from '../../lib/api/scrobbling-names.ts';
+import { encode } from '../../lib/codec.ts';
+import { isId, type PeerId, randomHalfId } from '../../lib/ids.ts';
+import { SCROBBLE_RECEIPTS_MAX } from '../../lib/limits.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
+import { fieldsOf } from './alarms/ring.ts';
+import { parse } from './base/backup.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
+import { isDeleted, newest } from './base/merge.ts';
+import { checkProfile, type NamedProfile, type Profile, profileKey } from './base/profile.ts';
 
 const FIELDS = ['profile', 'account', 'service', 'url', 'user', 'sinceMs', 'computer', 'tokenId', 'creators'] as const;
 

@@ -1,17 +1,17 @@
 // Routes for alarms. Only its owner sees or changes an alarm, but every member can silence one.
 import { randomBytes } from 'node:crypto';
-import type { AlarmJson, alarmRoutes } from '../../../../lib/api/alarms/alarms.ts';
-import { PeerError } from '../../../../lib/errors.ts';
-import type { DeviceId } from '../../../../lib/ids.ts';
-import { ALARM_DEFAULTS } from '../../../../lib/playback/alarm-defaults.ts';
-import { musicOf } from '../../../alarms/music.ts';
-import type { Core } from '../../../core/core.ts';
-import { isTimeZone } from '../../../user-data/alarms/alarm.ts';
-import { wasMissed } from '../../../user-data/alarms/ring.ts';
-import { dueTimes } from '../../../user-data/alarms/schedule.ts';
-import { ownProfile } from '../../auth/viewers.ts';
-import type { Handlers } from '../../route.ts';
-import { found, written } from '../../shared.ts';
+import type { AlarmJson, alarmRoutes } from '../../../lib/api/alarms.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { DeviceId } from '../../../lib/ids.ts';
+import { ALARM_DEFAULTS } from '../../../lib/playback/alarm-defaults.ts';
+import { musicOf } from '../../alarms/music.ts';
+import type { Core } from '../../core/core.ts';
+import { isTimeZone } from '../../user-data/alarms/alarm.ts';
+import { wasMissed } from '../../user-data/alarms/ring.ts';
+import { dueTimes } from '../../user-data/alarms/schedule.ts';
+import { ownProfile } from '../auth/viewers.ts';
+import type { Handlers } from '../route.ts';
+import { found, written } from '../shared.ts';
 
 /** The names of the online speakers. Browsers are left out, because they may not start playing by themselves. */
 async function speakersOf(core: Core): Promise<ReadonlyMap<DeviceId | null, string>> {

@@ -1,10 +1,10 @@
 // The profile that commands use, other people's playlists, and edited genres.
 import t from 'tap';
-import { addPeople } from '../../../fixtures/closed-house.ts';
-import { commandHouse } from '../../../fixtures/command-house.ts';
-import { quickly } from '../../../fixtures/command.ts';
-import { SOON_MS } from '../../../fixtures/whole-peer.ts';
-import { until } from '../../../lab/until.ts';
+import { addPeople } from '../../fixtures/closed-house.ts';
+import { commandHouse } from '../../fixtures/command-house.ts';
+import { quickly } from '../../fixtures/command.ts';
+import { SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 
 t.test('the profile is remembered, and --profile overrides it once', async (t) => {
   const { run, attempt } = await commandHouse(t);

@@ -1,8 +1,8 @@
 // Adding music from any device. Every computer serves these routes, and forwards them to the one with the inbox.
-import { count, diskPath, id, OkSchema, peerId, profile, text, time } from '../fields.ts';
-import type { Routes } from '../route.ts';
-import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from '../schema.ts';
-import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from './limits.ts';
+import { count, diskPath, id, OkSchema, peerId, profile, text, time } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from './schema.ts';
+import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from './upload-limits.ts';
 
 const uploadId = string({ pattern: '^[0-9a-f]{64}$' });
 const size = integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });

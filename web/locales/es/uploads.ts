@@ -1,5 +1,5 @@
-import type { Texts } from '../../en/types.ts';
-import { intlFor } from '../../shared/intl.ts';
+import type { Texts } from '../en/types.ts';
+import { intlFor } from '../shared/intl.ts';
 
 const { counted, number } = intlFor('es');
 

@@ -1,8 +1,8 @@
 // Routes for scrobbling. People see and change only their own connections.
-import type { scrobblingRoutes } from '../../../../lib/api/scrobbling/scrobbling.ts';
-import { type Caller, isOwner, ownProfile } from '../../auth/viewers.ts';
-import type { Handlers } from '../../route.ts';
-import { written } from '../../shared.ts';
+import type { scrobblingRoutes } from '../../../lib/api/scrobbling.ts';
+import { type Caller, isOwner, ownProfile } from '../auth/viewers.ts';
+import type { Handlers } from '../route.ts';
+import { written } from '../shared.ts';
 
 /** Anyone can use any profile on an open network, so a profile's name is not enough there. */
 async function requireLogin({ access, core, request }: Caller): Promise<void> {

@@ -3,17 +3,19 @@
 // The files run under plain Node. Tap's own runner would load its coverage hooks into every process that a test starts,
 // including the peers in the lab, which would then differ from the ones users run and take twice as long to start.
 import { spawn } from 'node:child_process';
-import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { sharesOf } from './shares.mjs';
 
 /** @import { Report } from './report.mjs' */
 /** @import { Selection, Suite } from './suites.mjs' */
 
 const PRELOAD = new URL('../before-tests.mjs', import.meta.url).href;
 const SHARED_PROCESS = fileURLToPath(new URL('shared-process.mjs', import.meta.url));
-/** The test that shared-process.mjs adds after each file. */
+/** The tests that shared-process.mjs adds around and after each file. */
+const AROUND_FILE = /^ok \d+ - file( #|$)/;
 const END_OF_FILE = /^ok \d+ - end of file/;
 /** Node 22 and newer keep compiled modules here, which saves each process a third of its loading time. */
 const NODE_COMPILE_CACHE = resolve('build/compile-cache');
@@ -48,7 +50,8 @@ const environmentOf = ({ name, downloads }) => ({
  */
 async function runProcess(files, suite, report) {
   const waiting = [...files];
-  const script = suite.sharesProcesses ? [SHARED_PROCESS] : [];
+  const isShared = files.length > 1;
+  const script = isShared ? [SHARED_PROCESS] : [];
   // Several test processes already share the cores, so parallel garbage collection only adds overhead.
   const child = spawn(
     process.execPath,
@@ -62,10 +65,10 @@ async function runProcess(files, suite, report) {
 
   const begin = () => {
     const file = /** @type {string} */ (waiting.shift());
-    return { file, output: '', results: report.follow(file) };
+    return { file, output: `# Files in this process: ${files.join(' ')}\n`, results: report.follow(file) };
   };
   let current = begin();
-  let isUnfinished = Boolean(suite.sharesProcesses);
+  let isUnfinished = isShared;
   /** @param {string} [problem] */
   const finish = (problem) => {
     const path = `build/results/${current.file.replace(/^test\/|\.ts$/g, '')}.tap`;
@@ -74,6 +77,7 @@ async function runProcess(files, suite, report) {
     current.results.end(problem);
   };
   createInterface({ input: child.stdout }).on('line', (line) => {
+    if (AROUND_FILE.test(line)) return;
     if (!END_OF_FILE.test(line)) {
       current.output += `${line}\n`;
       current.results.line(line);
@@ -98,22 +102,11 @@ async function runProcess(files, suite, report) {
   clearTimeout(drain);
 
   // A shared process also exits with 1 after a failure in an earlier file, which has been reported.
-  const isExplained = suite.sharesProcesses && !report.isSuccess;
+  const isExplained = isShared && !report.isSuccess;
   if (signal !== null) finish(`it was killed by ${signal}; its time limit is ${TIMEOUT_SECONDS} s`);
   else if (isUnfinished) finish(`it ended the process early, with code ${code}`);
   else finish(code === 0 || isExplained ? undefined : `it exited with code ${code}`);
   return waiting;
-}
-
-/**
- * @param {Selection} selection
- * @returns {string[][]} the files of each process, in the order in which the processes start
- */
-function sharesOf({ suite, files }) {
-  if (suite.sharesProcesses)
-    return Array.from({ length: suite.processes }, (_, share) => files.filter((_, i) => i % suite.processes === share));
-  // The largest files tend to take longest, so they start first and the run doesn't end with one of them on its own.
-  return files.toSorted((a, b) => statSync(b).size - statSync(a).size).map((file) => [file]);
 }
 
 /**

@@ -9,7 +9,7 @@ import { existsSync, readdirSync } from 'node:fs';
  * @property {readonly import('../build.mjs').Output[]} needs
  * @property {number} round suites of the same round run side by side
  * @property {number} processes how many run at the same time
- * @property {boolean} [sharesProcesses] whether each process runs a fixed share of the files, to load modules only once
+ * @property {'all' | 'some'} [sharing] which files share processes, to load modules less often; see shares.mjs
  * @property {boolean} [downloads] whether it fetches packages from the internet
  * @property {boolean} [isReleaseOnly] whether it runs only when it is asked for by name
  */
@@ -28,10 +28,18 @@ export const SUITES = [
     needs: ['modules'],
     round: 1,
     processes: 3,
-    sharesProcesses: true,
+    sharing: 'all',
   },
   { name: 'smoke', folder: 'test/smoke', needs: EVERYTHING, round: 1, processes: 1 },
-  { name: 'integration', folder: 'test/integration', hasSubfolders: true, needs: EVERYTHING, round: 2, processes: 4 },
+  {
+    name: 'integration',
+    folder: 'test/integration',
+    hasSubfolders: true,
+    needs: EVERYTHING,
+    round: 2,
+    processes: 4,
+    sharing: 'some',
+  },
   { name: 'browser', folder: 'test/browser', needs: EVERYTHING, round: 3, processes: 2 },
   { name: 'lab', folder: 'test/lab/scenarios', hasSubfolders: true, needs: EVERYTHING, round: 4, processes: 4 },
   { name: 'audio', folder: 'test/audio', needs: EVERYTHING, round: 5, processes: 1 },

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import module from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
@@ -21,7 +22,7 @@ async function project(t: Test, tests: Readonly<Record<string, string>>): Promis
   await write('package.json', '{ "type": "module" }');
   await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
   for (const [name, text] of Object.entries(tests)) {
-    await write(`test/${name}.ts`, '');
+    await write(`test/${name}.ts`, text);
     await write(`build/test/${name}.js`, text);
   }
   return folder;
@@ -106,6 +107,30 @@ t.test(
     t.strictSame(passed, ['unit/d-passes', 'unit/g-passes']);
     t.strictSame(failed, ['unit/a-fails', 'unit/b-exits', 'unit/c-spawns', 'unit/deep/e-throws', 'unit/f-is-empty']);
     t.match(text, 'belongs in test/integration');
+  },
+);
+
+t.test(
+  'integration files share processes, clean up before the next one, and fail on their own',
+  { skip: !('registerHooks' in module) && 'needs Node 22.15 or newer' },
+  async (t) => {
+    const tidy = `
+      globalThis.files = (globalThis.files ?? 0) + 1;
+      globalThis.peers = (globalThis.peers ?? 0) + 1;
+      t.teardown(() => { globalThis.peers -= 1; });
+      ${tapTest(`t.equal(globalThis.peers, 1); if (globalThis.files > 1) t.pass('x', { skip: 'shared' })`)}`;
+    const failing = {
+      'integration/a-fails': tapTest('t.fail()'),
+      'integration/b-fails-to-stop': `${tapTest('t.pass()')} t.teardown(async () => { throw new Error('stuck'); });`,
+      'integration/c-throws': `throw new Error('on import')`,
+    };
+    const passing = {
+      ...Object.fromEntries([...'defghijk'].map((name) => [`integration/${name}`, tidy])),
+      'integration/z-alone': tapTest(`process.env.PATH = ''; t.equal(globalThis.files, undefined)`),
+    };
+    const { text, passed, failed } = await run(await project(t, { ...failing, ...passing }), ['integration']);
+    t.strictSame([passed, failed], [Object.keys(passing), Object.keys(failing)]);
+    t.match(text, 'skipped test/integration/h.ts: x (shared)');
   },
 );
 

@@ -1,0 +1,44 @@
+// Decides which test files share a process. It depends only on the selected files, so a run can be repeated.
+import { readFileSync, statSync } from 'node:fs';
+import module from 'node:module';
+
+/** @typedef {{ parentURL?: string }} Importer */
+/** @typedef {(specifier: string, context: Importer, next: (specifier: string, context: Importer) => object) => object} Resolve */
+
+/**
+ * Missing before Node 22.15.
+ * @type {((hooks: { resolve: Resolve }) => void) | undefined}
+ */
+export const registerHooks = Reflect.get(module, 'registerHooks');
+
+/** Enough to save most of the loading time, while the processes still finish close together. */
+const FILES_PER_PROCESS = 8;
+/** Signs that a file changes or inspects the state of the whole process. */
+const PROCESS_WIDE =
+  /\bprocess\.(?!execPath|platform|pid|kill)\w|\(process,|\.prototype\b|'node:(test|v8|module)'|\bvalidatedRoutes\b/;
+
+/** @param {readonly string[]} files */
+const bytesOf = (files) => files.reduce((sum, file) => sum + statSync(file).size, 0);
+
+/**
+ * @template T
+ * @param {readonly T[]} items
+ * @param {number} count
+ * @returns {T[][]} the items, dealt out in turn to `count` lists
+ */
+export const deal = (items, count) =>
+  Array.from({ length: count }, (_, share) => items.filter((_, i) => i % count === share));
+
+/**
+ * @param {import('./suites.mjs').Selection} selection
+ * @returns {string[][]} the files of each process, in the order in which the processes start
+ */
+export function sharesOf({ suite, files }) {
+  if (suite.sharing === 'all') return deal(files, suite.processes);
+  const canShare = suite.sharing === 'some' && registerHooks && files.length > suite.processes;
+  const shared = canShare ? files.filter((file) => !PROCESS_WIDE.test(readFileSync(file, 'utf8'))) : [];
+  const groups = deal(shared, Math.max(suite.processes, Math.ceil(shared.length / FILES_PER_PROCESS)));
+  const alone = files.filter((file) => !shared.includes(file)).map((file) => [file]);
+  // The largest tend to take longest, so they start first and the run doesn't end with one of them on its own.
+  return [...groups, ...alone].sort((a, b) => bytesOf(b) - bytesOf(a));
+}

@@ -1,7 +1,7 @@
 // Registers tests of the web app. The tests of a process share one Chromium, but each has its own windows and peers.
 import type { Browser } from 'playwright-core';
 import tap, { type Test } from 'tap';
-import { effort } from '../../fixtures/effort.ts';
+import { timeLimit } from '../../fixtures/effort.ts';
 import { openBrowser, shell, withChromium } from '../engine-parts/browser.ts';
 import { Watch } from './visitor.ts';
 
@@ -9,7 +9,7 @@ const LOOPBACK = /^(127\.0\.0\.1|\w+\.localhost):\d+$/;
 
 let browser: Browser | undefined;
 
-tap.setTimeout(effort({ short: 900_000, long: 1_800_000 }));
+tap.setTimeout(timeLimit({ short: 900_000, long: 1_800_000 }));
 tap.teardown(() => browser?.close());
 
 /** The test also fails if a page logs an error that it did not expect, or sends a request to another computer. */

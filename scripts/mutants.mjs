@@ -1,6 +1,6 @@
 // `npm run mutants`: breaks the built product in every way of test/sim/mutations, and has the simulator or a named test find out each of them.
 //   npm run mutants -- half-delta base-unchecked        only these
-//   --faults                                            only those of test/sim/mutations/faults.ts, which are quick
+//   --faults                                            only those of test/sim/mutations/faults.ts, without their control runs
 //   --seed S                                            another start
 //   --explain                                           the smallest scenario of each, and the end of its trace
 // A mutation that no longer fits the code, or that gets away, fails.
@@ -21,14 +21,14 @@ function asked() {
     const unknown = positionals.filter((name) => !MUTATIONS.some((mutation) => mutation.name === name));
     if (unknown.length > 0) throw new Error(`no mutation ${unknown.join(', ')}: ${MUTATIONS.map(({ name }) => name).join(', ')}`);
     const names = [...positionals, ...(values.faults ? FAULTS.map(({ name }) => name) : [])];
-    return { first, explain: values.explain, mutations: MUTATIONS.filter(({ name }) => names.length === 0 || names.includes(name)) };
+    return { first, explain: values.explain, skipsControl: values.faults, mutations: MUTATIONS.filter(({ name }) => names.length === 0 || names.includes(name)) };
   } catch (error) {
     console.error(error.message);
     process.exit(2);
   }
 }
 
-const { first, explain, mutations } = asked();
+const { first, explain, skipsControl, mutations } = asked();
 let away = 0;
 function fail(error) {
   console.error(error.message);
@@ -37,6 +37,7 @@ function fail(error) {
 await huntAll(mutations, {
   first,
   explain,
+  skipsControl,
   workers: Math.min(2, availableParallelism()),
   told: (hunted) => {
     if (!hunted.caught) away += 1;

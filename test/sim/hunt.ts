@@ -36,14 +36,16 @@ export interface HuntOptions {
   readonly first: number;
   /** Also shrinks what it found and tells about it, which takes longer. */
   readonly explain: boolean;
+  /** Doesn't check that a named test passes without the mutation, which CI sees when it runs the suites. */
+  readonly skipsControl?: boolean;
 }
 
 /** @throws Error when the mutation does not fit the code, or its process ends in another way than by a verdict */
-export async function hunt(mutation: Mutation, { first, explain }: HuntOptions): Promise<Hunted> {
+export async function hunt(mutation: Mutation, { first, explain, skipsControl = false }: HuntOptions): Promise<Hunted> {
   const startedAt = performance.now();
   const { subject = 'replication', seeds = 0, family = null, scenario = null, trace } = mutation;
   const folder = makeMutant(mutation);
-  const caught = await (trace ? follow(mutation, folder, trace) : search(folder, { subject, first, seeds, family, scenario, explain: explain ? folder : null }));
+  const caught = await (trace ? follow(mutation, folder, trace, skipsControl) : search(folder, { subject, first, seeds, family, scenario, explain: explain ? folder : null }));
   return { mutation, caught: caught && { ...caught, after: trace ? 1 : caught.seed - first + 1 }, ms: performance.now() - startedAt };
 }
 
@@ -61,12 +63,12 @@ function search(folder: string, order: HuntOrder): Promise<Catch | null> {
 }
 
 /** Only a failed assertion of the named test counts, and only if that test passes when it is run in the same way without the patches. */
-async function follow(mutation: Mutation, folder: string, trace: Trace): Promise<Catch | null> {
+async function follow(mutation: Mutation, folder: string, trace: Trace, skipsControl: boolean): Promise<Catch | null> {
   const { outcome, output } = await runNamedTest(folder, trace);
   if (outcome === 'passed') return null;
   if (outcome === 'broke') throw new Error(`${mutation.name}: '${trace.claim}' neither passed nor failed an assertion\n${output}`);
-  const control = await runNamedTest(makeMutant({ ...mutation, patches: [] }), trace);
-  if (control.outcome !== 'passed') throw new Error(`${mutation.name}: '${trace.claim}' also fails without the mutation\n${control.output}`);
+  const control = skipsControl ? undefined : await runNamedTest(makeMutant({ ...mutation, patches: [] }), trace);
+  if (control && control.outcome !== 'passed') throw new Error(`${mutation.name}: '${trace.claim}' also fails without the mutation\n${control.output}`);
   return { seed: 0, violation: { invariant: trace.claim, message: '' }, explanation: null };
 }
 

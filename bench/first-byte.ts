@@ -4,6 +4,7 @@
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { Lab } from '../test/lab/lab.ts';
 import { NO_COPIES, type Peer, search, startPeer } from '../test/lab/peers.ts';
 import { until } from '../test/lab/until.ts';
@@ -12,7 +13,7 @@ import { writeSongs } from './songs.ts';
 
 const SONGS = 200;
 const COVER_EVERY = 5;
-const CLIENT = new URL('./first-byte-client.js', import.meta.url).pathname;
+const CLIENT = fileURLToPath(new URL('./first-byte-client.js', import.meta.url));
 
 if (skip) throw new Error(`this bench needs network namespaces: ${skip}`);
 const lab = await Lab.create({ name: 'first-byte', hosts: 2 });

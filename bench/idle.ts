@@ -9,13 +9,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { fileURLToPath } from 'node:url';
 import { type NetworkId, randomId } from '../lib/ids.ts';
 import { releasedProgram, SECOND } from '../test/fixtures/released.ts';
 import type { Row } from './catalog-rows.ts';
 import { foreignLogs, writeForeignLogs } from './foreign-songs.ts';
 import { writeSongs } from './songs.ts';
 
-const PROGRAM = new URL('../program/spotify-peer.js', import.meta.url).pathname;
+const PROGRAM = fileURLToPath(new URL('../program/spotify-peer.js', import.meta.url));
 const OWN_SONGS = 300;
 const IN_NAMESPACE = '--in-namespace';
 /** Audio analysis begins a minute after the scan, and has to be over before anything is measured. */

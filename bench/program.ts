@@ -4,9 +4,10 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
 import { LOOPBACK_NAME } from '../test/fixtures/loopback.ts';
 
-const PROGRAM = new URL('../program/spotify-peer.js', import.meta.url).pathname;
+const PROGRAM = fileURLToPath(new URL('../program/spotify-peer.js', import.meta.url));
 
 export interface Started {
   readonly child: ChildProcess;

@@ -1,4 +1,5 @@
 // First byte of sound of another peer's songs, none of them cached, each cable of 1 Gbit/s: from a song's beginning, and from its middle.
+import { fileURLToPath } from 'node:url';
 import { skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { Lab } from '../../test/lab/lab.ts';
 import { musicFolder } from '../../test/lab/music.ts';
@@ -10,7 +11,7 @@ import { writeSongs } from '../songs.ts';
 
 const SONGS = 600;
 const SOUND_BYTES = 600_000;
-const CLIENT = new URL('../first-byte-client.js', import.meta.url).pathname;
+const CLIENT = fileURLToPath(new URL('../first-byte-client.js', import.meta.url));
 const P50_MS = 20;
 const P99_MS = 100;
 

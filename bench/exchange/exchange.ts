@@ -2,6 +2,7 @@
 // since they run in network namespaces; this runs them one after the other.
 //   node build/bench/exchange/exchange.js [first-byte|providers]...
 import { spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
 
 const ALL = ['first-byte', 'providers'] as const;
 const words = process.argv.slice(2);
@@ -13,6 +14,6 @@ if (unknown.length > 0) {
 
 console.log('| what | goal | measured | command |\n|---|---|---|---|');
 for (const name of ALL.filter((name) => words.length === 0 || words.includes(name))) {
-  const { status } = spawnSync(process.execPath, [new URL(`./exchange-${name}.js`, import.meta.url).pathname], { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, [fileURLToPath(new URL(`./exchange-${name}.js`, import.meta.url))], { stdio: 'inherit' });
   if (status !== 0) process.exitCode = 1;
 }

@@ -1,7 +1,6 @@
 // The real household: whole peers in this process, with their folders, networks and clocks.
 import { randomBytes } from 'node:crypto';
-import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client } from '../../bin/client.ts';
 import { closeNetwork, codeOf, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
@@ -14,12 +13,13 @@ import { type Home, startPeer } from '../fixtures/whole-peer.ts';
 import { Disks, filesBelow } from './disks.ts';
 import type { Holding, Model } from './model.ts';
 import type { HouseTime } from './time.ts';
+import { createTemporaryFolder } from '../fixtures/temporary-folder.ts';
 
 /** The first network is open. Computers move from each one to the next, which is private. */
 export const NETWORKS = 3;
 
 export class House {
-  readonly folder = mkdtempSync(join(tmpdir(), 'household-'));
+  readonly folder = createTemporaryFolder('household-');
   readonly disks = new Disks();
   readonly time: HouseTime;
   readonly clockErrorsMs = new Map<string, Millis>();

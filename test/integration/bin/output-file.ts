@@ -15,13 +15,13 @@ import { until } from '../../lab/until.ts';
 const SONG = Buffer.from('a whole song');
 
 const { core, data, ids } = await startLonePeer(t);
+const writes = (path: string): ReturnType<typeof run> =>
+  run('play', ids[0] as string, '--data', data, '--output', path);
 
 t.test('an output that is a folder is explained, and scripts overwrite files without a question', async (t) => {
   replaceAudio(t, core, memorySource(SONG));
   const folder = t.testdir();
   await core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: 'Road trip', songs: ids }));
-  const writes = (path: string): ReturnType<typeof run> =>
-    run('play', ids[0] as string, '--data', data, '--output', path);
   t.match(await writes(folder), {
     code: 2,
     stderr: `spotify-peer: ${folder} is a folder; specify a file name, such as ${join(folder, 'Sigur Rós – "Svefn-g-englar".mp3')}\n`,
@@ -35,12 +35,21 @@ t.test('an output that is a folder is explained, and scripts overwrite files wit
     code: 2,
     stderr: /is a folder; specify a file name, such as .*\.m3u8\n$/,
   });
-  await writeFile(join(folder, 'old'), 'old');
-  await symlink('old', join(folder, 'link'));
-  t.match(await writes(join(folder, 'link')), { code: 0, stdout: '', stderr: '' });
-  t.same(await readFile(join(folder, 'old')), SONG, 'a link stays one');
-  t.same(await readdir(folder), ['link', 'old']);
 });
+
+t.test(
+  'writing to a link changes the file that it points to',
+  { skip: process.platform === 'win32' && 'links to files need a special right on Windows' },
+  async (t) => {
+    replaceAudio(t, core, memorySource(SONG));
+    const folder = t.testdir();
+    await writeFile(join(folder, 'old'), 'old');
+    await symlink('old', join(folder, 'link'));
+    t.match(await writes(join(folder, 'link')), { code: 0, stdout: '', stderr: '' });
+    t.same(await readFile(join(folder, 'old')), SONG, 'a link stays one');
+    t.same(await readdir(folder), ['link', 'old']);
+  },
+);
 
 t.test('Ctrl-C leaves nothing of a song that was being written', async (t) => {
   const endless = { ...memorySource(SONG), bytes: 2 * SONG.length };

@@ -1,8 +1,7 @@
 // `start` on the second day: the real program, stopped and started again on one data folder.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { wav } from '../../fixtures/audio.ts';
@@ -11,10 +10,11 @@ import { FIRST, releasedMissing, releasedProgram, SECOND } from '../../fixtures/
 import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
+import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 /** A home folder with one song in each of Music, usb and nas. */
 function computer(t: Test) {
-  const home = realpathSync(mkdtempSync(join(tmpdir(), 'restart-')));
+  const home = createTemporaryFolder('restart-');
   t.teardown(() => rmSync(home, { recursive: true, force: true }));
   for (const [i, folder] of ['Music', 'usb', 'nas'].entries()) {
     mkdirSync(join(home, folder));

@@ -1,7 +1,6 @@
 // Copies on one machine: a real catalog, cache and database, and other machines that are made up.
 import { EventEmitter } from 'node:events';
-import { mkdtemp, open, rm, stat, unlink } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { open, rm, stat, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { chunkCount, sha256 } from '../../../lib/music/content.ts';
@@ -37,6 +36,7 @@ import { fillCache, type MadeSong, madeSong, tagged } from '../../fixtures/made-
 import { operationOf } from '../../fixtures/registers.ts';
 import { openReplica, type OpenReplica } from '../../fixtures/replica.ts';
 import { until } from '../../lab/until.ts';
+import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const SOON_MS = 10_000;
 const [ANN, BEN] = ['a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId];
@@ -103,7 +103,7 @@ async function machine(
 ): Promise<Machine> {
   const disk = before ?? (await openReplica(t, OperationStore));
   const { self, database, store, replica } = disk;
-  const folder = await mkdtemp(join(tmpdir(), 'copies-'));
+  const folder = createTemporaryFolder('copies-');
   const files = new OpenFiles();
   const pins = await PinStore.open(database, 'home');
   const cache = await ChunkCache.open(folder, { bytesMax: cacheBytes, files, judge: () => 'last' });

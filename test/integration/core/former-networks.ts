@@ -1,7 +1,5 @@
 // Networks that a machine was in before: what of them goes along, on real databases, also when the program is killed in the middle.
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rm } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { digestOf } from '../../../lib/protocol/digest.ts';
 import { hex, type NetworkId, type PeerId, type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
@@ -20,6 +18,7 @@ import type { Move } from '../../../storage/cache/network-cache.ts';
 import { keysWithState, stateOf } from '../../../storage/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { replicaOptions } from '../../fixtures/replica.ts';
+import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const [ME, ANN, BEN, CAT] = ['1', 'a', 'b', 'c'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId, PeerId];
 const [HOUSE, OTHER] = ['2', '3'].map((digit) => digit.repeat(32)) as [NetworkId, NetworkId];
@@ -52,7 +51,7 @@ class Disk {
   }
 
   static async make(t: Test): Promise<Disk> {
-    const folder = await mkdtemp(join(tmpdir(), 'former-'));
+    const folder = createTemporaryFolder('former-');
     const disk = new Disk(folder);
     t.teardown(async () => {
       await disk.database.close();

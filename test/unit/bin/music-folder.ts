@@ -47,8 +47,8 @@ t.test('the home folder is never shared by itself, whatever path leads to it', X
   ];
   for (const path of paths) {
     const home = homeOf(t, path);
-    symlinkSync('.', join(home, 'link'));
-    symlinkSync('ann', join(home, '..', 'by-link'));
+    symlinkSync(home, join(home, 'link'), 'junction');
+    symlinkSync(home, join(home, '..', 'by-link'), 'junction');
     t.equal(await found(home), undefined, path);
     t.equal(await found(join(home, '..', 'by-link')), undefined, `${path}, where the home folder is reached by a link`);
   }

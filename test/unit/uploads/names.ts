@@ -1,4 +1,5 @@
 // The paths of uploaded files, and moving the files there.
+import { symlinkSync } from 'node:fs';
 import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -51,7 +52,8 @@ t.test('any tags and entry names give distinct paths that stay in the inbox and 
 });
 
 t.test('paths avoid existing files, links and ignored folders, and tell discs and compilations apart', async (t) => {
-  const root = t.testdir({ abba: { gold: { '01 t.MP3': 'old' } }, Linked: t.fixture('symlink', 'abba') });
+  const root = t.testdir({ abba: { gold: { '01 t.MP3': 'old' } } });
+  symlinkSync(join(root, 'abba'), join(root, 'Linked'), 'junction');
   const paths = await pathsOf(root, [
     song('a.mp3', { artist: 'ABBA', album: 'Gold' }),
     song('b.mp3', { artist: 'ABBA', album: 'Gold', disc: 2 }),

@@ -80,7 +80,7 @@ t.test('each copy of a file is announced before the next one is stored or remove
 t.test('a large folder is listed by the worker, with the same result and the same errors', async (t) => {
   const path = t.testdir({ 'cover.jpg': 'x', 'all.cue': 'x', '\uef80.mp3': 'x', below: {} });
   for (let i = 0; i < ENTRIES_WITHOUT_WORKER; i++) writeFileSync(join(path, `${i}.mp3`), '');
-  symlinkSync('nowhere', join(path, 'dead.mp3'));
+  symlinkSync('nowhere', join(path, 'dead.mp3'), 'junction');
   const place = { path, identity: '', disk: '' };
   const lister = new FolderLister(() => Promise.reject(new Error('not in the worker')));
   t.teardown(() => lister.close());

@@ -6,7 +6,7 @@ import type { ImportedJson } from '../../lib/api/imports.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
-import { writeM3u8 } from '../../peer/user-data/playlists/files/write.ts';
+import { writeM3u8 } from '../../lib/music/m3u8.ts';
 import { toNsp } from '../../peer/user-data/playlists/smart/nsp.ts';
 import { decodeRules } from '../../peer/user-data/playlists/smart/rules.ts';
 import { Client } from '../client.ts';

@@ -2,9 +2,10 @@
 import { contentId, type ItemId, type PlaylistId, type SongId } from '../../lib/ids.ts';
 import type { Tally } from '../../lib/import-counts.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { tidy } from '../../lib/music/playlist-syntax.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { restoredId } from '../user-data/playlists/deleted.ts';
-import { calledBy, tidy } from '../user-data/playlists/files/entries.ts';
+import { calledBy } from '../user-data/playlists/files/entries.ts';
 import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../user-data/playlists/playlist-backup.ts';
 import { calledItem, calledSongOf, decodeItem, parseItemKey } from '../user-data/playlists/playlist-records.ts';
 import type { Item, Playlist } from '../user-data/playlists/playlist.ts';

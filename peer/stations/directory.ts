@@ -2,9 +2,9 @@
 import type { FoundStationJson } from '../../lib/api/stations.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { STATION_DIRECTORY_BYTES_MAX } from '../../lib/limits.ts';
+import { tidy } from '../../lib/music/playlist-syntax.ts';
 import { shuffle } from '../../lib/music/queue-edits.ts';
 import type { Internet } from '../internet/internet.ts';
-import { tidy } from '../user-data/playlists/files/entries.ts';
 import { checkDetails } from './manage.ts';
 
 const RESULTS = 40;

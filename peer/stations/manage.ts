@@ -3,8 +3,8 @@ import type { Output } from '../../lib/api/request.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { STATION_NAME_CHARACTERS_MAX, STATIONS_MAX } from '../../lib/limits.ts';
+import { tidy } from '../../lib/music/playlist-syntax.ts';
 import { type Internet, parseUrl } from '../internet/internet.ts';
-import { tidy } from '../user-data/playlists/files/entries.ts';
 import { noSuchStation, type Station, type StationActions, stationIdOf } from '../user-data/station.ts';
 import { stationsIn } from './station-file.ts';
 

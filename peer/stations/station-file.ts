@@ -1,9 +1,9 @@
 // Reads the stations in an M3U or PLS file, with the readers for playlists of songs.
 import { PeerError } from '../../lib/errors.ts';
 import { STATIONS_MAX } from '../../lib/limits.ts';
-import { Entries, type RawEntry, refuseMoreThan, tidy } from '../user-data/playlists/files/entries.ts';
+import { tidy, unquoted } from '../../lib/music/playlist-syntax.ts';
+import { Entries, type RawEntry, refuseMoreThan } from '../user-data/playlists/files/entries.ts';
 import { textOf } from '../user-data/playlists/files/file-text.ts';
-import { unquoted } from '../user-data/playlists/files/location.ts';
 import { readM3u } from '../user-data/playlists/files/m3u.ts';
 import { readPls } from '../user-data/playlists/files/pls.ts';
 

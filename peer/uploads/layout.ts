@@ -1,7 +1,8 @@
 // Decides where each uploaded file goes. Files that refer to each other by name are placed together.
 import { basename, parse, posix } from 'node:path';
+import { keyOf } from '../../lib/music/fold.ts';
 import { isAudioExtension } from '../../storage/scanner/formats/formats.ts';
-import { DISC, keyOf, VARIOUS_ARTISTS, withoutGuests } from '../../storage/scanner/tags/path-words.ts';
+import { DISC, VARIOUS_ARTISTS, withoutGuests } from '../../storage/scanner/tags/path-words.ts';
 import { safeName, songPathOf } from '../recovery/file-names.ts';
 import { type Examined, folderOf, isSong, type Song } from './examine.ts';
 import { type FileName, nameKey, numbered } from './names.ts';

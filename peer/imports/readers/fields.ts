@@ -1,7 +1,7 @@
 // Turns the untrusted values of an export into the fields of records.
 import { PeerError } from '../../../lib/errors.ts';
+import { tidy } from '../../../lib/music/playlist-syntax.ts';
 import type { WallClock } from '../../../lib/time.ts';
-import { tidy } from '../../user-data/playlists/files/entries.ts';
 import type { ImportedSong } from './records.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;

@@ -10,7 +10,7 @@ import {
   PATH_CHARACTERS_MAX,
   PLAYLIST_COMMENT_CHARACTERS_MAX,
 } from '../../../lib/limits.ts';
-import { tidy } from '../../user-data/playlists/files/entries.ts';
+import { tidy } from '../../../lib/music/playlist-syntax.ts';
 import type { ExportFile, FormatRecord, ImportedSong, ImportRecord } from './records.ts';
 import { errorInFile } from './source.ts';
 

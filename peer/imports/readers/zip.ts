@@ -9,7 +9,7 @@ import {
   IMPORT_ZIP_FILES_MAX,
   IMPORT_ZIP_RATIO_MAX,
 } from '../../../lib/limits.ts';
-import { tidy } from '../../user-data/playlists/files/entries.ts';
+import { tidy } from '../../../lib/music/playlist-syntax.ts';
 import type { ExportFile } from './records.ts';
 import { errorInFile, type Source } from './source.ts';
 

@@ -10,7 +10,7 @@
 //   spell. A query that joins words in any of these ways asks for it (query.ts).
 // - Signs standing alone ("÷", "I ♥ NY") are words; punctuation only where a text has nothing else ("!!!").
 import { TAG_CHARACTERS_MAX, WORD_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { fold } from './fold.ts';
+import { fold } from '../../../lib/music/fold.ts';
 import { simplified } from './chinese.ts';
 
 export interface Words {

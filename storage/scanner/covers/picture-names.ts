@@ -1,6 +1,6 @@
 // What the name of an image file, or of a folder of them, says about the picture.
 import { basename, extname } from 'node:path';
-import { fold } from '../../library/search/fold.ts';
+import { fold } from '../../../lib/music/fold.ts';
 
 /** Folders in which people keep an album's scans. */
 export const ARTWORK_FOLDER = /^(scans?|art|(album|cover)[ _-]?art|art[ _-]?works?|covers?|images|booklet)$/i;

@@ -3,14 +3,13 @@
 // Some guesses are wrong. Two rules keep those harmless: an ambiguous number stays in the title, and a folder's name
 // ends up as the artist or album, so that searching for it finds the song. The names of all files in a folder together
 // decide what kind of folder it is.
+import { isSame, keyOf } from '../../../lib/music/fold.ts';
 import {
   DISC,
   GENRES,
   isBy,
   isFileAnnotation,
-  isSame,
   keyBeforeBrackets,
-  keyOf,
   GENERIC_FOLDERS,
   UNKNOWN_ALBUM,
   UNKNOWN_ARTIST,

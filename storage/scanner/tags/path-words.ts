@@ -1,8 +1,6 @@
 // Folder names and bracketed words that carry no information about a song. Add those of your language.
-import { fold } from '../../library/search/fold.ts';
+import { fold, isSame, keyOf } from '../../../lib/music/fold.ts';
 
-/** Normalises a name so that "AC_DC" equals "AC/DC". A name with only punctuation, such as "!!!", keeps it. */
-export const keyOf = (name: string): string => fold(name).replace(/[^\p{L}\p{N}]+/gu, '') || fold(name).trim();
 /** Ignores the suffix in "New Folder (2)" and "Unknown Album (12-3-2009 4-11-32 PM)". */
 export const keyBeforeBrackets = (name: string): string => keyOf(name.split(' (')[0] as string);
 const keys = (names: string): ReadonlySet<string> => new Set(names.split(', ').map(keyOf));
@@ -33,8 +31,6 @@ export const VARIOUS = keys(
   'various artists, various, va, compilations, compilation, soundtracks, verschiedene interpreten, diverse, artistes divers, varios artistas, artisti vari',
 );
 
-/** Whether two names match after normalising. Empty names never match. */
-export const isSame = (one: string, other: string): boolean => keyOf(one) !== '' && keyOf(one) === keyOf(other);
 export const withoutGuests = (artist: string): string =>
   artist.split(/,| (?:feat|ft|featuring|with|and|&|x|vs)[. ]/i)[0] as string;
 /** Whether a song's artist is this one, alone or with guests. */

@@ -2,13 +2,14 @@
 // tag says is guessed from the names of the file and its folders, and marked as a guess.
 import { GENRE_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import type { Guessable } from '../../../lib/music/file-details.ts';
+import { isSame } from '../../../lib/music/fold.ts';
 import type { Tags } from '../../../lib/music/song.ts';
 import { isAudiobookGenre } from '../../library/audiobooks.ts';
 import { cleanText } from './clean-text.ts';
 import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
 import { distinct, NativeTags, SLASHED, WITHOUT_ENCODING } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
-import { isBy, isSame, isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM, VARIOUS_ARTISTS } from './path-words.ts';
+import { isBy, isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM, VARIOUS_ARTISTS } from './path-words.ts';
 import { datesOf } from './tag-dates.ts';
 import { type FileNames, positionInPath, positionInTags } from './track-numbers.ts';
 import { titleWithVersion } from '../../library/names.ts';

@@ -1,9 +1,9 @@
 // A song's disc and track, where the tags have no plain numbers: sides of records, and numbers in the path.
+import { isSame } from '../../../lib/music/fold.ts';
 import { cleanNumber } from './clean-text.ts';
 import { discOfFolder, type FolderNames, guessTags } from './guess-tags.ts';
 import { type NativeTags, tagNames } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
-import { isSame } from './path-words.ts';
 
 export interface Position {
   /** 0 when unknown, as is the track. */

@@ -6,7 +6,7 @@ import { codeOf, messageOf } from '../../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import type { PlaylistEntry } from '../../../peer/user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../../../peer/user-data/playlists/files/read.ts';
-import { writeM3u8 } from '../../../peer/user-data/playlists/files/write.ts';
+import { writeM3u8 } from '../../../lib/music/m3u8.ts';
 
 const read = (text: string | Uint8Array, fileName = 'Road trip.m3u'): PlaylistFile =>
   readPlaylistFile(Buffer.from(text as string), fileName);
@@ -326,6 +326,13 @@ t.test('a path with control characters is written as a URL, and reads back the s
       t.same(pathsOf(text), [path]);
     }
   }
+});
+
+t.test('a newline in a path adds no line', async (t) => {
+  t.equal(
+    writeM3u8({ name: 'Trip', entries: [{ path: '/music/a\nb\r\nc.mp3', title: 'Boats' }] }),
+    '#EXTM3U\n#PLAYLIST:Trip\n#EXTINF:-1,Boats\nfile:///music/a%0Ab%0D%0Ac.mp3\n',
+  );
 });
 
 t.test('a playlist that was written reads the same', async (t) => {

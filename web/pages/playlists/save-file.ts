@@ -1,5 +1,7 @@
 // Saves a playlist as an M3U8 file, which other players read.
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
+import { writeM3u8 } from '../../../lib/music/m3u8.ts';
+import type { PlaylistEntry } from '../../../lib/music/playlist-entry.ts';
 import { api, inGroups } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { safeName, saveBlob } from '../../components/save.ts';
@@ -16,27 +18,20 @@ async function pathsOf(ids: readonly string[]): Promise<ReadonlyMap<string, stri
   return paths;
 }
 
-function linesOf({ songId, song, missing, called = missing }: ItemJson, paths: ReadonlyMap<string, string>): string[] {
+function entryOf(
+  { songId, song, missing, called = missing }: ItemJson,
+  paths: ReadonlyMap<string, string>,
+): PlaylistEntry {
   const { artist, title, album, durationMs } = song ?? called ?? { artist: '', title: '', album: '', durationMs: 0 };
   const folders = [artist, album].filter((name) => name !== '').map(safeName);
   // Most people keep their files like this, so other players find them too.
   const usual = [...folders, `${safeName(title)}.${song?.suffix ?? 'mp3'}`].join('/');
-  const text = [artist, title]
-    .filter((name) => name !== '')
-    .join(' - ')
-    .replace(/\s+/g, ' ');
-  return [
-    `#EXTINF:${Math.round(durationMs / 1_000) || -1},${text}`,
-    ...(album ? [`#EXTALB:${album}`] : []),
-    paths.get(songId) ?? usual,
-  ];
+  return { artist, title, album, durationMs, path: paths.get(songId) ?? usual };
 }
 
 export async function saveFile(playlist: PlaylistJson): Promise<void> {
   const items = await allItems({ id: playlist.id, songs: playlist.songs });
   const paths = await pathsOf([...new Set(items.map(({ songId }) => songId))]);
-  const text = ['#EXTM3U', `#PLAYLIST:${playlist.name}`, ...items.flatMap((item) => linesOf(item, paths)), ''].join(
-    '\n',
-  );
+  const text = writeM3u8({ name: playlist.name, entries: items.map((item) => entryOf(item, paths)) });
   saveBlob(new Blob([text], { type: 'audio/x-mpegurl' }), `${safeName(playlist.name)}.m3u8`);
 }

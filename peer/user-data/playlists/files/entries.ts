@@ -1,9 +1,10 @@
 // The list of songs in a playlist file. The reader of each format adds them one by one.
 import { PeerError } from '../../../../lib/errors.ts';
-import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
+import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
+import type { PlaylistEntry } from '../../../../lib/music/playlist-entry.ts';
+import { tidy } from '../../../../lib/music/playlist-syntax.ts';
 import { pathIn, songPathInUrl } from './location.ts';
 import { PathGuesses } from './path-guesses.ts';
-import type { PlaylistEntry } from './playlist-entry.ts';
 import { meaningOf } from './readings.ts';
 import type { CalledSong } from '../playlist-records.ts';
 
@@ -23,15 +24,6 @@ export interface RawEntry extends Omit<PlaylistEntry, 'path'> {
   /** The whole description, before it was split into an artist and a title. */
   readonly label?: string | undefined;
 }
-
-/** A text as one line, with single spaces and without control characters. */
-export const tidy = (text: string): string =>
-  text
-    .slice(0, 2 * TAG_CHARACTERS_MAX)
-    .toWellFormed()
-    .replace(/[\s\p{Cc}]+/gu, ' ')
-    .trim()
-    .slice(0, TAG_CHARACTERS_MAX);
 
 /** @throws PeerError TOO_LARGE */
 export function refuseMoreThan(most: number, what: 'entries' | 'songs'): never {

@@ -3,7 +3,7 @@ import { plainName, splitDisc, withoutEdition } from '../../../../storage/librar
 import { matchName } from './match-name.ts';
 import { isBy } from '../../../../storage/scanner/tags/path-words.ts';
 import { namesIn } from './artist-names.ts';
-import type { Credit } from './credit.ts';
+import type { Credit } from '../../../../lib/music/credit.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong } from './known-songs.ts';
 import { isGenericTitle, isLiveAlbum, readTitle } from './store-title.ts';

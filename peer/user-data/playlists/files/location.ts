@@ -2,13 +2,11 @@
 // escapes of a URL (VLC does). The result is always a plain path.
 import { isUtf8 } from 'node:buffer';
 import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
+import { SCHEME, UNESCAPED, unquoted } from '../../../../lib/music/playlist-syntax.ts';
 import { readWindows1252 } from '../../../../lib/path-bytes.ts';
 
-const SCHEME = /^(file(?=:)|[a-z][a-z\d+.-]+(?=:\/\/))/i;
 /** Schemes of files on this computer or on the LAN. All other schemes are web addresses. */
 const FILE_SCHEMES = new Set(['file', 'smb', 'afp', 'nfs', 'sftp']);
-/** Characters that URLs escape, and a "%" that begins no escape. A path with one of them is a plain path. */
-const UNESCAPED = /[\s"<>\\^`{|}]|%(?![\da-f]{2})/i;
 
 /** The most that one character of a path takes when it is escaped: "%E5%A4%9C". */
 const ESCAPED_LETTER_CHARACTERS = 9;
@@ -21,9 +19,6 @@ export function unescaped(text: string): string {
     return isUtf8(bytes) ? bytes.toString() : readWindows1252(bytes);
   });
 }
-
-/** A text without its quotes. Windows copies paths in quotes, and some programs quote every value. */
-export const unquoted = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1');
 
 /** The path in a URL, without the scheme. "///home/ann", "//localhost/home/ann" and "/home/ann" are the same path.
  *  "//nas/music" is on another computer, and keeps its slashes. */

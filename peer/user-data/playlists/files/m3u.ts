@@ -7,8 +7,9 @@
 //
 // There is no standard. Radio programs put attributes between the length and the comma.
 import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
-import { creditIn } from './credit.ts';
-import { Entries, type Listing, tidy } from './entries.ts';
+import { tidy } from '../../../../lib/music/playlist-syntax.ts';
+import { creditIn } from '../../../../lib/music/credit.ts';
+import { Entries, type Listing } from './entries.ts';
 import { pathIn } from './location.ts';
 
 /** The description of the next path, gathered from the comments before it. */

@@ -2,9 +2,10 @@
 // `C:\Users\Ann\Music\Nora Feld\Blue Hour\01 Boats.mp3` is `/home/ann/Music/Nora Feld/Blue Hour/01 Boats.flac`. Case,
 // accents, signs and the file's format do not count, since disks and programs change them.
 import { FOLDER_DEPTH_MAX } from '../../../../lib/limits.ts';
+import { keyOf } from '../../../../lib/music/fold.ts';
 import { displayPath } from '../../../../lib/path-bytes.ts';
 import { isTrackNumber } from '../../../../storage/scanner/tags/guess-tags.ts';
-import { DISC, keyOf } from '../../../../storage/scanner/tags/path-words.ts';
+import { DISC } from '../../../../storage/scanner/tags/path-words.ts';
 import { unescaped } from './location.ts';
 
 /** Files kept for each end of a path. If more files share an end, their tags cannot tell them apart either. */

@@ -1,7 +1,8 @@
 // Guesses at the tags of a playlist's songs, from their paths. The scanner guesses in the same way for files without
 // tags.
+import { keyOf } from '../../../../lib/music/fold.ts';
 import { type FolderNames, folderNamesOf, type Guess, guessTags } from '../../../../storage/scanner/tags/guess-tags.ts';
-import { keyOf, GENERIC_FOLDERS } from '../../../../storage/scanner/tags/path-words.ts';
+import { GENERIC_FOLDERS } from '../../../../storage/scanner/tags/path-words.ts';
 import { partsOf } from './path-ends.ts';
 
 /** File names from which a folder's way of naming is guessed: more than an album has, and some milliseconds of work. */

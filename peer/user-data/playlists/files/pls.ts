@@ -1,9 +1,10 @@
 // Reads PLS, an INI file in which File1, Title1 and Length1 describe the first song. The keys may come in any order,
 // and some numbers may be missing.
 import { PLAYLIST_FILE_ENTRIES_MAX } from '../../../../lib/limits.ts';
-import { creditIn } from './credit.ts';
-import { Entries, type Listing, refuseMoreThan, tidy } from './entries.ts';
-import { pathIn, unquoted } from './location.ts';
+import { tidy, unquoted } from '../../../../lib/music/playlist-syntax.ts';
+import { creditIn } from '../../../../lib/music/credit.ts';
+import { Entries, type Listing, refuseMoreThan } from './entries.ts';
+import { pathIn } from './location.ts';
 
 const KEY = /^\s*(File|Title|Length)\s*(\d{1,9})\s*=(.*)$/i;
 /** The name of the playlist, as GNOME's programs write it. */

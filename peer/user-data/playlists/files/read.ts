@@ -2,7 +2,8 @@
 // which format it is, since the name may be wrong.
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
-import { type Listing, type PlaylistEntry, tidy } from './entries.ts';
+import { tidy } from '../../../../lib/music/playlist-syntax.ts';
+import type { Listing, PlaylistEntry } from './entries.ts';
 import { textOf } from './file-text.ts';
 import { readM3u } from './m3u.ts';
 import { readPls } from './pls.ts';

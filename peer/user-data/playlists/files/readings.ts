@@ -1,8 +1,8 @@
 // Possible artists and titles of an entry, from its texts and its path. Several readings are needed, because programs
 // write "Artist - Title", "Title - Artist" or the file's name, and names themselves have hyphens.
 import type { Guess } from '../../../../storage/scanner/tags/guess-tags.ts';
-import { type Credit, SEPARATOR } from './credit.ts';
-import type { PlaylistEntry } from './playlist-entry.ts';
+import { type Credit, SEPARATOR } from '../../../../lib/music/credit.ts';
+import type { PlaylistEntry } from '../../../../lib/music/playlist-entry.ts';
 import type { PathGuesses } from './path-guesses.ts';
 
 export interface Meaning extends Credit {

@@ -2,7 +2,7 @@
 // texts are compared. For whole names, hyphens and spaces do not count either: "Hip-Hop" is "hip hop".
 import type { WallClock } from '../../../../lib/time.ts';
 import { plainName } from '../../../../storage/library/names.ts';
-import { fold } from '../../../../storage/library/search/fold.ts';
+import { fold } from '../../../../lib/music/fold.ts';
 import { type Facts, fieldOf } from './fields.ts';
 import { remembering } from './remembering.ts';
 import type { Condition, DateCondition, Day, NumberCondition, Rule, TextCondition } from './rules.ts';

@@ -1,7 +1,7 @@
 // Writes a playlist as M3U8, the format that most players read. M3U8 is UTF-8, with a line that describes each song.
 import { creditIn } from './credit.ts';
-import { type PlaylistEntry, tidy } from './entries.ts';
-import { pathIn } from './location.ts';
+import type { PlaylistEntry } from './playlist-entry.ts';
+import { SCHEME, tidy, UNESCAPED, unquoted, wellFormed } from './playlist-syntax.ts';
 
 /** Characters that would break the line, or that a terminal would act on. */
 const CONTROL = /[\p{Cc}\u2028\u2029]/u;
@@ -9,8 +9,9 @@ const CONTROL = /[\p{Cc}\u2028\u2029]/u;
 /** The line with a song's path. A path that readers or terminals would misinterpret is written as a URL. */
 function pathLine(path: string): string {
   const line = path.startsWith('#') ? `./${path}` : path;
-  if (pathIn(line) === path && !CONTROL.test(path)) return line;
-  const escaped = encodeURIComponent(path.toWellFormed()).replaceAll('%2F', '/');
+  const looksLikeUrl = SCHEME.test(path) || (path.includes('%') && !UNESCAPED.test(path));
+  if (!looksLikeUrl && unquoted(path) === path && !CONTROL.test(path)) return line;
+  const escaped = encodeURIComponent(wellFormed(path)).replaceAll('%2F', '/');
   const drive = /^[a-z]%3A/i;
   return path.startsWith('/')
     ? `file://${escaped}`

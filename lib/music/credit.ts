@@ -1,5 +1,5 @@
 // Artist and title from one text, "Artist - Title". M3U and PLS have no other field for them.
-import { isSame } from '../../../../storage/scanner/tags/path-words.ts';
+import { isSame } from './fold.ts';
 
 export interface Credit {
   readonly artist: string;

@@ -28,3 +28,9 @@ export function fold(text: string): string {
     .normalize('NFC')
     .replace(KATAKANA, (kana) => String.fromCharCode(kana.charCodeAt(0) - HIRAGANA_BELOW_KATAKANA));
 }
+
+/** Normalises a name so that "AC_DC" equals "AC/DC". A name with only punctuation, such as "!!!", keeps it. */
+export const keyOf = (name: string): string => fold(name).replace(/[^\p{L}\p{N}]+/gu, '') || fold(name).trim();
+
+/** Whether two names match after normalising. Empty names never match. */
+export const isSame = (one: string, other: string): boolean => keyOf(one) !== '' && keyOf(one) === keyOf(other);

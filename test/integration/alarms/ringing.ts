@@ -47,6 +47,19 @@ test('three computers ring once, and carry on without the one that set it or ran
   t.has(await one.read(), { isOn: false, missedAtMs: null });
 });
 
+test("snoozing or stopping one alarm leaves another person's alone", async (t) => {
+  const { peer, client, add, skipTo } = await alarmHouse(t, 1);
+  const annas = await add({ device: new ListedSpeaker(peer, 'Bedroom').id });
+  const bens = await add({ profile: 'Ben', device: new ListedSpeaker(peer, 'Attic').id });
+  const states = () => Promise.all([annas, bens].map(async (alarm) => (await alarm.ring())?.state));
+  skipTo(bens.dueMs);
+  for (const alarm of [annas, bens]) await alarm.reaches('ringing');
+  await client.api('POST /api/alarms/snooze', { body: { id: bens.id } });
+  t.strictSame(await states(), ['ringing', 'snoozed']);
+  await client.api('POST /api/alarms/stop', { body: { id: annas.id } });
+  t.strictSame(await states(), ['stopped', 'snoozed']);
+});
+
 test("an alarm fades in, keeps the person's queue, stops by itself and restores the volume", async (t) => {
   const { peer, client, add, skipTo, playing } = await alarmHouse(t, 1);
   const speaker = new ListedSpeaker(peer, 'Bedroom');

@@ -126,6 +126,18 @@ t.test('a damaged original does not count until its bytes are good again', async
   t.same(...(await eventually(() => countsOn(hall), { protected: 2, missing: 0, copyOnly: 0, unreadable: [] })));
 });
 
+t.test('after leaving a network, the copy of a damaged original is kept, and that of a good one is not', async (t) => {
+  const { attic, hall: before, path } = await twoComputers(t);
+  const good = (await hashesIn(attic.music))[basename(path)];
+  damage(path);
+  await attic.run('verify');
+  await eventually(async () => (await countsOn(before)).copyOnly, 1);
+  await before.peer.core.network.join(codeOf(closeNetwork(networkOf(t))), { bring: false });
+  const hall = await restart(t, before, { cacheBytes: 0 });
+  await hall.run('restore', '--copy-only', '--to', hall.music);
+  t.strictSame(await contentsOf(hall.music), [good]);
+});
+
 t.test('songs that are only on an unplugged disk stay in the library, and keep leave from finishing', async (t) => {
   const folders = await home(t);
   await writeSong(folders, 'Rain');

@@ -137,6 +137,7 @@ async function family(t: Test): Promise<Computer> {
     await playlists.delete(deleted, who);
   });
   await one.create('Mum', 'smart secret', { rules: { all: [{ field: 'playlist', op: 'is', value: 'secret' }] } });
+  await one.create('Mum', 'played in secret', { rules: { all: [{ field: 'plays', op: 'moreThan', value: 0 }] } });
   await one.setPrivate('Mum');
   await one.play('Mum');
   await one.create('Mum', 'Dinner');

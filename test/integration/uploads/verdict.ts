@@ -1,4 +1,4 @@
-// The advice to delete an uploaded album, beside an older computer and after damage.
+// The advice to delete an uploaded album, beside an older computer, after damage and without copies.
 import { join } from 'node:path';
 import t from 'tap';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
@@ -34,3 +34,15 @@ t.test(
     t.equal(later.mayDelete, 'nothing');
   },
 );
+
+t.test('a cached song does not count once the network stops keeping copies', async (t) => {
+  const [nas] = [await computer(t, 'nas'), await computer(t, 'hall')];
+  await nas.run('folders', 'inbox', nas.music);
+  const { id } = await uploadTo(nas.peer.httpUrl, { 'a.flac': flac({ seconds: 1, tags: tags('Gust') }) });
+  const report = (): Promise<UploadJson> => nas.api.get(`uploads/${id}`);
+  await until('the song is safe', 2 * SOON_MS, report, ({ mayDelete }) => mayDelete === 'everything');
+
+  await nas.api.post('network/set', { copies: 1 });
+  const { mayDelete, holders } = await report();
+  t.strictSame([mayDelete, holders.map(({ name }) => name)], ['nothing', ['nas']]);
+});

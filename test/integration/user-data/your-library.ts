@@ -59,7 +59,8 @@ t.test("nobody reads another person's folders, or finds her private playlist by 
 t.test(
   'a pin and a folder follow their playlist through the trash, and into a restore under another name',
   async (t) => {
-    await act('POST /api/playlists/placements', { playlists: [secret], isPinned: true, folder: ' Gifts ' });
+    await act('POST /api/playlists/placements', { playlists: [secret], folder: ' Gifts ' });
+    await act('POST /api/playlists/placements', { playlists: [secret], isPinned: true });
     await act('POST /api/playlists/:id/visibility', { visibility: 'visible' }, secret);
     await act('POST /api/playlists/:id/delete', {}, secret);
     t.strictSame(await placements(), []);
@@ -78,7 +79,7 @@ t.test(
       body: { profile: 'Anita', playlists: [restored.playlist], isPinned: false },
     });
     await restore();
-    t.match(await placements(elsewhere, 'Anita'), [{ isPinned: false }], 'a later choice stays');
+    t.match(await placements(elsewhere, 'Anita'), [{ isPinned: false, folder: 'Gifts' }], 'a later choice stays');
   },
 );
 

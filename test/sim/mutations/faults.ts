@@ -167,6 +167,18 @@ const RECOVERY: readonly Mutation[] = [
     ],
     trace: { file: 'recovery/backup-merge', claim: 'restoring a backup changes and removes nothing' },
   },
+  {
+    name: 'damaged-original-frees-copy',
+    why: 'After leaving a network, the only good copy of a song counts as spare.',
+    patches: [{ file: 'peer/copies/retention.js', find: ' && !isUnreadable(holding)', replace: '' }],
+    trace: { file: 'copies/unreadable', claim: 'the copy of a damaged original is kept' },
+  },
+  {
+    name: 'upload-counts-cache',
+    why: '"Safe to delete" counts a cached song that may be evicted at any time.',
+    patches: [{ file: 'peer/uploads/safety.js', find: 'keepsCopies && providers', replace: 'providers' }],
+    trace: { file: 'uploads/verdict', claim: 'a cached song does not count' },
+  },
 ];
 
 const PRIVACY: readonly Mutation[] = [
@@ -380,6 +392,12 @@ const PRIVACY: readonly Mutation[] = [
     ],
     trace: { file: 'user-data/viewer-rules', claim: "private likes and playlists don't shape recommendations" },
   },
+  {
+    name: 'opening-exposes-smart-playlist',
+    why: 'Opening a network exposes smart playlists that are based on private listening.',
+    patches: [{ file: 'peer/core/networks/people/private-data.js', find: 'usesListening && ', replace: 'false && ' }],
+    trace: { file: 'core/moving-people', claim: "opening leaves other people's private data out" },
+  },
 ];
 
 const MERGING: readonly Mutation[] = [
@@ -463,4 +481,37 @@ const TRUST: readonly Mutation[] = [
   },
 ];
 
-export const FAULTS: readonly Mutation[] = [...RECOVERY, ...PRIVACY, ...MERGING, ...TRUST];
+const BYSTANDERS: readonly Mutation[] = [
+  {
+    name: 'cache-move-deletes-files',
+    why: 'Moving the cache deletes unrelated files in its old folder.',
+    patches: [
+      {
+        file: 'storage/cache/move-caches.js',
+        find: 'name of await cachesIn(from)',
+        replace: 'name of await namesIn(from)',
+      },
+    ],
+    trace: { file: 'storage/cache/network-cache', claim: 'leaves unrelated files where they are' },
+  },
+  {
+    name: 'stop-silences-all-alarms',
+    why: "Stopping one alarm stops everyone's.",
+    patches: [{ file: 'peer/alarms/alarm-clock.js', find: 'ring.id === (id ?? ring.id) && ', replace: '' }],
+    trace: { file: 'alarms/ringing', claim: 'snoozing or stopping one alarm' },
+  },
+  {
+    name: 'pin-clears-folder',
+    why: 'Pinning a playlist removes it from its folder.',
+    patches: [{ file: 'peer/user-data/playlists/placements.js', find: '...before.get(edit.playlist),', replace: '' }],
+    trace: { file: 'user-data/your-library', claim: 'a pin and a folder follow their playlist' },
+  },
+  {
+    name: 'repair-resets-permissions',
+    why: "A repair changes the file's permissions.",
+    patches: [{ file: 'storage/replace-damaged-file.js', find: 'handle.chmod(mode)', replace: 'Promise.resolve()' }],
+    trace: { file: 'verification/damage-or-edit', claim: "a repair keeps the file's permissions" },
+  },
+];
+
+export const FAULTS: readonly Mutation[] = [...RECOVERY, ...PRIVACY, ...MERGING, ...TRUST, ...BYSTANDERS];

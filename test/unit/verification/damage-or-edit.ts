@@ -1,5 +1,6 @@
 // The scanner holds back changes that look like damage, and accepts edits, with real files and a real store.
 import {
+  chmodSync,
   copyFileSync,
   readFileSync,
   renameSync,
@@ -169,4 +170,13 @@ t.test('a scan of the damaged bytes is ignored if a repair overtakes it', async 
   const before = { ...good, mtimeMs: statSync(path).mtimeMs };
   t.equal(await recordToKeep({ before, after: { ...before, description }, manifest: null, store: files }), before);
   await close();
+});
+
+t.test("a repair keeps the file's permissions", async (t) => {
+  const path = await writeSong(await home(t), 'Rain');
+  // A new file is never executable, whatever the umask is.
+  chmodSync(path, 0o740);
+  const { mode, mtimeMs } = statSync(path);
+  await replaceDamagedFile(path, Readable.from([Buffer.from('good')]), mtimeMs);
+  t.strictSame([readFileSync(path, 'utf8'), statSync(path).mode], ['good', mode]);
 });

@@ -146,6 +146,15 @@ t.test('moving caches to another disk never replaces a whole copy with a newer p
   await moved.close();
 });
 
+t.test('moving caches to another disk leaves unrelated files where they are', async (t) => {
+  const { folder, leave } = await machine(t);
+  const [network, disk] = ['a'.repeat(2 * NETWORK_HASH_BYTES), `${folder}-disk`];
+  await leave(network, songs(1));
+  await writeFile(join(folder, 'notes.txt'), 'not a cache');
+  await moveCaches(folder, disk);
+  t.strictSame([await readdir(folder).catch(() => []), await readdir(disk)], [['notes.txt'], [network]]);
+});
+
 t.test('of a cache that was left, transcoded songs go first', async (t) => {
   const { folder, optionsFor, leave, left } = await machine(t);
   const away = songs(1);

@@ -4,14 +4,15 @@
 //   npm run build && node scripts/released-data.mjs RELEASE
 //
 // The released program runs in namespaces of its own (Linux). There it meets nobody, and stores no path of this machine.
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { opus } from '../build/test/fixtures/audio.js';
 import { Browser } from '../build/test/fixtures/browser.js';
-import { FIRST, RELEASES, releasedProgram, SECOND, startProgram } from '../build/test/fixtures/released.js';
+import { FIRST, RELEASES, releasedProgram, SECOND, startProgram, THIRD } from '../build/test/fixtures/released.js';
+import { scrobbleServer, SECRETS } from '../build/test/fixtures/scrobble-server.js';
 
 const [release, inside] = process.argv.slice(2);
 if (!RELEASES.includes(release)) {
@@ -23,11 +24,13 @@ const FIXTURE = fileURLToPath(new URL(`../test/fixtures/released-data/${release}
 /** A private tmpfs is mounted here. */
 const DISK = '/mnt';
 const HOME = join(DISK, 'released-data');
+const EXTERNAL_DISK = join(HOME, 'disk');
 const SONGS = { attic: ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus'], hall: ['Paper Boats'] };
 
 const program = releasedProgram(release);
 const hasFormat2 = release !== FIRST;
 const hasFormat3 = hasFormat2 && release !== SECOND;
+const hasFormat4 = hasFormat3 && release !== THIRD;
 if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
   const namespaces = [
@@ -173,6 +176,8 @@ await closed.ask('playlists', { profile: 'Theo', name: 'Behind the door', songs:
 await star(closed, 'Theo', 'Blue Hour');
 if (hasFormat2) await addFormat2Data(closed);
 if (hasFormat3) await addFormat3Data(closed);
+if (hasFormat4) await addFormat4Data(closed);
+if (hasFormat3) await saveBackup(closed);
 await closed.stop();
 
 /** A third computer joins with one song, and deletes it once the attic has a copy. The original stays in music/deleted. */
@@ -201,8 +206,8 @@ async function trashSong({ ask }, code) {
   rmSync(musicOf('porch'), { recursive: true });
 }
 
-/** Adds a private playlist, private listening and a queue too long for older releases, then saves backup.jsonl.gz. */
-async function addFormat3Data({ http, authorization, ask }) {
+/** Adds a private playlist, private listening and a queue too long for older releases. */
+async function addFormat3Data({ ask }) {
   const presents = songs('Low Tide', 'Lantern Street');
   await ask('playlists', { profile: 'Nora', name: 'Presents', songs: presents, visibility: 'private' });
   await ask('privacy', { profile: 'Nora', privateListening: true });
@@ -210,7 +215,52 @@ async function addFormat3Data({ http, authorization, ask }) {
   const device = '8'.repeat(32);
   const long = Array.from({ length: 125 }, () => songs(...SONGS.attic)).flat();
   await ask(`queues/Ida/${device}`, { songs: long, index: 450, positionMs: 50, playing: false, devices: [device] });
+}
 
+/** Adds a station, an inbox with one upload, and a full copy on a disk. Jo sets an alarm, scrobbles, and becomes Johanna. */
+async function addFormat4Data({ http, ask }) {
+  const run = (...args) => execFileSync(process.execPath, [program, ...args, '--data', dataOf('attic')]);
+  const [profile, password] = ['Jo', 'seven red boats'];
+  const owner = new Browser(http);
+  await owner.logIn('Nora', password);
+  await owner.ask('/api/users/add', { name: profile, rank: 'member', password });
+
+  const station = await ask('stations', { name: 'Harbour FM', url: 'http://127.0.0.1:8000/harbour' });
+  const schedule = { time: '07:30', timeZone: 'Europe/Madrid', days: [1, 3, 5] };
+  await ask('alarms', { profile, ...schedule, device: '9'.repeat(32), music: `station:${station.id}`, volume: 35 });
+
+  // No play is left waiting, because a test would send it to whatever has the stand-in's port by then.
+  let stopServer;
+  const { url } = await scrobbleServer({ teardown: (stop) => (stopServer = stop) });
+  await ask('scrobbling/connect', { profile, service: 'listenbrainz', url, token: SECRETS.token });
+  await play({ ask }, profile, 'Blue Hour', new Date().toISOString());
+  await until(
+    () => ask(`scrobbling?profile=${profile}`),
+    ([{ sent }]) => sent === 1,
+  );
+  stopServer();
+  await ask('profiles/rename', { from: profile, to: 'Johanna' });
+
+  const upload = join(HOME, 'Postcard.opus');
+  const tags = { title: 'Postcard', artist: 'Nora Feld', album: 'Abroad' };
+  writeFileSync(upload, opus({ seconds: 0.1, frequency: 900, tags }));
+  run('folders', 'inbox', musicOf('inbox'), '--quota', '5MB');
+  run('upload', upload, '--no-wait', '--profile', 'Theo');
+  await until(
+    () => ask('search?q=Postcard'),
+    ({ total }) => total === 1,
+  );
+
+  mkdirSync(EXTERNAL_DISK);
+  execFileSync('mount', ['-t', 'tmpfs', 'tmpfs', EXTERNAL_DISK]);
+  run('storage', '--full-copy', '--folder', EXTERNAL_DISK);
+  await until(
+    () => ask('storage'),
+    ({ songsHere, songsElsewhere }) => songsHere === all.length + 1 && songsElsewhere === 0,
+  );
+}
+
+async function saveBackup({ http, authorization }) {
   const backup = await fetch(`${http}/api/backup`, { headers: { authorization } });
   if (!backup.ok) throw new Error(`backup: ${await backup.text()}`);
   writeFileSync(join(HOME, 'backup.jsonl.gz'), Buffer.from(await backup.arrayBuffer()));
@@ -264,7 +314,7 @@ await Promise.allSettled(underWay);
 // LevelDB recreates its log and lock files.
 const isNeeded = (path) => !/\/(LOG|LOG\.old|LOCK)$/.test(path);
 rmSync(FIXTURE, { recursive: true, force: true });
-const extras = [...(hasFormat2 ? ['app-passwords.json'] : []), ...(hasFormat3 ? ['backup.jsonl.gz'] : [])];
+const extras = ['app-passwords.json', 'backup.jsonl.gz', 'disk'].filter((name) => existsSync(join(HOME, name)));
 for (const name of ['music', 'attic', 'killed', ...extras]) {
   cpSync(join(HOME, name), join(FIXTURE, name), { recursive: true, filter: isNeeded });
 }

@@ -6,7 +6,7 @@ import { releasedMissing, releasedProgram, RELEASES, startProgram } from '../../
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-/** Enough for a copier to ask for more, which no release understands. */
+/** Enough for a copier to ask for more, which releases before 0.4 don't understand. */
 const SONGS_EACH = 20;
 const PATIENCE_MS = 120_000;
 

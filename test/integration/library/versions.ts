@@ -7,7 +7,7 @@ import type { File } from '../../fixtures/collections/files.ts';
 import { names, versions } from '../../fixtures/collections/versions.ts';
 import { withFfmpeg, writeNoise } from '../../fixtures/images.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
-import { RELEASES, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { FIRST, releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -197,7 +197,8 @@ t.test('a surround mix is listed beside the stereo one, also in Dolby Digital', 
   }
 });
 
-for (const release of RELEASES)
+// Later releases already tell versions apart.
+for (const release of [FIRST, SECOND, THIRD] as const)
   t.test(`data and ids of release ${release} survive the split`, { skip: releasedMissing() }, async (t) => {
     const where = await home(t);
     await write(where.music, versions());

@@ -5,18 +5,21 @@
 //   music    the songs of both machines
 // Since data format 2, app-passwords.json holds the passwords for music apps that the release issued.
 // Since data format 3, backup.jsonl.gz is a backup of the attic, and music/deleted has the song that is in its trash.
-import { cp, readFile } from 'node:fs/promises';
+// Since data format 4, music/inbox has an upload, and disk is the external disk with the attic's full copy.
+import { existsSync } from 'node:fs';
+import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { systemClock } from '../../../lib/time.ts';
+import { type Clock, systemClock } from '../../../lib/time.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
-import { FIRST, type Release, RELEASES, SECOND, THIRD } from '../../fixtures/released.ts';
+import { FIRST, FOURTH, type Release, RELEASES, SECOND, THIRD } from '../../fixtures/released.ts';
+import { scrobbleServer } from '../../fixtures/scrobble-server.ts';
 import { home, original, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -24,6 +27,10 @@ import { until } from '../../lab/until.ts';
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
 
 const FIXTURE = join(import.meta.dirname, '../../../../test/fixtures/released-data');
+/** Where each release's folder was while that release wrote it. */
+const ORIGIN = '/mnt/released-data';
+/** No interface has this name: another run of this test has the same identity, and the two must not meet. */
+const ALONE = { network: 'house', interfaces: ['none'] };
 
 /** What people made in each network. Nora also deleted a playlist, and took back a song of another, a star and a rating. */
 const OPEN_NETWORK = {
@@ -73,21 +80,34 @@ async function shownBy(peer: Peer): Promise<Readonly<Record<string, string>>> {
   return Object.fromEntries(filled.map(([what, list]) => [what, list.join(', ')]));
 }
 
+async function editJson(path: string, edit: (key: string, value: any) => unknown): Promise<void> {
+  await writeFile(path, JSON.stringify(JSON.parse(await readFile(path, 'utf8'), edit)));
+}
+
+/** Copies a release's folder, and points the settings for the disk and the inbox at their copies. */
+async function copyOf(t: Test, release: Release): Promise<string> {
+  const { data: root } = await home(t);
+  await cp(join(FIXTURE, release), root, { recursive: true });
+  if (!existsSync(join(root, 'disk'))) return root;
+  const relocate = (key: string, value: string): string =>
+    key === 'folder' || key === 'path' ? join(root, value.slice(ORIGIN.length)) : value;
+  for (const folder of ['attic', 'killed'])
+    for (const file of ['settings.json', 'inbox/setting.json']) await editJson(join(root, folder, file), relocate);
+  // Git doesn't store this empty folder, without which the inbox counts as unplugged.
+  await mkdir(join(root, 'music', 'inbox', '.spotify-peer-uploads'), { recursive: true });
+  return root;
+}
+
 /** Opens a copy of the folder with the program of today.
  *  @param music by default the folder that the released version read: its disk is not here, which loses no song */
 async function open(
   t: Test,
   release: Release,
   folder: 'attic' | 'killed',
-  {
-    music = '/mnt/released-data/music/attic',
-    ...options
-  }: { readonly music?: string } & Pick<PeerOptions, 'clock'> = {},
+  { music = `${ORIGIN}/music/attic`, ...options }: { readonly music?: string } & Pick<PeerOptions, 'clock'> = {},
 ): Promise<Peer> {
-  const { data } = await home(t);
-  await cp(join(FIXTURE, release, folder), data, { recursive: true });
-  // No interface has this name: another run of this test has the same identity, and the two must not meet.
-  const peer = await startPeerOf(t, { data, music }, { network: 'house', interfaces: ['none'], ...options });
+  const data = join(await copyOf(t, release), folder);
+  const peer = await startPeerOf(t, { data, music }, { ...ALONE, ...options });
   await until(
     'the music folder was looked at',
     SOON_MS,
@@ -192,6 +212,7 @@ for (const [release, folder] of [
   [SECOND, 'killed'],
   [THIRD, 'attic'],
   [THIRD, 'killed'],
+  [FOURTH, 'killed'],
 ] as const) {
   t.test(`${release}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
     const peer = await open(t, release, folder);
@@ -205,7 +226,8 @@ for (const [release, folder] of [
     const accounts = await peer.core.people(({ accounts }) =>
       accounts.all().map(({ name, rank }) => `${name} ${rank}`),
     );
-    t.strictSame(accounts.sort(), ['Ida guest', 'Nora owner', 'Theo member'], 'Max stays removed');
+    const renamed = release === FOURTH ? ['Johanna member'] : [];
+    t.strictSame(accounts.sort(), ['Ida guest', ...renamed, 'Nora owner', 'Theo member'], 'Max stays removed');
     const accepts = async (name: string, password: string): Promise<boolean> =>
       (await new Browser(peer.httpUrl).logIn(name, password)) === 200;
     t.equal(await browser.logIn('Nora', 'seven red boats'), 200, 'a password still works');
@@ -231,7 +253,15 @@ for (const [release, folder] of [
   });
 }
 
-const backup = await readFile(join(FIXTURE, THIRD, 'backup.jsonl.gz'));
+const backupOf = (release: Release): Promise<Buffer> => readFile(join(FIXTURE, release, 'backup.jsonl.gz'));
+
+/** A clock that starts at the time when the fixture was made. */
+async function clockOf(release: Release): Promise<Clock> {
+  const backup = await backupOf(release);
+  const { createdAtMs } = JSON.parse(gunzipSync(backup).toString().split('\n')[0] ?? '');
+  const offsetMs = createdAtMs - systemClock.wall();
+  return { ...systemClock, wall: () => systemClock.wall() + offsetMs };
+}
 
 /** Only Nora may see her playlist Presents and her likes. */
 async function checkPrivacy(t: Test, peer: Peer, passwords: Readonly<Record<'Nora' | 'Theo', string>>): Promise<void> {
@@ -250,62 +280,120 @@ async function checkPrivacy(t: Test, peer: Peer, passwords: Readonly<Record<'Nor
   t.equal((await shownBy(peer))["Nora's playlist Presents"], 'Low Tide, Lantern Street');
 }
 
-t.test(
-  `${THIRD}: private data stays private, a long queue is whole, and a song in the trash can be restored`,
-  async (t) => {
-    // The trash keeps a song for 30 days, so this test runs on the day when the fixture was made.
-    const { createdAtMs } = JSON.parse(gunzipSync(backup).toString().split('\n')[0] ?? '');
-    const offsetMs = createdAtMs - systemClock.wall();
-    const clock = { ...systemClock, wall: () => systemClock.wall() + offsetMs };
-    const { music } = await home(t);
-    await cp(join(FIXTURE, THIRD, 'music', 'attic'), music, { recursive: true });
-    const peer = await open(t, THIRD, 'attic', { music, clock });
-    const api = new Listener(peer.httpUrl, { music, data: join(FIXTURE, THIRD, 'attic') });
+/** Johanna played a song and set an alarm while she was still called Jo. */
+async function checkJohanna(t: Test, peer: Peer, api: Listener): Promise<void> {
+  t.equal((await shownBy(peer))["Johanna's plays"], 'Blue Hour 1');
+  t.hasStrict(await api.get('stations'), [{ name: 'Harbour FM', url: 'http://127.0.0.1:8000/harbour' }]);
+  t.hasStrict(await api.get('alarms?profile=Johanna'), [
+    { time: '07:30', timeZone: 'Europe/Madrid', days: [1, 3, 5], musicName: 'Harbour FM', volume: 35, isOn: true },
+  ]);
+  t.strictSame(await api.get('alarms?profile=Theo'), []);
+}
 
-    await checkPrivacy(t, peer, { Nora: 'seven red boats', Theo: 'nine green kites' });
+for (const release of [THIRD, FOURTH] as const) {
+  t.test(
+    `${release}: private data stays private, a long queue is whole, and a song in the trash can be restored`,
+    async (t) => {
+      // The trash keeps a song for 30 days.
+      const clock = await clockOf(release);
+      const { music } = await home(t);
+      await cp(join(FIXTURE, release, 'music', 'attic'), music, { recursive: true });
+      const peer = await open(t, release, 'attic', { music, clock });
+      const api = new Listener(peer.httpUrl, { music, data: join(FIXTURE, release, 'attic') });
 
-    const titles = new Map((await songsOf(peer)).map(({ id, title }) => [id, title]));
-    const { songs, index } = await api.get(`queues/Ida/${'8'.repeat(32)}`);
-    t.strictSame(
-      songs.map((id: SongId) => titles.get(id)),
-      Array.from({ length: 125 }, () => ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus']).flat(),
-    );
-    t.equal(index, 450);
+      await checkPrivacy(t, peer, { Nora: 'seven red boats', Theo: 'nine green kites' });
 
-    const trash = async (): Promise<readonly string[]> =>
-      (await api.get('trash')).songs.map(({ title, copy }: DeletedSongJson) => `${title}, copy ${copy}`);
-    t.strictSame(await trash(), ['Old Tram, copy online']);
-    await api.post('restore', { to: music });
-    t.strictSame(...(await eventually(trash, [])), 'the song returns to the library');
-    const restored = await readFile(join(music, 'Nora Feld', 'Depot', 'Old Tram.opus'));
-    t.ok(restored.equals(await readFile(join(FIXTURE, THIRD, 'music', 'deleted', 'Old Tram.opus'))), 'byte for byte');
-  },
-);
+      const titles = new Map((await songsOf(peer)).map(({ id, title }) => [id, title]));
+      const { songs, index } = await api.get(`queues/Ida/${'8'.repeat(32)}`);
+      t.strictSame(
+        songs.map((id: SongId) => titles.get(id)),
+        Array.from({ length: 125 }, () => ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus']).flat(),
+      );
+      t.equal(index, 450);
 
-t.test(`${THIRD}: its backup restores everything on a new computer, and private data stays private`, async (t) => {
-  const folders = await home(t);
-  for (const name of ['attic', 'hall'])
-    await cp(join(FIXTURE, THIRD, 'music', name), folders.music, { recursive: true });
-  const peer = await startPeerOf(t, folders);
-  const api = new Listener(peer.httpUrl, folders);
-  const password = 'five blue doors';
-  await api.post('network/close', {});
-  await api.post('users/add', { name: 'Nora', rank: 'owner', password });
-  const owner = new Browser(peer.httpUrl);
-  await owner.logIn('Nora', password);
-  await owner.ask('/api/users/add', { name: 'Theo', rank: 'member', password });
-  await eventually(async () => (await songsOf(peer)).length, 5);
-
-  t.hasStrict(await api.post('backup/restore', { file: backup.toString('base64') }), {
-    unknownSongs: 0,
-    exposed: false,
-  });
-  // A backup has no queues or network settings.
-  const { "Nora's queue": _queue, 'copies of each song': _copies, ...backedUp } = OPEN_NETWORK;
-  t.hasStrict(await shownBy(peer), { ...backedUp, ...CLOSED_NETWORK });
-  t.hasStrict(
-    (await songsOf(peer)).find(({ title }) => title === 'Night Bus'),
-    { album: 'Last Stop', year: 2019 },
+      const trash = async (): Promise<readonly string[]> =>
+        (await api.get('trash')).songs.map(({ title, copy }: DeletedSongJson) => `${title}, copy ${copy}`);
+      t.strictSame(await trash(), ['Old Tram, copy online']);
+      await api.post('restore', { to: music });
+      t.strictSame(...(await eventually(trash, [])), 'the song returns to the library');
+      const restored = await readFile(join(music, 'Nora Feld', 'Depot', 'Old Tram.opus'));
+      t.ok(
+        restored.equals(await readFile(join(FIXTURE, release, 'music', 'deleted', 'Old Tram.opus'))),
+        'byte for byte',
+      );
+    },
   );
-  await checkPrivacy(t, peer, { Nora: password, Theo: password });
+
+  t.test(`${release}: its backup restores everything on a new computer, and private data stays private`, async (t) => {
+    const folders = await home(t);
+    for (const name of ['attic', 'hall'])
+      await cp(join(FIXTURE, release, 'music', name), folders.music, { recursive: true });
+    const peer = await startPeerOf(t, folders);
+    const api = new Listener(peer.httpUrl, folders);
+    const password = 'five blue doors';
+    await api.post('network/close', {});
+    await api.post('users/add', { name: 'Nora', rank: 'owner', password });
+    const owner = new Browser(peer.httpUrl);
+    await owner.logIn('Nora', password);
+    for (const name of ['Theo', 'Johanna']) await owner.ask('/api/users/add', { name, rank: 'member', password });
+    await eventually(async () => (await songsOf(peer)).length, 5);
+
+    t.hasStrict(await api.post('backup/restore', { file: (await backupOf(release)).toString('base64') }), {
+      unknownSongs: 0,
+      exposed: false,
+    });
+    // A backup has no queues or network settings.
+    const { "Nora's queue": _queue, 'copies of each song': _copies, ...backedUp } = OPEN_NETWORK;
+    t.hasStrict(await shownBy(peer), { ...backedUp, ...CLOSED_NETWORK });
+    t.hasStrict(
+      (await songsOf(peer)).find(({ title }) => title === 'Night Bus'),
+      { album: 'Last Stop', year: 2019 },
+    );
+    await checkPrivacy(t, peer, { Nora: password, Theo: password });
+    if (release === FOURTH) await checkJohanna(t, peer, api);
+  });
+}
+
+t.test(`${FOURTH}: a station, an alarm, a rename, scrobbling, the inbox and the full copy keep working`, async (t) => {
+  const [server, clock] = [await scrobbleServer(t), await clockOf(FOURTH)];
+  const root = await copyOf(t, FOURTH);
+  const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
+  const inbox = join(root, 'music', 'inbox');
+  const [tokenFile = ''] = await readdir(join(folders.data, 'scrobbling'));
+  const address = { url: server.url, localHost: new URL(server.url).host };
+  await editJson(join(folders.data, 'scrobbling', tokenFile), (key, value) =>
+    key === '' ? { ...value, ...address } : value,
+  );
+  const peer = await startPeerOf(t, folders, { ...ALONE, clock, folders: [folders.music, inbox] });
+  const api = new Listener(peer.httpUrl, folders);
+
+  await checkJohanna(t, peer, api);
+  for (const name of ['Johanna', 'Jo'])
+    t.equal(await new Browser(peer.httpUrl).logIn(name, 'seven red boats'), 200, `she logs in as ${name}`);
+
+  const [song] = (await api.get('search?q=Postcard')).songs;
+  await api.post('plays', { profile: 'Johanna', song: song.id, listenedMs: 30_000 });
+  await eventually(async () => (await api.get('scrobbling?profile=Johanna'))[0].sent, 2);
+  t.match(server.received.join(), /^\d+ Postcard$/, 'the stored token sends the new play, and not the old one again');
+
+  t.hasStrict(await api.get('inbox'), { path: inbox, quotaBytes: 5e6, isMissing: false });
+  t.hasStrict((await api.get('uploads')).recent, [{ profile: 'Theo', songs: 1, albums: [{ title: 'Abroad' }] }]);
+  t.hasStrict(await api.get('storage'), { fullCopy: true, isFolderMissing: false, songsHere: 6, songsElsewhere: 0 });
+});
+
+t.test(`${FOURTH}: every song plays from the disk with the full copy when the music folders are lost`, async (t) => {
+  const root = await copyOf(t, FOURTH);
+  await rm(join(root, 'music'), { recursive: true });
+  const peer = await startPeerOf(
+    t,
+    { data: join(root, 'attic'), music: `${ORIGIN}/music/attic` },
+    { ...ALONE, clock: await clockOf(FOURTH) },
+  );
+  const music = join(FIXTURE, FOURTH, 'music');
+  const paths = await readdir(music, { recursive: true });
+  await eventually(async () => (await songsOf(peer)).length, 6);
+  for (const { id, title } of await songsOf(peer)) {
+    const path = paths.find((path) => path.endsWith(`${title}.opus`)) ?? '';
+    t.ok((await original(peer, id)).equals(await readFile(join(music, path))), title);
+  }
 });

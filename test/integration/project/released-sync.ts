@@ -10,12 +10,13 @@ import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import {
+  FIRST,
   releasedMissing,
   releasedProgram,
   RELEASES,
+  SECOND,
   type Started,
   startProgram,
-  THIRD,
 } from '../../fixtures/released.ts';
 import { NETWORK } from '../../fixtures/replica.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
@@ -77,7 +78,7 @@ for (const release of RELEASES) {
 
     await fill(attic.data, network, logOf(EPOCHS_PER_FRAME_MAX + 1));
     const again = await start(PROGRAM, attic);
-    if (release === THIRD) {
+    if (release !== FIRST && release !== SECOND) {
       await inSync(again);
       await old.stop();
       t.equal(await heldIn(hall.data, network), 3_000 + EPOCHS_PER_FRAME_MAX + 1, 'it accepts a long vector too');

@@ -1,6 +1,6 @@
 // Upgrades a house through every release, a computer at a time, while people keep using it.
 import { execFile } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import t from 'tap';
@@ -9,6 +9,7 @@ import { Browser } from '../../fixtures/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import {
+  FOURTH,
   RELEASES,
   releasedMissing,
   releasedProgram,
@@ -17,9 +18,10 @@ import {
   startProgram,
   THIRD,
 } from '../../fixtures/released.ts';
+import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
 import { GROUP, home, networkOf, tags } from '../../fixtures/whole-peer.ts';
 
-const TITLES = ['Anchor', 'Breeze', 'Compass', 'Driftwood', 'Estuary', 'Ferry', 'Gull', 'Harbour'];
+const TITLES = ['Anchor', 'Breeze', 'Compass', 'Driftwood', 'Estuary', 'Ferry', 'Gull', 'Harbour', 'Island', 'Jetty'];
 const PASSWORD = 'seven red boats';
 const QUEUE_PATH = `queues/Anna/${'7'.repeat(32)}`;
 
@@ -83,12 +85,59 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
     await apiOf(1).post(`playlists/${id}/delete`, {});
   }
 
+  const scrobbles = await scrobbleServer(t);
+  /** The second computer is upgraded last, so it serves all of this to the current version for a while. */
+  async function useFourthRelease() {
+    const [api, { music, data }] = [apiOf(1), homes[1]!];
+    const { id } = await api.post('stations', { name: 'Harbour FM', url: `${scrobbles.url}/radio` });
+    await api.act('alarms', { time: '07:30', timeZone: 'UTC', device: '9'.repeat(32), music: `station:${id}` });
+    const ben = await logIn(1, 'Ben');
+    const rename = async () => (await ben.ask('/api/profiles/rename', { from: 'Ben', to: 'Benjamin' })).status;
+    // A rename is refused until the other computer has reported its version.
+    await eventually(rename, 200);
+    await api.post('inbox', { path: join(music, 'Uploads') });
+    await mkdir(`${data}-disk`);
+    await api.post('storage/folder', { folder: `${data}-disk` });
+    await api.post('storage', { fullCopy: true });
+    await api.act('scrobbling/connect', { service: 'listenbrainz', url: scrobbles.url, token: SECRETS.token });
+  }
+
+  async function checkFourthRelease(api: Listener) {
+    const shown = async () => ({
+      stations: namesOf(await api.get('stations')),
+      alarms: (await api.get('alarms?profile=Anna')).map(({ time, musicName }: any) => `${time} ${musicName}`),
+      people: namesOf(await api.get('users')),
+      inboxes: (await api.get('uploads')).inboxes.filter(({ isMissing }: any) => !isMissing).length,
+      scrobbled: (await api.get('scrobbling?profile=Anna'))[0]?.sent,
+      songsOnDisk: (await apiOf(1).get('storage')).songsHere,
+    });
+    const playedSince = TITLES.slice(TITLES.indexOf('Island'), files.size);
+    const expected = {
+      stations: ['Harbour FM'],
+      alarms: ['07:30 Harbour FM'],
+      people: ['Anna', 'Benjamin'],
+      inboxes: 1,
+      scrobbled: playedSince.length,
+      songsOnDisk: files.size,
+    };
+    t.strictSame(...(await eventually(shown, expected)), `what was set up with ${FOURTH} still works`);
+    t.strictSame(
+      scrobbles.received.map((line) => line.split(' ')[1]),
+      playedSince,
+      'each play is scrobbled once',
+    );
+  }
+
   for (const release of RELEASES) {
     for (const computer of homes.keys()) await upgrade(computer, releasedProgram(release));
     if (release === SECOND) await useSecondRelease();
     if (release === THIRD) await useThirdRelease();
+    if (release === FOURTH) await useFourthRelease();
   }
-  for (const computer of homes.keys()) await upgrade(computer, PROGRAM);
+  for (const computer of homes.keys()) {
+    await upgrade(computer, PROGRAM);
+    await checkFourthRelease(apiOf(computer));
+  }
 
   for (const computer of homes.keys()) {
     const api = apiOf(computer);
@@ -99,7 +148,7 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
         ...(await eventually(async () => (await titlesOf(`${kind}?profile=Anna`, kind)).sort(), TITLES)),
         kind,
       );
-    const [anna, ben] = [await logIn(computer, 'Anna'), await logIn(computer, 'Ben')];
+    const [anna, ben] = [await logIn(computer, 'Anna'), await logIn(computer, 'Benjamin')];
     t.strictSame(namesOf((await anna.ask('/api/playlists')).json), ['Evening', 'Presents']);
     t.strictSame(namesOf((await anna.ask('/api/playlists/deleted')).json), ['Mistake'], 'the trash');
     const shared = (await ben.ask('/api/playlists')).json;

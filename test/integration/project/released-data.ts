@@ -13,10 +13,10 @@ import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { type Clock, systemClock } from '../../../lib/time.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/browser.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { FIRST, FOURTH, type Release, RELEASES, SECOND, THIRD } from '../../fixtures/released.ts';
 import { scrobbleServer } from '../../fixtures/scrobble-server.ts';
@@ -256,11 +256,15 @@ for (const [release, folder] of [
 const backupOf = (release: Release): Promise<Buffer> => readFile(join(FIXTURE, release, 'backup.jsonl.gz'));
 
 /** A clock that starts at the time when the fixture was made. */
-async function clockOf(release: Release): Promise<Clock> {
+async function clockOf(release: Release): Promise<SkippingClock> {
   const backup = await backupOf(release);
   const { createdAtMs } = JSON.parse(gunzipSync(backup).toString().split('\n')[0] ?? '');
-  const offsetMs = createdAtMs - systemClock.wall();
-  return { ...systemClock, wall: () => systemClock.wall() + offsetMs };
+  const offsetMs = createdAtMs - Date.now();
+  return new (class extends SkippingClock {
+    override wall(): number {
+      return super.wall() + offsetMs;
+    }
+  })();
 }
 
 /** Only Nora may see her playlist Presents and her likes. */
@@ -371,6 +375,8 @@ t.test(`${FOURTH}: a station, an alarm, a rename, scrobbling, the inbox and the 
   for (const name of ['Johanna', 'Jo'])
     t.equal(await new Browser(peer.httpUrl).logIn(name, 'seven red boats'), 200, `she logs in as ${name}`);
 
+  // A computer that starts alone waits this long for the others before it scrobbles.
+  await clock.skip(15_000);
   const [song] = (await api.get('search?q=Postcard')).songs;
   await api.post('plays', { profile: 'Johanna', song: song.id, listenedMs: 30_000 });
   await eventually(async () => (await api.get('scrobbling?profile=Johanna'))[0].sent, 2);

@@ -75,6 +75,9 @@ export class LabRenderer {
   async switchOn(): Promise<void> {
     const argv = this.kind === 'rygel' ? this.#rygelArguments() : this.#gmediarenderArguments();
     this.#process = this.host.spawn(this.kind, argv, { name: this.kind, env: this.#env });
+    // gmediarender accepts requests before it has finished starting, and has aborted when it was polled that early.
+    const isReady = (output: string): boolean => this.kind !== 'gmediarender' || output.includes('Ready for rendering');
+    await until(`${this.kind} has started`, PATIENCE_MS, () => this.process.tail(), isReady);
     const state = (): Promise<string> =>
       this.state().catch((error: Error) => `${error.message}\n${this.process.tail()}`);
     await until(`${this.kind} responds`, PATIENCE_MS, state, (now) => /^[A-Z_]+$/.test(now));

@@ -5,6 +5,7 @@ import type { HttpAddress } from '../../lib/http-address.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Role } from '../../lib/protocol/roles.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
 import type { Programs } from '../services/programs.ts';
 import type { StartRequest } from './startup/start-plan.ts';
@@ -43,4 +44,6 @@ export interface PeerOptions extends StartRequest {
   readonly isOnBattery?: () => Promise<boolean>;
   /** Only tests set it. */
   readonly internet?: InternetOptions;
+  /** Only tests set it. */
+  readonly diskOf?: DiskOf;
 }

@@ -1,10 +1,11 @@
 // One Level database holds everything a peer keeps but the cached chunks: the replicated operations, what the scanner knows
 // of local files, and the peer's own settings. LevelDB's lock also keeps a second process off the folder.
-import { mkdir, open, readdir } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Level } from 'level';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { command } from '../lib/command.ts';
+import { makeFolder } from './durable.ts';
 import { damageBehind, DatabaseDamage, reportIfDamage } from './database-damage.ts';
 
 export type Database = Level<string, Uint8Array>;
@@ -66,32 +67,6 @@ async function lostCurrent(folder: string): Promise<boolean> {
 
 const damaged = (folder: string, how: string, cause: unknown = new DatabaseDamage(how)): PeerError =>
   new PeerError('DATA_FOLDER_UNUSABLE', `the database is damaged (${how}); move ${folder} elsewhere and restart to recover the data that other computers have`, { cause });
-
-/** Like `mkdir -p`. Node's own recursive mkdir never returns where a file system takes no folders, as in /proc. */
-export async function makeFolder(folder: string, mode = 0o700): Promise<void> {
-  try {
-    await mkdir(folder, { mode });
-  } catch (error) {
-    if (codeOf(error) === 'EEXIST') return;
-    const parent = dirname(folder);
-    if (codeOf(error) !== 'ENOENT' || parent === folder) throw error;
-    await makeFolder(parent, mode);
-    // Another task may be creating the same folders.
-    await mkdir(folder, { mode }).catch((again: unknown) => (codeOf(again) === 'EEXIST' ? undefined : Promise.reject(again)));
-  }
-}
-
-/** A file's name is on the disk only with its folder. */
-export async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder);
-  try {
-    await handle.sync();
-  } catch {
-    // some systems sync no folders, and need not
-  } finally {
-    await handle.close();
-  }
-}
 
 function explain(error: unknown, dataFolder: string): PeerError {
   if (error instanceof PeerError) return error;

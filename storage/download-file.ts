@@ -15,7 +15,7 @@ import { idToBytes, type NetworkId, type PeerId } from '../lib/ids.ts';
 import { OPERATIONS_PER_FRAME, VECTOR_BYTES_MAX } from '../lib/limits.ts';
 import { fromTuple, type Operation, toTuple } from '../lib/protocol/operation.ts';
 import { ahead, EMPTY_VECTOR, joined, type Vector, vectorFromTuples, vectorToTuples } from '../lib/protocol/vector.ts';
-import { makeFolder, syncFolder } from './database.ts';
+import { makeFolder, syncFolder } from './durable.ts';
 
 const [START, RUN, MORE, CHECKPOINT] = [0, 1, 2, 3];
 const HEADER_BYTES = 8;

@@ -1,17 +1,11 @@
 // Puts good bytes in the place of a damaged music file, which stays beside it as `NAME.damaged`. Nothing is touched
 // until all of the good bytes are on the disk.
-import { link, lstat, open, realpath, rm, stat } from 'node:fs/promises';
-import { codeOf } from '../lib/errors.ts';
+import { link, open, realpath, rm, stat } from 'node:fs/promises';
 import { pathOnDisk } from '../lib/path-bytes.ts';
+import { exists, putInPlace } from './durable.ts';
 import { rename } from './rename.ts';
 
 const withEnding = (path: Buffer, ending: string): Buffer => Buffer.concat([path, Buffer.from(ending)]);
-
-const exists = (path: Buffer): Promise<boolean> =>
-  lstat(path).then(
-    () => true,
-    (error: unknown) => (codeOf(error) === 'ENOENT' ? false : Promise.reject(error)),
-  );
 
 /** @throws whatever `contents` or the disk throws */
 export async function replaceDamagedFile(
@@ -38,7 +32,7 @@ export async function replaceDamagedFile(
       await handle.close();
     }
     await keepAside(target);
-    await rename(temporary, target);
+    await putInPlace(temporary, target);
   } finally {
     await rm(temporary, { force: true });
   }

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
-import { rename } from '../../storage/rename.ts';
+import { putInPlace } from '../../storage/durable.ts';
 import { FAILED } from '../exit.ts';
 import { printable } from './text.ts';
 
@@ -41,7 +41,7 @@ export async function writeOutput(path: string, { open, suggest }: OutputOptions
   try {
     const body = await open();
     await pipeline(body, createWriteStream(aside ?? target), { signal: stop.signal });
-    if (aside) await rename(aside, target);
+    if (aside) await putInPlace(aside, target);
     if (process.stderr.isTTY) process.stderr.write(`Saved ${printable(path)}\n`);
     return true;
   } catch (cause) {

@@ -1,15 +1,14 @@
 // The folder that a restore writes into. A file appears under its name only when it is complete, and no existing
 // file is ever replaced. Running a restore again finds its files by their contents.
-import { link, lstat, open, rm } from 'node:fs/promises';
+import { lstat, open, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { codeOf, PeerError } from '../../lib/errors.ts';
+import { codeOf } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
-import { makeFolder } from '../../storage/database.ts';
+import { makeFolder, putInPlace } from '../../storage/durable.ts';
 import { readAt } from '../../storage/open-files.ts';
-import { rename } from '../../storage/rename.ts';
 import type { SongPath } from './file-names.ts';
 
 export interface Place {
@@ -39,17 +38,6 @@ async function hasContentsOf(path: string, file: FileDescription): Promise<boole
     return fileIdOf({ prefixHash, payload: payloadIdOf(Buffer.concat(hashes)), suffixHash }) === file.file;
   } finally {
     await handle.close();
-  }
-}
-
-/** Renaming would replace an existing file, whereas linking fails. FAT disks and some network drives have no links. */
-export async function publish(temporary: string, path: string): Promise<void> {
-  try {
-    await link(temporary, path);
-  } catch (error) {
-    if (codeOf(error) === 'EEXIST' || (await sizeAt(path)) !== undefined)
-      throw new PeerError('EXISTS', `another program has just created ${path}`, { cause: error });
-    await rename(temporary, path);
   }
 }
 
@@ -94,11 +82,10 @@ export class TargetFolder {
       try {
         for await (const bytes of contents) await handle.appendFile(bytes);
         if (changedMs > 0) await handle.utimes(new Date(), new Date(changedMs)).catch(() => undefined);
-        await handle.sync();
       } finally {
         await handle.close();
       }
-      await publish(temporary, whole);
+      await putInPlace(temporary, whole, { replace: false });
     } finally {
       await rm(temporary, { force: true });
     }

@@ -1,10 +1,9 @@
 // Keeps each token in a file of its own. The database would keep a deleted token until its next compaction.
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { isId } from '../../lib/ids.ts';
-import { makeFolder, syncFolder } from '../../storage/database.ts';
-import { rename } from '../../storage/rename.ts';
+import { makeFolder, saveFile } from '../../storage/durable.ts';
 import type { Link } from '../user-data/scrobbling-links.ts';
 import type { Credentials, Listen } from './service.ts';
 
@@ -41,9 +40,7 @@ export class TokenFiles {
     const path = join(this.#folder, file.link.tokenId);
     try {
       await makeFolder(this.#folder);
-      await writeFile(`${path}.new`, JSON.stringify(file), { mode: 0o600, flush: true });
-      await rename(`${path}.new`, path);
-      await syncFolder(this.#folder);
+      await saveFile(path, JSON.stringify(file));
     } catch (cause) {
       const code = codeOf(cause) === 'ENOSPC' ? 'DISK_FULL' : 'DATA_FOLDER_UNUSABLE';
       throw new PeerError(code, `cannot write to ${this.#folder} (${codeOf(cause)})`, { cause });

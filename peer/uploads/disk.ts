@@ -1,7 +1,7 @@
 // Disk operations of the inbox.
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { lstat, open, readdir, statfs } from 'node:fs/promises';
+import { lstat, readdir, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { usableBytes } from '../../storage/cache/disk-space.ts';
@@ -49,9 +49,4 @@ export async function areSameFiles(one: string, other: string): Promise<boolean>
   const [a, b] = [await statsOf(one), await statsOf(other)];
   if (!a?.isFile() || !b?.isFile() || a.size !== b.size) return false;
   return (await hashOf(one)) === (await hashOf(other));
-}
-
-export async function flush(path: string): Promise<void> {
-  const file = await open(path, 'r+');
-  await file.sync().finally(() => file.close());
 }

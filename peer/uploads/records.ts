@@ -1,10 +1,10 @@
 // The inbox setting and the uploads, as JSON files in the data folder.
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INBOX_QUOTA_BYTES } from '../../lib/api/upload-limits.ts';
 import type { OfferedFile, UploadJson, UploadResultJson } from '../../lib/api/uploads.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
-import { rename } from '../../storage/rename.ts';
+import { makeFolder, saveFile } from '../../storage/durable.ts';
 
 export interface InboxSetting {
   readonly path: string | null;
@@ -64,9 +64,8 @@ export class Records {
 
   async save(value: InboxSetting | UploadRecord): Promise<void> {
     const path = join(this.#folder, `${'id' in value ? value.id : 'setting'}.json`);
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
-    await writeFile(`${path}.new`, JSON.stringify(value), { mode: 0o600, flush: true });
-    await rename(`${path}.new`, path);
+    await makeFolder(this.#folder);
+    await saveFile(path, JSON.stringify(value));
   }
 
   async remove(id: string): Promise<void> {

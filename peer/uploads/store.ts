@@ -6,13 +6,12 @@ import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { isSame } from '../../lib/music/fold.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { syncFolder } from '../../storage/database.ts';
+import { putInPlace, syncFile, syncFolder } from '../../storage/durable.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
-import { publish } from '../recovery/target-folder.ts';
 import type { RemoteFile } from '../verification/remote-file.ts';
-import { areSameFiles, flush, inboxMissing, statsOf } from './disk.ts';
+import { areSameFiles, inboxMissing, statsOf } from './disk.ts';
 import { examine, type Examined, isSong, type Song } from './examine.ts';
 import { layOut } from './layout.ts';
 import { isSystemFile } from './names.ts';
@@ -72,7 +71,7 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
   const inLibrary = new Set<Examined>();
   for (const song of [...known].filter(isSong)) if (await isLibraryFile(song, catalog)) inLibrary.add(song);
   const places = await layOut(root, files, known);
-  for (const { staged } of places.keys()) await flush(staged);
+  for (const { staged } of places.keys()) await syncFile(staged);
   const library = await catalog.library();
   return files.map((file): Result => {
     const { path, staged, kind, refusal, audio, companion } = file;
@@ -112,27 +111,27 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
 export async function carryOut(root: string, results: readonly Result[]): Promise<void> {
   const added = results.filter(({ json }) => json.outcome === 'added');
   const stored: string[] = [];
-  const folders = new Set<string>();
   const created: string[] = [];
   try {
     for (const { staged, json } of [...added.filter(({ audio }) => !audio), ...added.filter(({ audio }) => audio)]) {
       const names = (json.storedAs as string).split('/');
       let folder = root;
       for (const name of names.slice(0, -1)) {
-        folders.add(dirname((folder = join(folder, name)))).add(folder);
+        folder = join(folder, name);
         const stats = await statsOf(folder);
         if (stats?.isDirectory()) continue;
         if (stats) throw inboxMissing();
+        // Not recursive, so that nothing is written to the mount point of a disk that was just unplugged.
         await mkdir(folder);
         created.unshift(folder);
+        await syncFolder(dirname(folder));
       }
       const target = join(root, ...names);
       const isMoved = (await statsOf(staged)) ? await areSameFiles(staged, target) : await statsOf(target);
       if (isMoved) continue;
-      await publish(staged, target);
+      await putInPlace(staged, target, { replace: false });
       stored.push(target);
     }
-    for (const folder of folders) await syncFolder(folder);
   } catch (error) {
     for (const path of stored) await rm(path).catch(() => undefined);
     for (const folder of created) await rmdir(folder).catch(() => undefined);

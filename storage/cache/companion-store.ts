@@ -13,15 +13,12 @@ import { codeOf } from '../../lib/errors.ts';
 import { isId, type PayloadId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
+import { putInPlace } from '../durable.ts';
 import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes, edgesDiskBytes } from './edges.ts';
 import { chunksName, eachOf } from './folder.ts';
-import { rename } from '../rename.ts';
 
-export type CompanionFileSystem = Pick<
-  typeof nodeFileSystem,
-  'readdir' | 'readFile' | 'rename' | 'stat' | 'unlink' | 'writeFile'
->;
+export type CompanionFileSystem = Pick<typeof nodeFileSystem, 'readdir' | 'readFile' | 'stat' | 'unlink' | 'writeFile'>;
 
 /** What the store asks of the cache that it lies in. */
 type SongCache = Pick<ChunkCache, 'countCompanions' | 'failed' | 'has' | 'listen' | 'takeRoom'>;
@@ -57,7 +54,7 @@ export class CompanionStore {
   static async open(
     folder: string,
     cache: SongCache,
-    fs: CompanionFileSystem = { ...nodeFileSystem, rename },
+    fs: CompanionFileSystem = nodeFileSystem,
   ): Promise<CompanionStore> {
     const store = new CompanionStore(folder, cache, fs);
     // A cache that cannot be read has said so, and holds nothing.
@@ -136,7 +133,7 @@ export class CompanionStore {
     const unfinished = `${fileName(id)}${UNFINISHED}`;
     try {
       await this.#fs.writeFile(join(this.#folder, unfinished), companion);
-      await this.#fs.rename(join(this.#folder, unfinished), join(this.#folder, fileName(id)));
+      await putInPlace(join(this.#folder, unfinished), join(this.#folder, fileName(id)));
     } catch (error) {
       this.#cache.countCompanions(-bytes);
       await this.#remove(unfinished);

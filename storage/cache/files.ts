@@ -5,7 +5,7 @@ import { sha256 } from '../../lib/music/content.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
-import { syncFolder } from '../database.ts';
+import { CANNOT_SYNC, syncFolder } from '../durable.ts';
 import { EdgePieces } from '../edge-pieces.ts';
 import type { Edge } from '../local-files.ts';
 import { type OpenFiles, readAt, writeAt } from '../open-files.ts';
@@ -13,10 +13,9 @@ import { type Edges, type EdgesHeader, encodeEdgesHeader, placeOf } from './edge
 import type { CacheEntry } from './entry.ts';
 import { type CacheFileSystem, chunksName, edgesName } from './folder.ts';
 
-/** Some network and FUSE file systems can't sync at all. */
 const sync = (handle: FileHandle): Promise<void> =>
   handle.datasync().catch((error: unknown) => {
-    if (!['EINVAL', 'ENOSYS', 'ENOTSUP'].includes(codeOf(error) ?? '')) throw error;
+    if (!CANNOT_SYNC.includes(codeOf(error) ?? '')) throw error;
   });
 
 export class CacheFiles {
@@ -59,8 +58,7 @@ export class CacheFiles {
   async #flushFolder(): Promise<void> {
     await (this.#folderFlush ??= this.#flushes.run(async () => {
       this.#folderFlush = undefined;
-      // Some systems can neither open nor sync a folder, and don't need to.
-      await syncFolder(this.#folder).catch(() => undefined);
+      await syncFolder(this.#folder);
     }));
   }
 

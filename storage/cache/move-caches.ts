@@ -1,10 +1,11 @@
 // Moves caches to another key or disk. A copy is never replaced by one that has less of the song, and never removed
 // before its replacement is on the disk.
-import { copyFile, link, mkdir, open, readdir, rm, rmdir, stat } from 'node:fs/promises';
+import { link, open, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { NETWORK_HASH_BYTES } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';
+import { makeFolder, saveFile, syncFile, syncFolder } from '../durable.ts';
 import { readAt } from '../open-files.ts';
 import { rename } from '../rename.ts';
 import { readEntry } from './entry.ts';
@@ -12,6 +13,8 @@ import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
 
 /** Each cache is named after the hash of its network's key. */
 const CACHE_NAME = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
+
+const COPY_BLOCK_BYTES = 1024 * 1024;
 
 /** Any other error has to stop a move, or files that were merely unreadable would be taken for absent ones. */
 const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
@@ -36,47 +39,45 @@ export async function hasCompleteCopy(cache: string, payload: PayloadId, chunks:
   return (await contentOf(join(cache, payload + CHUNKS)).catch(() => -1)) === chunks;
 }
 
+/** Copies only the bytes. `copyFile` also sets the mode, which a FAT disk that root has mounted refuses. */
 async function copyDurably(path: string, target: string): Promise<void> {
-  const unfinished = `${target}.new`;
-  try {
-    await copyFile(path, unfinished);
-    const handle = await open(unfinished, 'r+');
-    await handle.sync().finally(() => handle.close());
-    await rename(unfinished, target);
-  } catch (error) {
-    await rm(unfinished, { force: true });
-    throw error;
-  }
+  const source = await open(path);
+  const bytes = source.createReadStream({ highWaterMark: COPY_BLOCK_BYTES });
+  await saveFile(target, bytes, { mode: 0o666 }).finally(() => bytes.destroy());
 }
 
 /** Moves a cache to its network's new key. */
 export async function moveCache(folder: string, from: string, to: string): Promise<void> {
   const names = await namesIn(join(folder, from));
   if (from === to || names.length === 0) return;
-  await mkdir(join(folder, to), { recursive: true });
+  await makeFolder(join(folder, to), 0o777);
   const existing = new Set(await namesIn(join(folder, to)));
   for (const name of names) {
     const [path, target] = [join(folder, from, name), join(folder, to, name)];
     if (!existing.has(name) || (await contentOf(path)) >= (await contentOf(target))) await rename(path, target);
   }
+  // This does what `putInPlace` does, but waits for the folder only once, because no music plays meanwhile.
+  for (const name of names) await syncFile(join(folder, to, name));
+  await syncFolder(join(folder, to));
   await rm(join(folder, from), { recursive: true });
 }
 
 /** Adds some songs of one cache to another on the same disk, without taking more space if the disk has hard links. */
 export async function shareSongs(from: string, to: string, payloads: ReadonlySet<PayloadId>): Promise<void> {
-  await mkdir(to, { recursive: true });
+  await makeFolder(to, 0o777);
   for (const name of namesOfSongs(await namesIn(from), payloads)) {
     const [path, target] = [join(from, name), join(to, name)];
     if ((await contentOf(path)) <= (await contentOf(target))) continue;
     await link(path, target).catch(() => copyDurably(path, target));
   }
+  await syncFolder(to);
 }
 
 /** Copies the caches of all networks to another disk, except files that are already up to date there. The caches may
  *  be in use meanwhile, because every chunk is verified when it is read. */
 export async function copyCaches(from: string, to: string): Promise<void> {
   for (const network of await cachesIn(from)) {
-    await mkdir(join(to, network), { recursive: true });
+    await makeFolder(join(to, network), 0o777);
     for (const name of await namesIn(join(from, network))) {
       const [path, target] = [join(from, network, name), join(to, network, name)];
       if (!(await isOutdated(target, path))) continue;

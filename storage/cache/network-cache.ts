@@ -7,6 +7,7 @@ import { messageOf } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { WallClock } from '../../lib/time.ts';
+import { syncFolder } from '../durable.ts';
 import type { Database } from '../database.ts';
 import type { OpenFiles } from '../open-files.ts';
 import { PinStore } from '../pin-store.ts';
@@ -126,6 +127,8 @@ export class NetworkCache {
     const transcoded = await TranscodedSongs.open(folder, chunks);
     const cache = new NetworkCache(folder, { chunks, companions, transcoded, pins });
     await cache.#markUsed();
+    // The cache's folder may be new. A disk that fails is reported when a song is written.
+    await syncFolder(cachesFolder(options)).catch(() => undefined);
     return cache;
   }
 

@@ -1,14 +1,14 @@
 // Saves the user data to a file, and merges such a file.
 import { createReadStream } from 'node:fs';
-import { readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join, resolve } from 'node:path';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
+import { saveFile } from '../../../storage/durable.ts';
 import { backupName } from '../../../peer/recovery/backup/automatic.ts';
 import { checkHeader, type Header } from '../../../peer/recovery/backup/file.ts';
 import type { RestoreChoices } from '../../../peer/recovery/backup/restore-backup.ts';
-import { rename } from '../../../storage/rename.ts';
 import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
@@ -75,15 +75,11 @@ async function download(client: Client, { profile }: BackupOptions): Promise<Inc
 
 /** An earlier file is only replaced by a complete one. @returns its size */
 async function save(response: IncomingMessage, path: string): Promise<number> {
-  const temporary = `${path}.${process.pid}.part`;
   try {
-    await writeFile(temporary, response, { mode: 0o600, flush: true });
-    const { size } = await stat(temporary);
-    await rename(temporary, path);
-    return size;
+    await saveFile(path, response, { temporary: `${path}.${process.pid}.part` });
+    return (await stat(path)).size;
   } catch (cause) {
     response.destroy();
-    await rm(temporary, { force: true }).catch(() => undefined);
     if (codeOf(cause) === 'ECONNRESET') {
       const message = "the backup was interrupted, so nothing was saved; check spotify-peer's log and try again";
       throw new PeerError('CONNECTION_LOST', message, { cause });

@@ -1,11 +1,12 @@
 // Where this computer's copies are stored, and how much space they may take. A chosen disk can be disconnected, and
 // the data folder stands in for it until it returns.
 import { existsSync } from 'node:fs';
-import { mkdir, statfs } from 'node:fs/promises';
+import { statfs } from 'node:fs/promises';
 import { messageOf } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
+import { makeFolder } from '../../../storage/durable.ts';
 import { cachesFolder } from '../../../storage/cache/network-cache.ts';
 import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
@@ -24,7 +25,7 @@ export interface CacheLocationOptions {
 
 /** The space that a full copy may take in this folder, including what is there already. */
 export async function fullCopyBytes(folder: string): Promise<number> {
-  await mkdir(folder, { recursive: true });
+  await makeFolder(folder, 0o777);
   const { bavail, blocks, bsize } = await statfs(folder);
   const reserve = Math.min(FULL_COPY_RESERVE.bytes, FULL_COPY_RESERVE.share * blocks * bsize);
   return Math.max(0, Math.floor(bavail * bsize + (await bytesOfCaches(folder)) - reserve));

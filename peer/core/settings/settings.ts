@@ -1,17 +1,16 @@
 // The few things a peer keeps beside its database, as files that a person can read, copy and delete: who it is, the token
 // that manages it, and which network it belongs to. Written aside and renamed, so that a crash leaves the old or the new.
 import { randomBytes } from 'node:crypto';
-import { chmod, open, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import { generateIdentity, type Identity, identityFromPem } from '../../../lib/crypto/identity.ts';
 import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, networkHash, openNetwork, parseNetworkName } from '../../../lib/crypto/network-key.ts';
 import type { Millis } from '../../../lib/time.ts';
-import { makeFolder } from '../../../storage/database.ts';
+import { makeFolder, saveFile } from '../../../storage/durable.ts';
 import { type CodePage, codePageNamed } from '../../../storage/scanner/tags/code-page.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
-import { rename } from '../../../storage/rename.ts';
 import { readPlainText } from '../../../storage/scanner/tags/plain-text.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { Exposed, NetworkMove } from './pending-migrations.ts';
@@ -251,15 +250,4 @@ async function readOrMake(folder: string, name: string, make: () => string): Pro
 }
 
 /** Private to the user: both the identity and a closed network's key are secrets. */
-async function replace(folder: string, name: string, text: string): Promise<void> {
-  const aside = join(folder, `${name}.new`);
-  const file = await open(aside, 'w', 0o600);
-  try {
-    await file.writeFile(text);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-  await chmod(aside, 0o600);
-  await rename(aside, join(folder, name));
-}
+const replace = (folder: string, name: string, text: string): Promise<void> => saveFile(join(folder, name), text);

@@ -1,5 +1,5 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
-import { access, mkdir, statfs } from 'node:fs/promises';
+import { access, statfs } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import type { StorageJson } from '../../../lib/api/copies.ts';
 import { formatBytes } from '../../../lib/bytes-text.ts';
@@ -9,6 +9,7 @@ import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
+import { makeFolder } from '../../../storage/durable.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
@@ -141,7 +142,7 @@ export class StorageSettings {
     return this.#change(async () => {
       const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
       if (folder === location.chosenFolder) return;
-      await mkdir(folder, { recursive: true, mode: 0o700 });
+      await makeFolder(folder);
       if (folder !== location.folder) {
         if (await isWithin(folder, [location.folder])) return;
         await checkFits('the copies', await bytesOfCaches(location.folder), folder);

@@ -1,13 +1,12 @@
 // A backup of the user data is saved in the data folder once a day, and older ones are thinned out.
-import { readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { BackupsJson } from '../../../lib/api/recovery.ts';
 import type { Background } from '../../../lib/background.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
-import { makeFolder } from '../../../storage/database.ts';
-import { rename } from '../../../storage/rename.ts';
+import { makeFolder, saveFile } from '../../../storage/durable.ts';
 
 const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)\.jsonl\.gz$/;
 const WEEK_MS: Millis = 7 * 86_400_000;
@@ -85,14 +84,11 @@ export class AutomaticBackups {
     const name = backupName(clock.wall());
     const backup = (await this.#names()).includes(name) ? undefined : await create();
     if (!backup) return;
-    const temporary = join(folder, 'unfinished');
     try {
       await makeFolder(folder);
-      await writeFile(temporary, backup, { mode: 0o600, flush: true });
-      await rename(temporary, join(folder, name));
+      await saveFile(join(folder, name), backup, { temporary: join(folder, 'unfinished') });
     } finally {
       backup.destroy();
-      await rm(temporary, { force: true });
     }
     const names = await this.#names();
     const kept = keptOf(names);

@@ -118,7 +118,9 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'restore-overwrites',
     why: 'A restore replaces a file that another program has just created.',
-    patches: [{ file: TARGET_FOLDER, find: 'await link(temporary, path)', replace: 'await rename(temporary, path)' }],
+    patches: [
+      { file: 'storage/durable.js', find: 'await link(temporary, path)', replace: 'await rename(temporary, path)' },
+    ],
     trace: { file: 'recovery/target-folder', claim: 'a file that appears while a song is being restored' },
   },
   {

@@ -1,35 +1,25 @@
 // Whether a person keeps their listening private, and whether explicit songs are off for them. Each setting has its own
-// register, so that a computer that changes one while it is out of reach can't undo another.
+// register, so that a computer that changes one while it is out of reach can't undo another. base/privacy-choice.ts
+// describes the rest of each value, and how they are merged.
 //
 // `privacy/<profile>` -> [listening is private, …]
 // `privacy/<profile>/explicit-off` -> [the person has turned explicit songs off, …]
 // `privacy/<profile>/explicit-locked` -> [an owner has turned them off, …]
-import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
-import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
-import { newest, setWithin } from './base/merge.ts';
+import { setWithin } from './base/merge.ts';
+import { type Choices, concession, encodeChoice, mergeChoices } from './base/privacy-choice.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
 const EXPLICIT_SETTINGS = ['explicit-off', 'explicit-locked'] as const;
 type ExplicitSetting = (typeof EXPLICIT_SETTINGS)[number];
 type Setting = 'listening' | ExplicitSetting;
-type Settings = Map<Profile, Map<Setting, Switch>>;
+type Settings = Map<Profile, Map<Setting, Choices>>;
 
-interface Switch {
-  readonly isOn: boolean;
-  /** Fields that a newer version wrote. An edit keeps them. */
-  readonly rest: readonly unknown[];
-}
+export const SWITCH_SCALE = [false, true] as const;
 
-const check = checker('BAD_OPERATION');
-
-function decodeSwitch(value: Value): Switch {
-  const [isOn, ...rest] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
-  return { isOn: isOn !== false, rest };
-}
+const keyOf = (profile: Profile, setting: Setting): string =>
+  `privacy/${profilePart(profile)}${setting === 'listening' ? '' : `/${setting}`}`;
 
 export function parsePrivacyKey(key: string): { profile: Profile; setting?: ExplicitSetting } | undefined {
   const [register, part, ...more] = key.split('/');
@@ -40,7 +30,7 @@ export function parsePrivacyKey(key: string): { profile: Profile; setting?: Expl
 }
 
 export const isSet = (all: Settings, profile: Profile, setting: Setting): boolean =>
-  all.get(profile)?.get(setting)?.isOn ?? false;
+  all.get(profile)?.get(setting)?.winner.level === 1;
 
 export const avoidsExplicit = (all: Settings, profile: Profile): boolean =>
   EXPLICIT_SETTINGS.some((setting) => isSet(all, profile, setting));
@@ -50,15 +40,16 @@ export const privacy = defineKind({
     privacy: defineRegister<Settings, { readonly profile: Profile; readonly setting?: ExplicitSetting }>({
       parts: parsePrivacyKey,
       put: (all, { profile, setting }, winners) =>
-        setWithin(all, profile, setting ?? 'listening', newest(winners, decodeSwitch)?.record),
+        setWithin(all, profile, setting ?? 'listening', mergeChoices(winners, SWITCH_SCALE)),
     }),
   },
   empty: (): Settings => new Map(),
   actions: (writer, all) => {
     const set = (who: NamedProfile, setting: Setting, isOn: boolean): Promise<Acknowledgement> => {
-      const key = `privacy/${profilePart(who.profile)}${setting === 'listening' ? '' : `/${setting}`}`;
+      const key = keyOf(who.profile, setting);
       return writer.inTurn(key, () => {
-        const value = encode([isOn, ...(all().get(who.profile)?.get(setting)?.rest ?? [])]);
+        const known = all().get(who.profile)?.get(setting);
+        const value = encodeChoice(known, { self: writer.self, scale: SWITCH_SCALE, setting: isOn });
         return writer.write([...writer.introduce(who), { key, value }]);
       });
     };
@@ -69,6 +60,16 @@ export const privacy = defineKind({
       avoidsExplicit: (profile: Profile): boolean => avoidsExplicit(all(), profile),
       has: (profile: Profile, setting: ExplicitSetting): boolean => isSet(all(), profile, setting),
       set,
+      /** Tells older releases where a stricter choice has beaten this computer's. */
+      async concede(): Promise<void> {
+        for (const [profile, settings] of all()) {
+          for (const setting of settings.keys()) {
+            const key = keyOf(profile, setting);
+            const due = () => concession(all().get(profile)?.get(setting), writer.self, SWITCH_SCALE);
+            if (due()) await writer.writeIfDue({ thing: key, key }, due);
+          }
+        }
+      },
     };
   },
 });

@@ -1,6 +1,6 @@
 // Prepares the merge of two open networks, which exchange no data until they are one.
 //
-// `network.people` null -> [[name, …], [[key of a privacy setting, level, logical time], …]]
+// `network.people` null -> [[name, …], [[key of a privacy setting, level, time of its last write, time of its choice], …]]
 import { checker } from '../../../lib/check.ts';
 import type { NetworkId, PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
@@ -51,7 +51,7 @@ export class Merging {
     const settings = (await this.#ask(network))?.settings;
     const ours = await privacySettingsIn(store);
     // A setting that is unknown may be the laxest and the latest.
-    const unknown = { level: 0, lamport: this.#times.get(network) ?? 0, winners: [] };
+    const unknown = { level: 0, lamport: this.#times.get(network) ?? 0, chosenAt: 0, winners: [] };
     await keepStrictest(replica, ours, new Map([...ours.keys()].map((key) => [key, settings?.get(key) ?? unknown])));
     await otherNetworks.unite(network);
   }
@@ -60,7 +60,12 @@ export class Merging {
     const { people, store } = this.#parts;
     await people.settled();
     const names = new Set(people.profiles.all().flatMap(({ profile }) => people.profiles.namesOf(profile)));
-    const settings = [...(await privacySettingsIn(store))].map(([key, { level, lamport }]) => [key, level, lamport]);
+    const settings = [...(await privacySettingsIn(store))].map(([key, one]) => [
+      key,
+      one.level,
+      one.lamport,
+      one.chosenAt,
+    ]);
     return [[...names].slice(0, LISTED_MAX), settings.slice(0, LISTED_MAX)];
   }
 
@@ -73,8 +78,13 @@ export class Merging {
   async #askPeer(peer: PeerId) {
     const [names, rows] = check.list(await this.#parts.members.ask(peer, PEOPLE_METHOD, null, TIMEOUT_MS), 2);
     const settings = check.list(rows).map((row) => {
-      const [key, level, lamport] = check.list(row, 3);
-      const setting = { level: check.count(level), lamport: check.lamport(lamport), winners: [] };
+      const [key, level, lamport, chosenAt = lamport] = check.list(row, 3);
+      const setting = {
+        level: check.count(level),
+        lamport: check.lamport(lamport),
+        chosenAt: check.count(chosenAt),
+        winners: [],
+      };
       return [check.text(key, KEY_BYTES_MAX), setting] as const;
     });
     return {

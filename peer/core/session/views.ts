@@ -88,6 +88,8 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     onChange: (kinds, changes) => {
       if (kinds.has('accounts') && people.accounts.all().length > 0)
         privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
+      for (const kind of ['privacy', 'playlists'] as const)
+        if (kinds.has(kind)) people[kind].concede().catch(trouble('cannot pass on a privacy setting'));
       if (kinds.has('queues') && !people.queues.isEmpty)
         queueSupport.announce().catch(trouble('cannot announce support for long queues'));
       if ([...kinds].some(isPlaybackState) || kinds.has('privacy') || kinds.has('profiles')) emit('playing');

@@ -3,7 +3,7 @@
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import type { DeletionTime } from '../../../storage/seen-deletions.ts';
@@ -129,6 +129,14 @@ export class Writer {
     } finally {
       if (this.#turns.get(thing) === turn) this.#turns.delete(thing);
     }
+  }
+
+  /** Writes the value that `due` returns, if any, once it is the thing's turn. */
+  writeIfDue({ thing, key }: { readonly thing: string; readonly key: string }, due: () => Value | undefined): Promise<void> {
+    return this.inTurn(thing, async () => {
+      const value = due();
+      if (value) await this.write([{ key, value }]);
+    });
   }
 
   async takeName(name: string, account: string): Promise<string> {

@@ -1,19 +1,21 @@
 // A playlist's visibility, comment and cover. Each has a register of its own, so that a rename on a computer that is out of reach,
 // or runs an older version, cannot make a private playlist public again.
 //
-// `visibility/<playlist>` -> ['private', 'visible' or 'collaborative', 'restored' or absent, …]. Default: collaborative.
+// `visibility/<playlist>` -> ['private', 'visible' or 'collaborative', 'restored' or null, …]. Default: collaborative.
+//                            ../base/privacy-choice.ts has the rest, and the merge rule.
 // `comment/<playlist>`    -> [text, …]
 // `cover/<playlist>`      -> [id of a picture in ../chosen-cover.ts, or '' for none, …]
 import type { Visibility } from '../../../lib/api/playlists.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { isId, type PlaylistId } from '../../../lib/ids.ts';
+import { isId, type PeerId, type PlaylistId } from '../../../lib/ids.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { defineRegister, type Register } from '../base/kind.ts';
 import { newest, setOrDelete } from '../base/merge.ts';
+import { type Choices, encodeChoice, mergeChoices } from '../base/privacy-choice.ts';
 
 export interface Details {
   readonly visibility: Visibility;
@@ -29,13 +31,16 @@ interface Detail {
 }
 
 /** Entries outlive their playlist, because the event log must keep hiding a private playlist after it is deleted. */
-export type AllDetails = Readonly<Record<keyof Details, Map<PlaylistId, Detail>>> & {
+export type AllDetails = Readonly<Record<'comment' | 'cover', Map<PlaylistId, Detail>>> & {
+  readonly visibility: Map<PlaylistId, Choices>;
   /** For the id that a deleted playlist gets when it is restored, the one that it had. */
   readonly earlierIds: Map<PlaylistId, PlaylistId>;
 };
 
 /** Marks a `visible` that a restore has carried over, and that nobody has chosen since. */
 const RESTORED = 'restored';
+
+export const VISIBILITY_SCALE: readonly Visibility[] = ['collaborative', 'visible', 'private'];
 
 const check = checker('BAD_OPERATION');
 
@@ -50,7 +55,10 @@ export const detailRegister = <Data extends AllDetails>(name: keyof Details): Re
       const [, id, more] = key.split('/');
       return isId(id) && more === undefined ? { playlist: id as PlaylistId } : undefined;
     },
-    put: (all, { playlist }, winners) => setOrDelete(all[name], playlist, newest(winners, decodeDetail)?.record),
+    put: (all, { playlist }, winners) =>
+      name === 'visibility'
+        ? setOrDelete(all.visibility, playlist, mergeChoices(winners, VISIBILITY_SCALE))
+        : setOrDelete(all[name], playlist, newest(winners, decodeDetail)?.record),
   });
 
 /** A restriction may arrive after another computer has deleted and restored the playlist. It applies to the restored
@@ -58,21 +66,32 @@ export const detailRegister = <Data extends AllDetails>(name: keyof Details): Re
 function visibilityOf(all: AllDetails, playlist: PlaylistId): Visibility {
   let laxest: Visibility = 'collaborative';
   for (let id: PlaylistId | undefined = playlist; id !== undefined; id = all.earlierIds.get(id)) {
-    const stored = all.visibility.get(id);
+    const stored = all.visibility.get(id)?.winner;
     if (stored === undefined) continue;
-    if (stored.text === 'collaborative') break;
-    // A visibility from a newer version may restrict access in some way, so the safe reading is private.
-    if (stored.text !== 'visible') return 'private';
+    const chosen = VISIBILITY_SCALE[stored.level];
+    if (chosen === 'collaborative') break;
+    if (chosen !== 'visible') return 'private';
     laxest = 'visible';
-    if (stored.rest[0] !== RESTORED) break;
+    if (stored.elements[1] !== RESTORED) break;
   }
   return laxest;
 }
 
+/** The playlist that is being changed, and the computer that changes it. */
+interface Edit {
+  readonly id: PlaylistId;
+  readonly self: PeerId;
+}
+
+const visibilityChange = (all: AllDetails, { id, self }: Edit, setting: Visibility, note?: string): Change => ({
+  key: `visibility/${id}`,
+  value: encodeChoice(all.visibility.get(id), { self, scale: VISIBILITY_SCALE, setting, note }),
+});
+
 /** The write that gives a restored playlist its visibility, if it needs one. */
-export function restoredVisibility(all: AllDetails, id: PlaylistId, visibility: Visibility): readonly Change[] {
-  if (visibility === 'visible') return [{ key: `visibility/${id}`, value: encode([visibility, RESTORED]) }];
-  return visibility === 'private' ? detailChanges(all, id, { visibility }) : [];
+export function restoredVisibility(all: AllDetails, edit: Edit, visibility: Visibility): readonly Change[] {
+  if (visibility === 'collaborative') return [];
+  return [visibilityChange(all, edit, visibility, visibility === 'visible' ? RESTORED : undefined)];
 }
 
 export function detailsOf(all: AllDetails, id: PlaylistId): Details {
@@ -82,14 +101,15 @@ export function detailsOf(all: AllDetails, id: PlaylistId): Details {
 }
 
 /** The writes for the details that are given. @throws PeerError BAD_USAGE */
-export function detailChanges(all: AllDetails, id: PlaylistId, wanted: Partial<Details>): readonly Change[] {
+export function detailChanges(all: AllDetails, edit: Edit, wanted: Partial<Details>): readonly Change[] {
   if ((wanted.comment?.length ?? 0) > PLAYLIST_COMMENT_CHARACTERS_MAX) {
     const limit = PLAYLIST_COMMENT_CHARACTERS_MAX.toLocaleString('en');
     throw new PeerError('BAD_USAGE', `a playlist's description can have at most ${limit} characters`);
   }
-  return (['visibility', 'comment', 'cover'] as const).flatMap((name) => {
+  const texts = (['comment', 'cover'] as const).flatMap((name) => {
     const text = wanted[name]?.trim();
-    const rest = all[name].get(id)?.rest.map((field) => (field === RESTORED ? null : field)) ?? [];
-    return text === undefined ? [] : { key: `${name}/${id}`, value: encode([text, ...rest]) };
+    const rest = all[name].get(edit.id)?.rest ?? [];
+    return text === undefined ? [] : { key: `${name}/${edit.id}`, value: encode([text, ...rest]) };
   });
+  return wanted.visibility ? [visibilityChange(all, edit, wanted.visibility), ...texts] : texts;
 }

@@ -22,9 +22,10 @@ import type { Change } from '../../replication/transaction.ts';
 import { piecesOf } from '../base/chosen-cover.ts';
 import { defineKind, defineRegister, type Event, type Said } from '../base/kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../base/merge.ts';
+import { concession } from '../base/privacy-choice.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
-import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility } from './playlist-details.ts';
+import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility, VISIBILITY_SCALE } from './playlist-details.ts';
 import { byBirth, shownNames } from './playlist-names.ts';
 import {
   adderOf,
@@ -278,7 +279,7 @@ class Playlists {
       this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
       const id = randomId<PlaylistId>();
       const { changes, added } = this.#insert(id, [], { songs, at: 0, by: owner });
-      const detailed = detailChanges(this.#shown(), id, details);
+      const detailed = detailChanges(this.#shown(), { id, self: this.#writer.self }, details);
       // `isMaking` relies on the playlist's own register being written right after `born`.
       const born = this.#writer.lamport() + detailed.length;
       const record = { profile: owner.profile, name, born, createdAt: this.#writer.wall(), rest: rules === null ? [] : [rules] };
@@ -361,7 +362,15 @@ class Playlists {
 
   /** Changes the visibility, the comment, or both. @throws PeerError BAD_USAGE, NOT_FOUND */
   changeDetails(id: PlaylistId, details: Partial<Details>): Promise<Acknowledgement> {
-    return this.#inTurn(id, () => this.#writer.write(detailChanges(this.#shown(), id, details)));
+    return this.#inTurn(id, () => this.#writer.write(detailChanges(this.#shown(), { id, self: this.#writer.self }, details)));
+  }
+
+  /** Tells older releases where a stricter visibility has beaten the one chosen on this computer. */
+  async concede(): Promise<void> {
+    for (const id of this.#shown().visibility.keys()) {
+      const due = () => concession(this.#shown().visibility.get(id), this.#writer.self, VISIBILITY_SCALE);
+      if (due()) await this.#writer.writeIfDue({ thing: playlistKey(id), key: `visibility/${id}` }, due);
+    }
   }
 
   /** @param picture null removes the cover
@@ -370,7 +379,7 @@ class Playlists {
     return this.#inTurn(id, () => {
       const { cover, changes } = picture === null ? { cover: '', changes: [] } : piecesOf(picture);
       // The picture is written first, so that other computers have it before the playlist refers to it.
-      return this.#writer.write([...changes, ...detailChanges(this.#shown(), id, { cover })]);
+      return this.#writer.write([...changes, ...detailChanges(this.#shown(), { id, self: this.#writer.self }, { cover })]);
     });
   }
 
@@ -419,8 +428,8 @@ class Playlists {
   recreation(id: PlaylistId, playlist: Omit<PlaylistRecord, 'born'> & Details, items: readonly Item[]): Change[] {
     const { visibility, comment, cover } = playlist;
     const details = [
-      ...restoredVisibility(this.#shown(), id, visibility),
-      ...detailChanges(this.#shown(), id, { ...(comment !== '' && { comment }), ...(cover !== '' && { cover }) }),
+      ...restoredVisibility(this.#shown(), { id, self: this.#writer.self }, visibility),
+      ...detailChanges(this.#shown(), { id, self: this.#writer.self }, { ...(comment !== '' && { comment }), ...(cover !== '' && { cover }) }),
     ];
     const value = encodePlaylist({ ...playlist, born: this.#writer.lamport() + details.length });
     return [...details, { key: playlistKey(id), value }, ...items.map((item) => changeOf(id, item))];

@@ -10,7 +10,7 @@ import type { Change } from '../../../replication/transaction.ts';
 import { readable } from '../../../user-data/base/merge.ts';
 import { type NamedProfile, type Profile, profileKey, profilePart } from '../../../user-data/base/profile.ts';
 import { type Registers, winnersByKey } from './stored-people.ts';
-import { elementsOf } from './strictest.ts';
+import { elementsOf } from '../../../user-data/base/privacy-choice.ts';
 
 export interface Identity {
   /** Sorted. There are several if computers created the profile separately, perhaps for different people. */

@@ -7,6 +7,7 @@ import type { Operation } from '../../../../lib/protocol/operation.ts';
 import { declarationOf, type KindWith } from '../../../../lib/user-data-kinds.ts';
 import { withPlaylistId } from '../../../user-data/alarms/alarm.ts';
 import { readable } from '../../../user-data/base/merge.ts';
+import { elementsOf } from '../../../user-data/base/privacy-choice.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { parseCorrectionKey } from '../../../user-data/correction.ts';
 import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
@@ -19,7 +20,7 @@ import type { Arrival } from './arrivals.ts';
 import { newPlaylistIds } from './playlist-ids.ts';
 import { ownerOf, type PrivateData, privateDataOf } from './private-data.ts';
 import type { NetworkData } from './stored-people.ts';
-import { elementsOf, isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
+import { isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
 import { OTHERS_PLAYLISTS } from '../../../../lib/api/playlists.ts';
 import { decodePlacement, placementChange } from '../../../user-data/playlists/placements.ts';
 import { SOURCE_PART, withSourcePlaylists } from '../../../user-data/queues/list-records.ts';
@@ -188,9 +189,9 @@ export class Transfer {
   /** Another household only gets restrictions, so that nothing can lift its own or clear its history. */
   #setting(operation: Operation): Operation | undefined {
     if (!this.#options.household) return operation;
-    const { key, lamport } = operation;
+    const { key, origin } = operation;
     const setting = this.#settings.get(key);
-    if (!setting?.level || setting.lamport !== lamport) return undefined;
+    if (!setting?.level || setting.chosenOn !== origin) return undefined;
     if (kindOf(key) === 'visibility') return this.#playlist(operation);
     const profile = parseProfilePart(subjectOf(operation));
     if (profile === undefined || !this.takesPerson(profile)) return undefined;

@@ -7,6 +7,7 @@ import { findMpv } from '../../lib/programs.ts';
 import { Peer } from '../../peer/peer.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
+import { STILL_LEAVING } from '../output/leaving.ts';
 import { inFolder, program, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
 import { onAppPassword } from '../start/app-login.ts';
@@ -49,6 +50,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
   onStopSignal(onStopRequest);
   console.ready(peer, hostName(peer.core.id));
   for (const what of peer.plan.warnings) log('trouble', { what });
+  if ((await peer.core.session()).ownRegisters.leaving) log('trouble', { what: STILL_LEAVING });
   onAppPassword(peer.core, (password) => console.apps(peer, password));
   onExposure(peer.core, (exposure) => console.exposure(exposure));
   void Promise.race([pause(WARM_UP_MS), stopRequested])

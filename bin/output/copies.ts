@@ -209,7 +209,7 @@ export function leavingText(leaving: LeavingJson): string {
 export const withdrawnText = ({ elsewhere }: { readonly elsewhere: boolean }): string =>
   elsewhere
     ? `This computer has switched to another network, where it is not marked as leaving. Before you retire it, run this again: ${program} leave`
-    : `This computer is no longer marked as leaving. Either it was restarted or someone ran: ${program} leave --cancel`;
+    : `This computer is no longer marked as leaving, because someone ran: ${program} leave --cancel`;
 
 /** Why it does not go on. */
 export function stuckText(leaving: LeavingJson): string {

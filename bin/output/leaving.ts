@@ -6,6 +6,8 @@ import { doneText } from './copies.ts';
 import { RESTORE_COPIES } from './recovery.ts';
 import { plural } from './text.ts';
 
+export const STILL_LEAVING = `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} leave --cancel`;
+
 export const NOT_HANDED_OVER =
   "The disk that holds this computer's copies is disconnected, and may have the last copies of some songs. " +
   'Connect it, and run this again before you erase anything.';

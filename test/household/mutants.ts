@@ -41,7 +41,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: 'peer/replication/own-registers.js',
-        find: '!(await this.#hasCopyElsewhere(song)) || !this.#hasLeft',
+        find: '!(await this.#hasCopyElsewhere(song)) || !this.#leaving',
         replace: 'true',
       },
     ],

@@ -720,7 +720,7 @@ t.test('a machine that went for good lacks when its grace is over, though nothin
   t.ok(it.placed > 0, 'somebody is to fetch it');
 });
 
-t.test('leaving is said, taken back, and over with the next start', { buffered: true }, async (t) => {
+t.test('leaving is said, taken back, and outlasts a restart', { buffered: true }, async (t) => {
   const disk = await openReplica(t, OperationStore);
   const it = await machine(t, { before: disk });
   await it.has(it.self);
@@ -737,7 +737,7 @@ t.test('leaving is said, taken back, and over with the next start', { buffered: 
   t.ok(again.catalog.leaves(it.self));
   await again.ownRegisters.reconcile();
   await again.catalog.settled();
-  t.notOk(again.catalog.leaves(it.self));
+  t.ok(again.catalog.leaves(it.self));
 });
 
 t.test('who leaves relies on nobody who has not answered, or does not know it yet, or has not said what it dropped before it knew', { buffered: true }, async (t) => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { generateIdentity } from '../../../lib/crypto/identity.ts';
 import { Keyring } from '../../../lib/crypto/keyring.ts';
-import { closeNetwork, type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { closeNetwork, codeOf, type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { type BootId, hex, type PayloadId, randomId, type SongId } from '../../../lib/ids.ts';
 import { TERM_MAX } from '../../../lib/limits.ts';
 import { COPY_METHOD, copyParams, decodeRoom, ROOM_METHOD } from '../../../peer/copies/messages.ts';
@@ -182,7 +182,7 @@ t.test('who waits to leave is told when that is over because the machine changed
   const one = await home(t);
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Here') }));
   const a = await start(t, one, { name: 'a' });
-  for (const [end, reason] of [[() => a.core.network.close({ newKey: false }), /another network/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /leave --cancel/]] as const) {
+  for (const [end, reason] of [[() => a.core.network.join(codeOf(closeNetwork('elsewhere')), { bring: false }), /another network/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /leave --cancel/]] as const) {
     const left = command(one, 'leave');
     await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     await end();

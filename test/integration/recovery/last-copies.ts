@@ -101,9 +101,12 @@ t.test('deleting the files on a computer that has left is not a deletion, until 
 
 t.test('a computer that has left can be restarted and wiped, and its songs are offered as files', async (t) => {
   const { laptop: before, hall: first, album, originals } = await retiredLaptop(t);
-  const laptop = await restart(t, before);
-  await eventually(async () => (await statusOf(first)).copyOnly?.songs, 0);
+  const laptop = await restart(t, await restart(t, before));
+  t.match((await laptop.run('status')).stdout, /leaving, .*leave --cancel/);
+  t.notOk((await statusOf(first)).peer.leaving);
   await rm(album, { recursive: true });
+  await laptop.peer.core.folders.rescan();
+  await eventually(async () => (await statusOf(laptop)).members.some(({ inSync }) => inSync), true);
   await eventually(async () => (await statusOf(first)).copyOnly?.songs, 4);
   await laptop.peer.stop();
 

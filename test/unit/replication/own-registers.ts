@@ -121,7 +121,7 @@ t.test('sounds and mixes below `holding/` are no files, and stay', async (t) => 
   for (const operation of await store.held(keys.map((key) => ({ origin: self, key })))) t.ok(operation?.value, 'it is there');
 });
 
-t.test('copies are corrected before the first heartbeat, whereas files and leaving wait for the scan', async (t) => {
+t.test('copies are corrected before the first heartbeat, whereas files wait for the scan, and leaving lasts', async (t) => {
   const { ownRegisters, start, store, self, cache, put, says } = await machine(t);
   const file = describeFile({ title: 'not looked at yet' });
   const [wiped, kept] = [randomId<PayloadId>(), randomId<PayloadId>()];
@@ -139,7 +139,7 @@ t.test('copies are corrected before the first heartbeat, whereas files and leavi
   t.same(gone, [wiped]);
   await put('/music/a.mp3', file);
   await again.reconcile();
-  t.notOk(await isLeaving(), 'the next start is here to stay');
+  t.same([again.leaving, await isLeaving()], [true, true]);
 });
 
 t.test('a file that came back is shared again', async (t) => {

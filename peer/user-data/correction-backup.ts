@@ -2,6 +2,7 @@
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { isGroupingField } from '../../storage/library/manual-grouping.ts';
+import { areFingerprints } from '../../storage/library/replaced-tags.ts';
 import { type Backup, type Fields, parse } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { checkProfile, type Profile } from './base/profile.ts';
@@ -23,6 +24,7 @@ interface EditRecord {
   readonly profile: Profile;
   readonly atMs: WallClock;
   readonly track?: SongId | undefined;
+  readonly replaced?: readonly string[] | undefined;
 }
 
 function typeOf(field: Field): EditRecord['type'] {
@@ -48,6 +50,7 @@ function parseEdit(line: Fields): EditRecord {
     profile: by,
     atMs: at,
     track: parse.optional(line['track'], parse.id<SongId>),
+    replaced: parse.optional(line['replaced'], (list) => (areFingerprints(list) ? list : parse.fail('fingerprints'))),
   };
 }
 
@@ -57,13 +60,13 @@ export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof c
     const all = [...people.corrections.all()].flatMap(([song, fields]) =>
       [...fields].map(([field, edit]) => ({ song, field, ...edit })),
     );
-    for (const { song, field, value, by, at, madeFor } of all.sort((a, b) => a.lamport - b.lamport))
-      yield { type: typeOf(field), song, field, value, profile: by, atMs: at, track: madeFor };
+    for (const { song, field, value, by, at, madeFor, replaced } of all.sort((a, b) => a.lamport - b.lamport))
+      yield { type: typeOf(field), song, field, value, profile: by, atMs: at, track: madeFor, replaced };
   },
   merger:
     ({ people, library, idOf, count, skip }) =>
     (record) => {
-      const { song: backedUp, field, value, profile: by, atMs: at, track } = record;
+      const { song: backedUp, field, value, profile: by, atMs: at, track, replaced } = record;
       const { id: song, madeFor } =
         idOf(backedUp) === backedUp
           ? { id: backedUp, madeFor: track }
@@ -74,7 +77,12 @@ export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof c
         return [];
       }
       count('edits');
-      return [{ key: correctionKey({ song, field }), value: encodeCorrection({ value, by, at, madeFor, rest: [] }) }];
+      return [
+        {
+          key: correctionKey({ song, field }),
+          value: encodeCorrection({ value, by, at, madeFor, replaced, rest: [] }),
+        },
+      ];
     },
   coverIn: ({ field, value }) => (field === 'cover' ? String(value) : ''),
 };

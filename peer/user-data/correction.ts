@@ -2,7 +2,10 @@
 // register, so two people can correct different fields at once. The newest correction counts. A tombstone brings back
 // the file's tag. A correction is stored under the id of one encoding, and applies to the whole album track.
 //
-// `correction/<song>/<field>` -> [text or number, profile, corrected-at wall ms, id of the album track, …]
+// `correction/<song>/<field>` -> [text or number, profile, corrected-at wall ms, id of the album track, replaced, …]
+//
+// `replaced` is [corrected-at wall ms, [fingerprint, …]] (storage/library/replaced-tags.ts); without it, a correction never
+// lapses. Older releases copy it into their own edits, so it only counts if the two times match.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -20,6 +23,7 @@ import { newest, setWithin } from './base/merge.ts';
 import { checkProfile, type NamedProfile, type Profile } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
 import { GROUPING_FIELDS, type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
+import { areFingerprints, fingerprintsOf, hasLapsed } from '../../storage/library/replaced-tags.ts';
 import type { Change } from '../replication/transaction.ts';
 
 const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre', 'added', ...GROUPING_FIELDS] as const;
@@ -34,6 +38,8 @@ export interface CorrectionRecord {
   readonly at: WallClock;
   /** The stable id of the album track that was corrected; the same audio may be on other albums too. */
   readonly madeFor?: SongId | undefined;
+  /** Fingerprints of the tag that the files had. */
+  readonly replaced?: readonly string[] | undefined;
   /** Further elements that a newer version wrote. An edit keeps them. */
   readonly rest: readonly unknown[];
 }
@@ -67,8 +73,8 @@ export function parseCorrectionKey(key: string): Corrected | undefined {
   return isOurs ? ({ song, field } as Corrected) : undefined;
 }
 
-export const encodeCorrection = ({ value, by, at, madeFor, rest }: CorrectionRecord): Value =>
-  encode([value, by, at, ...(madeFor ? [idToBytes(madeFor)] : []), ...rest]);
+export const encodeCorrection = ({ value, by, at, madeFor, replaced, rest }: CorrectionRecord): Value =>
+  encode([value, by, at, ...(madeFor ? [idToBytes(madeFor)] : []), ...(replaced ? [[at, replaced]] : []), ...rest]);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeCorrection(field: Field, bytes: Value): CorrectionRecord {
@@ -77,10 +83,11 @@ export function decodeCorrection(field: Field, bytes: Value): CorrectionRecord {
     ? check.count(value) <= NUMBER_MAX || field === 'added'
     : check.text(value, TAG_CHARACTERS_MAX) !== '' || field !== 'title';
   if (!isGood || (field === 'cover' && !isId(value))) check.fail(`a ${field}`);
+  const madeFor = rest[0] instanceof Uint8Array ? check.id<SongId>(rest.shift()) : undefined;
+  const hasReplaced = Array.isArray(rest[0]) && areFingerprints(rest[0][1]);
+  const [replacedAt, replaced] = hasReplaced ? (rest.shift() as [unknown, string[]]) : [];
   const record = { value: value as string | number, by: checkProfile(by), at: check.count(at), rest };
-  return rest[0] instanceof Uint8Array
-    ? { ...record, madeFor: check.id<SongId>(rest[0]), rest: rest.slice(1) }
-    : record;
+  return { ...record, ...(madeFor && { madeFor }), ...(replacedAt === at && { replaced }) };
 }
 
 /** The form in which a typed text is stored. An empty text clears the field, which a title does not allow.
@@ -103,7 +110,10 @@ class CorrectionsOfPeople {
   of(scope: CorrectionScope): Correction | undefined {
     const records = this.#within(scope);
     if (records.length === 0) return undefined;
-    return Object.fromEntries([...newestByField(records)].map(([field, { value }]) => [field, value]));
+    const fields = [...newestByField(records)];
+    const correction: Correction = Object.fromEntries(fields.map(([field, { value }]) => [field, value]));
+    const lapsing = fields.flatMap(([field, { replaced }]) => (replaced ? [[field, replaced] as const] : []));
+    return lapsing.length > 0 ? { ...correction, replaced: Object.fromEntries(lapsing) } : correction;
   }
 
   #within({ ids, includes }: CorrectionScope): (Corrected & Stamped)[] {
@@ -124,6 +134,17 @@ class CorrectionsOfPeople {
     return new Map(Array.from(tracks, ([track, records]) => [track, newestByField(records)]));
   }
 
+  /** Like `byTrack`, without the corrections that have lapsed. */
+  async inEffect(): Promise<ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>>> {
+    const tracks = new Map<SongId, ReadonlyMap<Field, CorrectionRecord>>();
+    for (const [track, fields] of this.byTrack()) {
+      const files = [...fields.values()].some(({ replaced }) => replaced) ? await this.#writer.filesOf(track) : [];
+      const current = [...fields].filter(([field, { replaced }]) => !hasLapsed(field, replaced, files));
+      if (current.length > 0) tracks.set(track, new Map(current));
+    }
+    return tracks;
+  }
+
   /** All corrections, by the ids that they are stored under. */
   all(): ReadonlyMap<SongId, ReadonlyMap<Field, Stamped>> {
     return this.#shown();
@@ -137,7 +158,7 @@ class CorrectionsOfPeople {
     {
       picture,
       ...fields
-    }: Omit<Correction, 'cover' | 'added' | GroupingField> & { readonly picture?: Uint8Array | undefined },
+    }: Omit<Correction, 'cover' | 'added' | 'replaced' | GroupingField> & { readonly picture?: Uint8Array | undefined },
   ): Promise<Acknowledgement> {
     const words = Object.entries(fields).map(([field, value]) => ({
       field: field as Field,
@@ -150,17 +171,16 @@ class CorrectionsOfPeople {
       await this.#writer.checkSongs(songs);
       const at = this.#writer.wall();
       const recordings = await this.#writer.settledRecordings();
-      const changes = songs
-        .map((song) => recordings.correctionTarget(song))
-        .flatMap(({ id: song, madeFor }) =>
-          words.map(({ field, value }) => {
-            const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
-            return {
-              key: correctionKey({ song, field }),
-              value: encodeCorrection({ value, by: who.profile, at, madeFor, rest }),
-            };
-          }),
-        );
+      const changes: Change[] = [];
+      for (const track of songs) {
+        const { id: song, madeFor } = recordings.correctionTarget(track);
+        const files = (await Promise.all(recordings.idsOfTrack(track).map((id) => this.#writer.filesOf(id)))).flat();
+        for (const { field, value } of words) {
+          const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
+          const record = { value, by: who.profile, at, madeFor, replaced: fingerprintsOf(field, files), rest };
+          changes.push({ key: correctionKey({ song, field }), value: encodeCorrection(record) });
+        }
+      }
       // the picture goes first, so that other machines have it before a song names it
       return this.#writer.write([...this.#writer.introduce(who), ...(cover?.changes ?? []), ...changes]);
     });

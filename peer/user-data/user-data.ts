@@ -29,6 +29,7 @@ export interface PeopleOptions extends Pick<
   | 'knowsSong'
   | 'formerAlbums'
   | 'albumOrArtist'
+  | 'filesOf'
   | 'catalogSettled'
   | 'lamport'
   | 'wall'

@@ -3,6 +3,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { albumsOfTags, splitDisc, titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
+import { hasLapsed } from './replaced-tags.ts';
 
 export type Correction = ManualGrouping &
   Partial<
@@ -10,6 +11,8 @@ export type Correction = ManualGrouping &
       /** Id of a picture. */ readonly cover: string;
       /** Replaces all genres; empty for none. */ readonly genre: string;
       /** An imported date added, in milliseconds. It counts if it is earlier than the file's. */ readonly added: number;
+      /** For the fields that can lapse, the fingerprints of the tags that they replaced. */
+      readonly replaced: Readonly<Record<string, readonly string[]>>;
     }
   >;
 
@@ -36,9 +39,19 @@ export interface Corrections {
   settled?(): Promise<void>;
 }
 
-export function corrected(file: FileDescription, correction: Correction | undefined): FileDescription & ManualGrouping {
+function withoutLapsed({ replaced, ...fields }: Correction, files: readonly FileDescription[]): Correction {
+  if (!replaced) return fields;
+  return Object.fromEntries(Object.entries(fields).filter(([field]) => !hasLapsed(field, replaced[field], files)));
+}
+
+/** @param others the entry's further files */
+export function corrected(
+  file: FileDescription,
+  correction: Correction | undefined,
+  others: readonly FileDescription[] = [],
+): FileDescription & ManualGrouping {
   if (correction === undefined) return file;
-  const { cover, genre, added, recording, edition, ...fields } = correction;
+  const { cover, genre, added, recording, edition, ...fields } = withoutLapsed(correction, [file, ...others]);
   const { tags: before, details } = file;
   const [albumArtist = '', merged, editedBefore] = mergeKeyOf(edition).split('\n');
   // An edit of the album's name overrules a merge, unless it is older.

@@ -71,6 +71,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     formerAlbums: (album) => catalog.formerAlbums(album),
     albumOrArtist: (id) => catalog.albumOrArtist(id),
     recordings: () => catalog.recordings,
+    filesOf: (song) => catalog.uncorrected(song),
     catalogSettled: () => catalog.settled(),
     write: (changes) => replica.writeForUser(changes),
     lamport: () => replica.clock.time,

@@ -40,7 +40,7 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
     regroup(core, who, (library) => groupOf(library, params.id)),
 
   'GET /api/corrections': async ({ query, core }) => {
-    const all = await songData(core, ({ corrections }) => [...corrections.byTrack()]);
+    const all = await songData(core, async ({ corrections }) => [...(await corrections.inEffect())]);
     const nameOf = await core.people(({ profiles }) => profiles.currentName);
     const page = pageOf(all, query).map(([songId, fields]) => ({
       songId,

@@ -3,6 +3,7 @@
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable } from '../../../lib/typed-names.ts';
@@ -34,6 +35,8 @@ export interface WriterOptions {
   readonly formerAlbums?: (album: string) => readonly string[];
   /** Finds an album or artist by its current id or a former one. Default: finds none. */
   readonly albumOrArtist?: (id: string) => { readonly id: string; readonly name: string } | undefined;
+  /** The files of one encoding of a track, with their own tags. Default: none. */
+  readonly filesOf?: (song: SongId) => Promise<readonly FileDescription[]>;
   readonly recordings: () => SongRelations;
   /** Resolves when `recordings` includes every file that is known so far. Default: at once. */
   readonly catalogSettled?: () => Promise<void>;
@@ -88,6 +91,10 @@ export class Writer {
 
   albumOrArtist(id: string): { readonly id: string; readonly name: string } | undefined {
     return this.#options.albumOrArtist?.(id);
+  }
+
+  async filesOf(song: SongId): Promise<readonly FileDescription[]> {
+    return (await this.#options.filesOf?.(song)) ?? [];
   }
 
   /** For queries, whose callers wait for the catalog. */

@@ -1,0 +1,47 @@
+// A correction lapses when someone changes the tag that it replaced. It records that tag as fingerprints, each of which
+// is the start of an encoding's id followed by a hash of the tag.
+import { contentId } from '../../lib/ids.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
+
+const TAGS = ['title', 'artist', 'album', 'track', 'year', 'genre'] as const;
+type Tag = (typeof TAGS)[number];
+
+const DIGITS = 8;
+/** This many fit into a register. A correction of a song with more different files never lapses. */
+const FINGERPRINTS_MAX = 64;
+
+const isTag = (field: string): field is Tag => TAGS.some((tag) => tag === field);
+const encodingOf = ({ song }: FileDescription): string => song.slice(0, DIGITS);
+
+/** A value guessed from the file's name is no tag. */
+const textOf = ({ tags, details }: FileDescription, tag: Tag): string =>
+  details.guessed.some((guessed) => guessed === tag) ? '' : String(tags[tag] || '');
+
+const fingerprintOf = (file: FileDescription, tag: Tag): string =>
+  encodingOf(file) + contentId('tag', textOf(file, tag)).slice(0, DIGITS);
+
+export const areFingerprints = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) &&
+  value.length <= FINGERPRINTS_MAX &&
+  value.every((one) => typeof one === 'string' && one.length === 2 * DIGITS);
+
+/** @param files those of all encodings of the track */
+export function fingerprintsOf(field: string, files: readonly FileDescription[]): readonly string[] | undefined {
+  if (!isTag(field) || files.length === 0) return undefined;
+  const all = [...new Set(files.map((file) => fingerprintOf(file, field)))];
+  return areFingerprints(all) ? all : undefined;
+}
+
+/** Whether the files of one entry have a new tag, and none has the old one. So a correction outlasts wiped tags, and the
+ *  arrival of a duplicate or of another encoding. */
+export function hasLapsed(
+  field: string,
+  replaced: readonly string[] | undefined,
+  files: readonly FileDescription[],
+): boolean {
+  if (!replaced || !isTag(field)) return false;
+  const tagged = files.filter(
+    (file) => textOf(file, field) !== '' && replaced.some((one) => one.startsWith(encodingOf(file))),
+  );
+  return tagged.length > 0 && !tagged.some((file) => replaced.includes(fingerprintOf(file, field)));
+}

@@ -86,17 +86,21 @@ export function declareCopiesAndRecovery(program: Command): void {
   program
     .command('leave')
     .description("Copy this computer's songs to the others before you retire it")
+    .option('--successor <name>', 'Computer that takes over the right to reset passwords')
     .option('--cancel', 'Cancel leaving and keep this computer in the network')
     .option('--json', 'Output the final result as JSON')
-    .addHelpText('after', examples('leave'))
+    .addHelpText('after', examples('leave', 'leave --successor desk'))
     .action(async (options) => (await import('../commands/leave.ts')).leave(all(options)));
 
   program
     .command('forget')
     .description("Remove a retired computer's songs from the library, but keep its playlists")
     .argument('<peer...>', 'Computer name or ID prefix, as shown by status')
-    .addHelpText('after', examples('forget old-laptop'))
-    .action(async (peer) => (await import('../commands/forget.ts')).forget(peer, all({})));
+    .option('--as <name>', "Log in as an owner, to pass on the computer's right to reset passwords")
+    .option('--successor <name>', 'With --as, the computer that gets that right (default: this one)')
+    .option('--password-stdin', 'Read the --as password from stdin')
+    .addHelpText('after', examples('forget old-laptop', 'forget old-laptop --as Anna'))
+    .action(async (peer, options) => (await import('../commands/forget.ts')).forget(peer, all(options)));
 
   program.commandsGroup('Recovery:');
 

@@ -37,9 +37,12 @@ export function declarePeople(program: Command): void {
     .addHelpText('after', examples('user add Anna --owner', 'user add Gil --guest --days 3 --as Anna'))
     .action(async (name, options) => (await commands()).add(name, all(options)));
   change('password')
-    .description('Change a password and log the user out everywhere')
+    .description('Change a password and log the user out; app passwords keep working')
     .argument('<name>', 'Username')
-    .addHelpText('after', '\nTo reset a forgotten password, run this on the computer where the account was created.')
+    .addHelpText(
+      'after',
+      '\nTo reset a forgotten password, run this on the computer where the account was created,\nor on the successor that leave or forget named.',
+    )
     .addHelpText('after', examples('user password Ben', 'user password Ben --as Ben'))
     .action(async (name, options) => (await commands()).password(name, all(options)));
   change('rename')

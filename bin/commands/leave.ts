@@ -9,9 +9,11 @@ import { handedOverText, NOT_HANDED_OVER } from '../output/leaving.ts';
 import { program } from '../program.ts';
 import { onStopSignal } from '../stop-signals.ts';
 import { LeaveWait } from './leave-wait.ts';
+import { askForSuccessor, findSuccessor, peopleResetOn, successorLine } from './successor.ts';
 
 export interface LeaveOptions extends DataOptions {
   readonly cancel?: boolean;
+  readonly successor?: string;
   readonly json?: boolean;
 }
 
@@ -23,6 +25,8 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
   const client = await Client.local(dataFolder(options));
   const say = (leaving: LeavingJson, text: string): void => void process.stdout.write(`${json ? JSON.stringify(leaving) : text}\n`);
   if (cancel) return say(await client.api('POST /api/leave', { body: { leaving: false } }), 'Cancelled. This computer is staying in the network.');
+  const name = options.successor ?? (process.stdin.isTTY && !json ? await askForSuccessor(client) : '');
+  const successor = name === '' ? undefined : await findSuccessor(client, name);
   const stop = new AbortController();
   onStopSignal(() => stop.abort());
   const network = async (): Promise<string> => {
@@ -33,11 +37,15 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
   const wait = new LeaveWait();
   let told = '';
   let restMs = POLL_MS;
-  let leaving = await client.api('POST /api/leave', { body: { leaving: true } });
+  let leaving = await client.api('POST /api/leave', { body: { leaving: true, successor: successor?.id } });
+  if (successor && !json) process.stdout.write(await successorLine(client, successor));
   for (;;) {
     const how = wait.step(leaving, performance.now());
     if (how === 'done') {
       const status = await client.status();
+      const people = await peopleResetOn(client, status.peer.id);
+      if (people !== '')
+        process.stderr.write(`Warning: no other computer can reset the password for ${people}. To name one, run: ${program} leave --successor NAME\n`);
       if (status.copiesDiskMissing) process.exitCode = FAILED;
       return say(leaving, status.copiesDiskMissing ? NOT_HANDED_OVER : handedOverText(leaving, status));
     }

@@ -26,7 +26,7 @@ export interface AddOptions extends UserOptions {
 const WHOLE = /^[1-9]\d{0,3}$/;
 
 /** Logs in for one command, if a person gives it. Only this process ever has the login. */
-async function asked<T>(
+export async function asked<T>(
   { as, passwordStdin = false, ...options }: UserOptions,
   work: (client: Client, passwords: Passwords) => Promise<T>,
 ): Promise<T> {
@@ -104,11 +104,11 @@ export async function password(name: string, options: UserOptions): Promise<void
   const written = await asked(options, async (client, passwords) =>
     client.api('POST /api/users/password', { body: { user: name, password: await passwords.fresh(name) } }),
   );
-  tellWritten(
-    options,
-    written,
-    printable(`Changed the password for ${name}. Anyone who used the old one must log in again.`),
-  );
+  const lines = [
+    `Changed the password for ${name}. Anyone who used the old one must log in again.`,
+    `Their app passwords keep working. To revoke one, find it with \`user list\` and run: ${program} user app-remove NAME APP`,
+  ];
+  tellWritten(options, written, lines.map((line) => printable(line)).join('\n'));
 }
 
 export async function rename(from: string, to: string, options: UserOptions): Promise<void> {

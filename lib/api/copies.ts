@@ -341,7 +341,15 @@ export const copyRoutes = {
     summary:
       'Announce that this computer is leaving, or cancel that. Before it leaves, other computers copy the songs that only it has.',
     audience: 'owner',
-    body: input({ leaving: flag }),
+    body: input(
+      { leaving: flag },
+      {
+        successor: {
+          ...peerId,
+          description: 'The computer that takes over the right to reset passwords, until leaving is cancelled',
+        },
+      },
+    ),
     response: LeavingSchema,
   },
   'POST /api/network/set': {

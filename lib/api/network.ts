@@ -267,7 +267,15 @@ export const networkRoutes = {
   'POST /api/forget': {
     summary: 'Forget a computer that is not coming back, and remove its songs from the library',
     audience: 'owner',
-    body: input({ peer: peerId }),
+    body: input(
+      { peer: peerId },
+      {
+        successor: {
+          ...peerId,
+          description: "The computer that takes over its right to reset passwords. Requires an owner's login.",
+        },
+      },
+    ),
     response: OkSchema,
   },
 } as const satisfies Routes;

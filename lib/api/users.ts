@@ -30,6 +30,7 @@ const UserSchema = object(
       description: 'Music apps that have an app password. Omitted if you are not allowed to see them.',
     }),
     explicitLocked: { ...flag, description: 'Set if an owner has turned off explicit songs. Shown with `apps`.' },
+    resetsOn: { ...text, description: 'ID of the computer whose own login can reset the password. Shown with `apps`.' },
     changeable: { ...flag, description: "Whether you can change this person's password and app passwords" },
   },
 );
@@ -101,7 +102,7 @@ export const userRoutes = {
     response: UserSchema,
   },
   'POST /api/users/password': {
-    summary: "Change a person's password, which logs them out everywhere",
+    summary: "Change a person's password, which ends their logins. App passwords keep working.",
     audience: 'member',
     body: input({ user, password }),
     response: WrittenSchema,

@@ -3,6 +3,7 @@ import type { copyRoutes, PinnedCollectionJson } from '../../../lib/api/copies.t
 import type { PlaylistId } from '../../../lib/ids.ts';
 import { withoutFolderNames } from '../../copies/unreadable-json.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
+import { checkSuccessor } from '../auth/password-resets.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 
@@ -46,7 +47,14 @@ export const copyHandlers: Handlers<typeof copyRoutes> = {
 
   'GET /api/leave': async ({ core }) => (await core.session()).copiesApi.leaving(),
 
-  'POST /api/leave': async ({ body, core }) => (await core.session()).copiesApi.setLeaving(body.leaving),
+  'POST /api/leave': async ({ body: { leaving, successor }, core }) => {
+    if (!leaving) await core.people(({ accounts }) => accounts.cancelSuccessor());
+    else if (successor) {
+      await checkSuccessor(core, { retired: core.id, successor });
+      await core.people(({ accounts }) => accounts.nameSuccessor(successor));
+    }
+    return (await core.session()).copiesApi.setLeaving(leaving);
+  },
 
   'POST /api/network/set': async ({ body, core }) => (await core.session()).copiesApi.setCopies(body.copies),
 };

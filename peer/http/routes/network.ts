@@ -3,6 +3,7 @@ import type { networkRoutes } from '../../../lib/api/network.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import type { SameRequest } from '../../core/networks/people/choices.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
+import { checkSuccessor } from '../auth/password-resets.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 
 type Call = Pick<RouteCall<unknown>, 'access' | 'persons' | 'request'>;
@@ -71,8 +72,16 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     return core.network.show();
   },
 
-  'POST /api/forget': async ({ body, core }) => {
-    await core.forget(body.peer);
+  'POST /api/forget': async (call) => {
+    const { core } = call;
+    const { peer: retired, successor } = call.body;
+    if (successor) {
+      if ((await accountOf(call))?.rank !== 'owner')
+        throw new PeerError('FORBIDDEN', "naming a successor requires an owner's login; add: --as OWNER");
+      await checkSuccessor(core, { retired, successor });
+    }
+    await core.forget(retired);
+    if (successor) await core.people(({ accounts }) => accounts.replaceComputer({ retired, successor }));
     return { ok: true };
   },
 };

@@ -1,8 +1,8 @@
 // Routes for the people of a closed network. Owners manage everybody, and members their own password and apps. The
 // machine's login makes the first owner. Afterwards it does two things:
 // - It gives an account to a profile that never had one. So people who listened before claim what they made.
-// - It changes passwords and apps of accounts that were made on this machine. So nobody is locked out by a forgotten
-//   password, not even the only owner.
+// - It changes passwords and apps of accounts that were made on this machine, or passed on to it. So nobody is locked
+//   out by a forgotten password, not even the only owner.
 import type { UserJson, userRoutes } from '../../../lib/api/users.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { shortId } from '../../../lib/ids.ts';
@@ -12,6 +12,7 @@ import type { Account } from '../../user-data/accounts/account.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Visitor } from '../auth/access.ts';
+import { resetAdvice } from '../auth/password-resets.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 import { command } from '../../../lib/command.ts';
@@ -57,7 +58,7 @@ function toJson(
     createdAtMs: createdAt,
     endsAtMs: endsAt || null,
     ...(wanted !== undefined && { wanted }),
-    ...(withApps && { apps }),
+    ...(withApps && { apps, resetsOn: account.resetsOn[0] }),
     ...(withApps && privacy.has(account.profile, 'explicit-locked') && { explicitLocked: true }),
   };
 }
@@ -74,8 +75,8 @@ function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Prom
 /** Whether a visitor may change the password and the apps of an account. */
 function mayChange(core: Core, visitor: Visitor, people: People, account: Account): boolean {
   const isOwn = visitor.kind === 'person' && visitor.account.id === account.id && account.rank !== 'guest';
-  const isMadeHere = visitor.kind === 'machine' && account.madeOn === core.id;
-  return isOwn || isMadeHere || manages(visitor, people);
+  const resetsHere = visitor.kind === 'machine' && account.resetsOn.includes(core.id);
+  return isOwn || resetsHere || manages(visitor, people);
 }
 
 /** Finds the account whose password or apps somebody wants to change. @throws PeerError FORBIDDEN, NOT_FOUND */
@@ -186,7 +187,13 @@ export const userHandlers: Handlers<typeof userRoutes> = {
   'POST /api/users/password': async ({ body: { user: who, password: secret }, core, access, request }) => {
     const visitor = await access.visitorOf(request);
     return written(
-      inClosed(core, (people) => people.accounts.setPassword(changeable(core, visitor, people, who).id, secret)),
+      inClosed(core, (people) => {
+        const account = userNamed(people, who);
+        if (mayChange(core, visitor, people, account)) return people.accounts.setPassword(account.id, secret);
+        const refusal = forbidden(visitor, people, account);
+        if (visitor.kind !== 'machine') throw refusal;
+        throw new PeerError('FORBIDDEN', `${refusal.message}. ${resetAdvice(core, account, people.accounts.all())}`);
+      }),
     );
   },
 

@@ -4,6 +4,8 @@
 // `password/<account>`      -> [salt and hash 48, name, …]
 // `app/<account>/<app>`     -> [label, sealed password, created-at wall ms, …]: one password for one music app
 // `app-day/<account>/<app>` -> [day of the last use, in days since 1970, …]
+// `app-day/<account>/reset` -> [computer 16 that can reset the password, leaving computer 16 that named it or null, …].
+//                              Older releases keep this prefix out of the log, and with the accounts.
 // `logout/<account>/<login>` -> true: that login is over
 // `removed/<account>`       -> [name, logical time, …]: the account was removed
 //
@@ -13,7 +15,7 @@ import { LABEL_CHARACTERS_MAX, RANKS } from '../../../lib/api/users.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
-import { isHalfId } from '../../../lib/ids.ts';
+import { idToBytes, isHalfId, type PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
@@ -134,3 +136,23 @@ export const encodeDay = (day: number): Value => encode([day]);
 export const decodeDay = (value: Value): number => check.count(tuple(value, 1)[0]);
 /** `true` in CBOR. */
 export const OVER: Value = Uint8Array.of(0xf5);
+
+/** The computer that can reset a password. One that is leaving follows its successor, so that it can still cancel. */
+export type ResetsOn = readonly [computer: PeerId, leaving?: PeerId];
+
+export const RESET_PART = 'reset';
+export const resetKey = (account: AccountId): string => `app-day/${account}/${RESET_PART}`;
+
+export function parseResetKey(key: string): AccountKeyParts | undefined {
+  const account = key.split('/')[1] as AccountId;
+  return key === resetKey(account) && isHalfId(account) ? { account, part: RESET_PART } : undefined;
+}
+
+export const encodeResetsOn = ([computer, leaving]: ResetsOn): Value =>
+  encode([idToBytes(computer), leaving ? idToBytes(leaving) : null]);
+
+/** @throws PeerError BAD_OPERATION */
+export function decodeResetsOn(value: Value): ResetsOn {
+  const [computer, leaving] = tuple(value, 2);
+  return leaving === null ? [check.id<PeerId>(computer)] : [check.id<PeerId>(computer), check.id<PeerId>(leaving)];
+}

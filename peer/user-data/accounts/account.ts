@@ -31,19 +31,25 @@ import {
   decodeDay,
   decodePassword,
   decodeRemoval,
+  decodeResetsOn,
   encodeAccount,
   encodeApp,
   encodeDay,
   encodePassword,
   encodeRemoval,
+  encodeResetsOn,
   type LoginId,
   logoutKey,
   type AccountKeyParts,
   OVER,
+  parseResetKey,
   parserOf,
   passwordKey,
   type Rank,
   removedKey,
+  RESET_PART,
+  resetKey,
+  type ResetsOn,
 } from './account-records.ts';
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
@@ -54,8 +60,8 @@ export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly profile: Profile;
   /** Name that the person wanted, if somebody else had it first. */
   readonly wanted: string | undefined;
-  /** Machine on which the account was made. */
-  readonly madeOn: PeerId;
+  /** At first, the computer on which the account was created. */
+  readonly resetsOn: ResetsOn;
   /** Time at which the account ends; 0 for one that does not. */
   readonly endsAt: WallClock;
 }
@@ -84,6 +90,7 @@ interface Shown {
   /** Removed ones too: their names may still be those of playlists and stars. */
   readonly accounts: Map<AccountId, Made>;
   readonly passwords: Map<AccountId, Uint8Array>;
+  readonly successors: Map<AccountId, ResetsOn>;
   readonly apps: Map<AccountId, Map<AppId, AppRecord>>;
   readonly days: Map<AccountId, Map<AppId, number>>;
   readonly logouts: Map<AccountId, Map<LoginId, true>>;
@@ -113,7 +120,7 @@ class Accounts {
 
   /** Accounts that have ended too. */
   #everybody(): readonly Account[] {
-    const { accounts: all, removed } = this.#shown();
+    const { accounts: all, removed, successors } = this.#shown();
     const { directory } = this.#writer;
     return [...accountNames(this.#shown())].flatMap(([id, firstName]) => {
       if (removed.has(id)) return [];
@@ -121,7 +128,16 @@ class Accounts {
       const { profile } = profileNamed(firstName);
       const name = directory.laterNamesOf(profile).at(-1) ?? firstName;
       const wanted = directory.wantedBy(profile) ?? (name === firstName && name !== requested ? requested : undefined);
-      return { id, name, profile, wanted, rank, createdAt, endsAt, madeOn };
+      return {
+        id,
+        name,
+        profile,
+        wanted,
+        rank,
+        createdAt,
+        endsAt,
+        resetsOn: successors.get(id) ?? ([madeOn] as const),
+      };
     });
   }
 
@@ -231,6 +247,32 @@ class Accounts {
     return this.#change(id, () => [{ key: logoutKey(id, login), value: OVER }]);
   }
 
+  // --- the right to reset passwords
+
+  /** Names the successor of this computer, which is leaving. */
+  nameSuccessor(successor: PeerId): Promise<void> {
+    const { self } = this.#writer;
+    return this.#passOn((resetsOn) => resetsOn.includes(self), [successor, self]);
+  }
+
+  cancelSuccessor(): Promise<void> {
+    const { self } = this.#writer;
+    return this.#passOn(([, leaving]) => leaving === self, [self]);
+  }
+
+  /** The caller must have checked an owner's login. */
+  replaceComputer({ retired, successor }: { readonly retired: PeerId; readonly successor: PeerId }): Promise<void> {
+    return this.#passOn(([computer]) => computer === retired, [successor]);
+  }
+
+  #passOn(isAffected: (resetsOn: ResetsOn) => boolean, next: ResetsOn): Promise<void> {
+    return this.#writer.inTurn('accounts', async () => {
+      const affected = this.all().filter(({ resetsOn }) => isAffected(resetsOn));
+      if (affected.length === 0) return;
+      await this.#writer.write(affected.map(({ id }) => ({ key: resetKey(id), value: encodeResetsOn(next) })));
+    });
+  }
+
   // --- passwords of music apps
 
   apps(id: AccountId): readonly App[] {
@@ -333,9 +375,11 @@ export const accounts = defineKind({
       },
     }),
     'app-day': register({
-      parts: parserOf('app-day', 2),
-      put: ({ days }, { account, part }, winners) =>
-        setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record),
+      parts: (key) => parserOf('app-day', 2)(key) ?? parseResetKey(key),
+      put: ({ days, successors }, { account, part }, winners) =>
+        part === RESET_PART
+          ? setOrDelete(successors, account, newest(winners, decodeResetsOn)?.record)
+          : setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record),
     }),
     logout: register({
       parts: parserOf('logout', 2),
@@ -345,6 +389,7 @@ export const accounts = defineKind({
   empty: (): Shown => ({
     accounts: new Map(),
     passwords: new Map(),
+    successors: new Map(),
     apps: new Map(),
     days: new Map(),
     logouts: new Map(),

@@ -1,6 +1,7 @@
 // One-line faults that would lose, overwrite or expose someone's data. Each names the test that must notice it, which
 // makes them quick enough for every change: `npm run mutants -- --faults`.
 import type { Mutation } from '../mutation.ts';
+import { PEOPLE } from './people.ts';
 
 const TRASH = 'peer/copies/trash.js';
 const EMPTYINGS = 'peer/copies/emptyings.js';
@@ -516,4 +517,4 @@ const BYSTANDERS: readonly Mutation[] = [
   },
 ];
 
-export const FAULTS: readonly Mutation[] = [...RECOVERY, ...PRIVACY, ...MERGING, ...TRUST, ...BYSTANDERS];
+export const FAULTS: readonly Mutation[] = [...RECOVERY, ...PRIVACY, ...PEOPLE, ...MERGING, ...TRUST, ...BYSTANDERS];

@@ -1,0 +1,25 @@
+// Faults that would expose someone's playlists or account.
+import type { Mutation } from '../mutation.ts';
+
+export const PEOPLE: readonly Mutation[] = [
+  {
+    name: 'busier-computer-loosens-privacy',
+    why: 'A playlist that was made private is shown again by a computer that had not heard of that.',
+    patches: [
+      {
+        file: 'peer/user-data/base/privacy-choice.js',
+        find: 'isUnseen && choice.level > winner.level',
+        replace: 'false',
+      },
+    ],
+    trace: { file: 'user-data/privacy-choices', claim: 'the stricter of two choices made apart wins' },
+  },
+  {
+    name: 'successor-names-itself',
+    why: "Any computer can take the right to reset an owner's password.",
+    patches: [
+      { file: 'peer/http/routes/network.js', find: "(await accountOf(call))?.rank !== 'owner'", replace: 'false' },
+    ],
+    trace: { file: 'user-data/retiring', claim: 'forget passes password resets on only for an owner' },
+  },
+];

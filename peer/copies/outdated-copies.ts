@@ -1,6 +1,7 @@
-// Keeps a copy restorable after its original was retagged. The copy holds the earlier tags, whose description is
+// Keeps a copy usable after its original was retagged. The copy holds the earlier tags, whose description is
 // withdrawn. It normally gets the new tags within seconds. If the original is deleted or out of reach first, this
-// computer records the earlier description, because a restore can't use a copy that nothing describes.
+// computer records the earlier description, because a copy that nothing describes can't be played or restored.
+import type { Keyring } from '../../lib/crypto/keyring.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
@@ -11,8 +12,10 @@ import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import type { Database } from '../../storage/database.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { type WithdrawnDescription, WithdrawnDescriptions } from '../../storage/withdrawn-descriptions.ts';
 import type { Members } from '../members/members.ts';
 import { recordOf } from '../replication/deletion-records.ts';
 import type { Replica } from '../replication/replica.ts';
@@ -22,19 +25,19 @@ const CHANGES_MAX = 256;
 
 export interface OutdatedCopiesOptions {
   readonly clock: Pick<Clock, 'wall'>;
-  readonly catalog: Pick<Catalog, 'audiosOf' | 'library' | 'settled'>;
+  readonly catalog: Pick<Catalog, 'audiosOf' | 'current' | 'library' | 'onChange' | 'settled'>;
   readonly cache: Pick<ChunkCache, 'filesOf' | 'listen'>;
   readonly replica: Pick<Replica, 'listen' | 'write'>;
+  readonly database: Database;
+  readonly keys: Pick<Keyring, 'current'>;
   readonly members: Members;
   readonly shutdown: Shutdown;
   readonly trouble: Trouble;
 }
 
 /** A description that was withdrawn while this computer had a copy of its file. */
-interface Withdrawn {
-  readonly key: string;
-  readonly value: Value;
-  readonly owner: PeerId;
+interface Withdrawn extends WithdrawnDescription {
+  readonly song: SongId;
   readonly file: FileId;
   readonly payload: PayloadId;
 }
@@ -51,38 +54,78 @@ function payloadIn(ids: { readonly song: SongId; readonly file: FileId }, value:
 export class OutdatedCopies {
   readonly #options: OutdatedCopiesOptions;
   readonly #withdrawn = new Map<SongId, Withdrawn>();
+  readonly #saved: WithdrawnDescriptions;
   readonly #queue = new SerialQueue();
 
   constructor(options: OutdatedCopiesOptions) {
     this.#options = options;
+    this.#saved = new WithdrawnDescriptions(options.database, options.keys.current.hash);
   }
 
   start(): void {
     const { catalog, cache, replica, members, shutdown } = this.#options;
-    replica.listen({ changed: (changes) => this.#refresh(changes), dropped: () => this.#withdrawn.clear() });
+    const stopWaiting = catalog.onChange(() => {
+      if (!catalog.current || shutdown.hasBegun) return;
+      stopWaiting();
+      this.#enqueue(() => this.#load());
+    });
+    replica.listen({ changed: (changes) => this.#refresh(changes), dropped: () => this.#clear() });
     members.on('offline', (peer) => this.#reviewOwner(peer));
     cache.listen({
       edges: (payload) => {
         if (this.#withdrawn.size > 0) this.#review(catalog.audiosOf(payload));
       },
     });
-    // The descriptions are only in memory, so those that may still be needed are recorded now.
+    // This network may not be opened again, and a restore from a former network reads only its registers.
     shutdown.add(() => {
       this.#review([...this.#withdrawn.keys()], { isLastChance: true });
       return this.#queue.settled();
     });
   }
 
+  #enqueue(task: () => Promise<void>): void {
+    this.#queue.run(task).catch(this.#options.trouble('cannot record the tags of a copy'));
+  }
+
+  /** Resumes with the descriptions that were waiting when this computer crashed. */
+  async #load(): Promise<void> {
+    const remove: WithdrawnDescription[] = [];
+    for (const description of await this.#saved.all()) {
+      const withdrawn = this.#ifCopied(description);
+      if (!withdrawn) remove.push(description);
+      else if (!this.#withdrawn.has(withdrawn.song)) this.#withdrawn.set(withdrawn.song, withdrawn);
+    }
+    await this.#saved.update({ remove });
+    this.#review([...this.#withdrawn.keys()]);
+  }
+
+  #clear(): void {
+    const remove = [...this.#withdrawn.values()];
+    this.#withdrawn.clear();
+    this.#enqueue(() => this.#saved.update({ remove }));
+  }
+
+  #ifCopied(description: WithdrawnDescription): Withdrawn | undefined {
+    const ids = parseHoldingKey(description.key);
+    const payload = ids && payloadIn(ids, description.value);
+    if (!payload || !this.#options.cache.filesOf(payload).includes(ids.file)) return undefined;
+    return { ...description, ...ids, payload };
+  }
+
   #refresh(changes: readonly RegisterChange[]): void {
     const songs: SongId[] = [];
+    const add: Withdrawn[] = [];
     for (const { before, after } of changes) {
       const ids = after.value === null ? parseHoldingKey(after.key) : undefined;
       if (!ids || !before?.value) continue;
-      const payload = payloadIn(ids, before.value);
-      if (payload && this.#options.cache.filesOf(payload).includes(ids.file))
-        this.#withdrawn.set(ids.song, { key: after.key, value: before.value, owner: after.origin, ...ids, payload });
+      const withdrawn = this.#ifCopied({ key: after.key, value: before.value, owner: after.origin });
+      if (withdrawn) {
+        this.#withdrawn.set(ids.song, withdrawn);
+        add.push(withdrawn);
+      }
       if (this.#withdrawn.has(ids.song)) songs.push(ids.song);
     }
+    if (add.length > 0) this.#enqueue(() => this.#saved.update({ add }));
     this.#review(songs);
     const unreadable = changes.filter(({ after }) => after.key.startsWith(UNREADABLE_PREFIX));
     for (const owner of new Set(unreadable.map(({ after }) => after.origin))) this.#reviewOwner(owner);
@@ -95,14 +138,15 @@ export class OutdatedCopies {
 
   #review(songs: readonly SongId[], { isLastChance = false } = {}): void {
     if (songs.length === 0) return;
-    const { catalog, replica, trouble } = this.#options;
-    const review = async (): Promise<void> => {
+    const { catalog, replica } = this.#options;
+    this.#enqueue(async () => {
       await catalog.settled();
       const library = await catalog.library();
+      const waiting = songs.flatMap((song) => this.#withdrawn.get(song) ?? []);
       const records = songs.flatMap((song) => this.#recordFor(song, library, isLastChance) ?? []);
       while (records.length > 0) await replica.write(records.splice(0, CHANGES_MAX));
-    };
-    this.#queue.run(review).catch(trouble('cannot record the tags of a copy'));
+      await this.#saved.update({ remove: waiting.filter((each) => this.#withdrawn.get(each.song) !== each) });
+    });
   }
 
   #recordFor(song: SongId, library: Library, isLastChance: boolean): Change | undefined {

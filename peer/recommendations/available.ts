@@ -20,8 +20,8 @@ export const availableIn =
 export function onlineMusic(library: Library, isOnline: IsOnline): { online: ReadonlySet<PeerId>; encodings: number } {
   const online = new Set<PeerId>();
   let encodings = 0;
-  for (const [{ owners, copiers, unreadable = [] }, count] of library.holderCounts) {
-    const holders = [...owners, ...copiers, ...unreadable].filter(isOnline);
+  for (const [{ owners, copiers, unreadable = [], outdated = [] }, count] of library.holderCounts) {
+    const holders = [...owners, ...copiers, ...unreadable, ...outdated].filter(isOnline);
     for (const peer of holders) online.add(peer);
     if (holders.length > 0) encodings += count;
   }

@@ -2,6 +2,7 @@
 // be reached. Readers are told when either changes.
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import { playableFiles } from '../../storage/library/earlier-files.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
@@ -122,17 +123,17 @@ export class Sources implements Providers {
   }
 }
 
-function holdersIn({ files, copies }: Pick<Song, 'files' | 'copies'>): Holders {
+function holdersIn(song: Pick<Song, 'files' | 'earlier' | 'copies'>): Holders {
   const holders = new Map<PayloadId | FileId, Set<PeerId>>();
   const add = (id: PayloadId | FileId, peers: readonly PeerId[]): void => {
     const known = holders.get(id) ?? new Set();
     for (const peer of peers) known.add(peer);
     holders.set(id, known);
   };
-  for (const { description, providers } of files) {
+  for (const { description, providers } of playableFiles(song)) {
     add(description.file, providers);
     add(description.payload, providers);
   }
-  for (const [payload, some] of copies) add(payload, some.map(({ peer }) => peer));
+  for (const [payload, some] of song.copies) add(payload, some.map(({ peer }) => peer));
   return holders;
 }

@@ -5,6 +5,7 @@ import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { CHOSEN_FILES_MAX, PLAY_URLS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
+import { playableFiles } from '../../storage/library/earlier-files.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import type { AudioSource } from './audio-source.ts';
 import { audioIdOf } from './cue/format.ts';
@@ -44,7 +45,7 @@ const audioOf = ({ shown }: Song): SongId => audioIdOf(shown.description);
 function isNamed(encoding: Song, name: string): boolean {
   const [id] = name.split('.');
   if (id === audioOf(encoding)) return true;
-  return encoding.files.some(({ description: { file, payload } }) => id === file || id === payload);
+  return playableFiles(encoding).some(({ description: { file, payload } }) => id === file || id === payload);
 }
 
 const versionGone = (cause?: unknown): PeerError =>

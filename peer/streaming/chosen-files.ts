@@ -8,7 +8,8 @@ import type { FileId, SongId } from '../../lib/ids.ts';
 import { CHOSEN_FILES_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
-import type { Song } from '../../storage/library/song-view.ts';
+import { playableFiles } from '../../storage/library/earlier-files.ts';
+import { machinesOf, type Song, type SongFile } from '../../storage/library/song-view.ts';
 import type { FileReader } from '../sharing/file-reader.ts';
 import { NEARBY, type Reach } from '../sharing/reach.ts';
 import type { Sources } from '../sharing/sources.ts';
@@ -48,7 +49,7 @@ export class ChosenFiles {
    *  @throws PeerError NOT_FOUND when the song has no such file */
   of(song: Song, { file: id, original, from = 0 }: Wish): FileDescription {
     if (id !== undefined) {
-      const named = song.files.find(({ description }) => description.file === id);
+      const named = playableFiles(song).find(({ description }) => description.file === id);
       if (!named) throw new PeerError('NOT_FOUND', 'this song has no such file');
       return named.description;
     }
@@ -59,19 +60,21 @@ export class ChosenFiles {
     const files = original ? [song.shown, ...song.files] : song.files;
     const within = (reach?: Reach): Song['shown'] | undefined =>
       files.find(({ providers }) => providers.some((peer) => this.#options.sources.reaches(peer, reach)));
-    const { description } = (original ? undefined : within(NEARBY)) ?? within() ?? song.files[0];
+    const [earlier] = this.#earlierInReach(song);
+    const fallback = earlier && ![...machinesOf(song)].some((peer) => this.#options.sources.reaches(peer)) ? earlier : undefined;
+    const { description } = fallback ?? (original ? undefined : within(NEARBY)) ?? within() ?? song.files[0];
     this.#chosen.set(key, description);
     return description;
   }
 
   /** Whether some file of the song could be played now. */
   canPlay(song: Song): boolean {
-    return song.files.some(({ description }) => this.#canPlay(song, description));
+    return playableFiles(song).some(({ description }) => this.#canPlay(song, description));
   }
 
   /** A player has a piece of this file up to there, and will ask for the next one. */
   gave(song: Song, file: FileDescription, { original, end }: { readonly original: boolean; readonly end: number }): void {
-    if (song.files.length > 1) this.#ended.set(`${keyOf(song.id, original)} ${end}`, file);
+    if (playableFiles(song).length > 1) this.#ended.set(`${keyOf(song.id, original)} ${end}`, file);
   }
 
   /** As `of`, for whoever begins: nothing plays before what precedes the sound is here, so of several files it is the one of which
@@ -79,7 +82,7 @@ export class ChosenFiles {
   async begin(song: Song, wish: Wish): Promise<FileDescription> {
     const first = this.of(song, wish);
     if (wish.file !== undefined || wish.original || wish.from) return first;
-    const others = song.files.filter(({ description, providers }) => description.file !== first.file && providers.some((peer) => this.#options.sources.reaches(peer)));
+    const others = [...song.files, ...this.#earlierInReach(song)].filter(({ description, providers }) => description.file !== first.file && providers.some((peer) => this.#options.sources.reaches(peer)));
     if (others.length === 0) return first;
     const soonest = await this.#soonest([first, ...others.map(({ description }) => description)].slice(0, TRIED_MAX), wish.signal);
     if (soonest === undefined) return first;
@@ -118,11 +121,17 @@ export class ChosenFiles {
     });
   }
 
+  /** The earlier files on reachable computers that have no current one. */
+  #earlierInReach({ earlier = [], outdated = [] }: Song): SongFile[] {
+    return earlier.filter(({ providers }) => providers.some((peer) => outdated.includes(peer) && this.#options.sources.reaches(peer)));
+  }
+
   /** Is it one of the song's still, and all that a player needs of it here or with somebody who can be reached? */
-  #canPlay({ files, copies }: Song, chosen: FileDescription): boolean {
+  #canPlay(song: Song, chosen: FileDescription): boolean {
+    const { files, copies } = song;
     const { sources, files: reader } = this.#options;
     const listed = files.find(({ description }) => description.file === chosen.file);
-    if (!listed) return false;
+    if (!listed) return this.#earlierInReach(song).some(({ description }) => description.file === chosen.file);
     if (listed.providers.some((peer) => sources.reaches(peer))) return true;
     if (!reader.holdsEdges(chosen)) return false;
     const sameSound = files.filter(({ description }) => description.payload === chosen.payload).flatMap(({ providers }) => providers);

@@ -37,6 +37,8 @@ export interface Holders {
   readonly copiers: readonly PeerId[];
   /** Computers that have announced files of it, but can read none of them. Absent if there are none. */
   readonly unreadable?: readonly PeerId[];
+  /** Computers that only have a copy with earlier tags. Absent if there are none. */
+  readonly outdated?: readonly PeerId[];
 }
 
 export interface Song<File = FileDescription> extends Holders {
@@ -45,6 +47,8 @@ export interface Song<File = FileDescription> extends Holders {
   readonly shown: SongFile<File>;
   /** In the order in which a player should try them. */
   readonly files: readonly [SongFile<File>, ...SongFile<File>[]];
+  /** Files that were retagged or deleted, of which whole copies remain. Absent if there are none. */
+  readonly earlier?: readonly SongFile<File>[];
   /** Machines with all of the audio, by a file or by a cached copy. */
   readonly providers: readonly PeerId[];
   /** Machines that cached the whole of a payload. */

@@ -6,6 +6,7 @@ import type { Shutdown } from '../../../lib/shutdown.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
+import { playableFiles } from '../../../storage/library/earlier-files.ts';
 import { machinesOf, type Song } from '../../../storage/library/song-view.ts';
 import type { Copies } from '../../copies/copies.ts';
 import type { ExchangeStats } from '../../sharing/exchange-stats.ts';
@@ -89,7 +90,7 @@ export class Streaming {
     if (file !== undefined) {
       // The web app also passes an ETag here, which for MP3s and cue tracks names the audio rather than one file.
       const named = await this.#encodings.named(song, file);
-      const isEtag = named !== undefined && !named.files.some(({ description }) => description.file === file);
+      const isEtag = named !== undefined && !playableFiles(named).some(({ description }) => description.file === file);
       const asked = { ...request, requested: song.id, file: isEtag && !original ? undefined : file };
       return audioOf(named ?? song, asked, this.#prepare(named ?? song));
     }

@@ -93,6 +93,7 @@ export class HolderTable {
 
   /** The deleted files of an audio, as often as their deletion was recorded. */
   deletedFilesOf(audio: SongId): (HeldFile & { readonly goneAtMs: WallClock })[] {
+    if (this.#goneAt.size === 0) return [];
     return this.#holdingRows(audio).flatMap((row) => {
       const goneAtMs = this.#goneAt.get(row);
       return goneAtMs === undefined ? [] : { ...this.#fileAt(row, audio), goneAtMs };

@@ -2,6 +2,7 @@
 // nuisance, but a wrong merge hides a song.
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
+import { creditSameGuests } from './guests.ts';
 import { areMergedSongs, isInMergedAlbum } from './versions.ts';
 
 /** Encoders add silence, and rippers place the gap between tracks differently. */
@@ -53,10 +54,14 @@ export const areAtOtherPlaces = (a: Row, b: Row): boolean =>
 export function areSameTrack(a: Row, b: Row): boolean {
   if (areAtOtherPlaces(a, b)) return false;
   if (haveSameId(a, b)) return true;
-  const haveSameNames = a.titleHash === b.titleHash && a.cell(COLUMN.artistHash) === b.cell(COLUMN.artistHash);
+  const haveSameTitle = a.titleHash === b.titleHash || creditSameGuests(a, b);
+  const haveSameNames = haveSameTitle && a.cell(COLUMN.artistHash) === b.cell(COLUMN.artistHash);
   return haveSameNames && !a.is('vague') && !b.is('vague') && soundAlike(a, b);
 }
 
 /** Whether two entries at the same position look like the same track list. This is weaker than `areSameTrack`. */
-export const fitSamePosition = (a: Row, b: Row): boolean =>
-  haveSameId(a, b) || (a.titleHash === b.titleHash && lengthsAgree(a, b, LENGTH_TOLERANCE_MS));
+export function fitSamePosition(a: Row, b: Row): boolean {
+  // Guests are only compared with a deleted file, because joining two existing albums would change their ids.
+  const haveSameTitle = a.titleHash === b.titleHash || (a.exists !== b.exists && creditSameGuests(a, b));
+  return haveSameId(a, b) || (haveSameTitle && lengthsAgree(a, b, LENGTH_TOLERANCE_MS));
+}

@@ -2,6 +2,7 @@
 import { bestFirst } from '../quality.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
+import { bareTitleHash, creditOtherGuests } from './guests.ts';
 import {
   areAtOtherPlaces,
   areSameTrack,
@@ -24,7 +25,7 @@ const clearestFirst = (a: Row, b: Row): number =>
 /** On most albums, no two entries share a title or a recording id. */
 function areAllDifferent(entries: readonly Row[]): boolean {
   const ids = entries.filter(hasRecordingId).map((entry) => entry.cell(COLUMN.recording));
-  return new Set(entries.map(({ titleHash }) => titleHash)).size === entries.length && new Set(ids).size === ids.length;
+  return new Set(entries.map(bareTitleHash)).size === entries.length && new Set(ids).size === ids.length;
 }
 
 /** @returns the encodings of each track, the best first. The order of `entries` makes no difference. */
@@ -33,7 +34,7 @@ export function tracksOf<T extends Row>(entries: readonly T[]): T[][] {
   const tracks: T[][] = [];
   const byKey = new Map<string, Set<T[]>>();
   for (const entry of entries.toSorted(clearestFirst)) {
-    const names = [`t${entry.titleHash}`, ...(hasRecordingId(entry) ? [`r${entry.cell(COLUMN.recording)}`] : [])];
+    const names = [`t${bareTitleHash(entry)}`, ...(hasRecordingId(entry) ? [`r${entry.cell(COLUMN.recording)}`] : [])];
     const placed = names.map((name) => `${name} ${entry.place}`);
     // An entry without a number may belong to a track at any position; one with a number, to one that has none.
     const sought =
@@ -53,7 +54,10 @@ export function tracksOf<T extends Row>(entries: readonly T[]): T[][] {
 /** An entry has to match the first of a track, or lengths could drift apart from one encoding to the next. */
 function belongsTo(entry: Row, track: readonly Row[]): boolean {
   const conflicts = (other: Row): boolean =>
-    haveDifferentIds(entry, other) || areAtOtherPlaces(entry, other) || areOtherVersions(entry, other);
+    haveDifferentIds(entry, other) ||
+    areAtOtherPlaces(entry, other) ||
+    areOtherVersions(entry, other) ||
+    (creditOtherGuests(entry, other) && !haveSameId(entry, other));
   if (track.length > CANDIDATES_MAX || track.some(conflicts)) return false;
   const [first] = track as [Row];
   return track.some((other) => areSameTrack(entry, other) && (other === first || haveSameId(first, other)));

@@ -4,6 +4,7 @@ import { encode } from '../../../lib/codec.ts';
 import { encodeDetails, type FileDetails, NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
 import type { Entry } from '../entries.ts';
+import { titleWithoutGuests } from '../grouping/guests.ts';
 import { hashOf, isVague, leadArtist, plainName, splitDisc, withoutEdition } from '../names.ts';
 import { qualityOf } from '../quality.ts';
 import { cellOf, ID_CELLS } from './cells.ts';
@@ -44,14 +45,22 @@ function encodeKept(details: FileDetails): Buffer {
 }
 
 /** Identifies the files that say they are the same position of an album, in any of its editions. */
-function matchOf(description: FileDescription): string {
-  const { title, artist, album, disc, track } = description.tags;
+function matchOf(description: FileDescription, title: string): string {
+  const { artist, album, disc, track } = description.tags;
   const split = splitDisc(album);
   const position = track > 0 ? `${split.disc || disc || 1}.${track}` : '';
   return hash(
     'sha256',
     [leadArtist(artist), plainName(title), plainName(withoutEdition(split.album)), position].join('\0'),
   );
+}
+
+/** The first cell finds the candidates for a match, so it ignores guests in the title. The second one doesn't. */
+function writeMatch(description: FileDescription): void {
+  const { title } = description.tags;
+  writeId(COLUMN.match, matchOf(description, title), 2);
+  const bareTitle = titleWithoutGuests(title);
+  if (bareTitle !== title) writeId(COLUMN.match, matchOf(description, bareTitle), 1);
 }
 
 /** @param shown the entry's description with people's corrections applied
@@ -71,7 +80,7 @@ export function describeRow(
   writeId(COLUMN.audio, shown.song);
   writeId(COLUMN.recording, mergeKeyOf(shown.recording) || details.musicBrainz.recording, 2);
   const isOriginalVague = isVague(original);
-  if (!isOriginalVague) writeId(COLUMN.match, matchOf(original), 2);
+  if (!isOriginalVague) writeMatch(original);
   const sizeBytes = excerpt ? Math.round((shown.bitrate * shown.durationMs) / 8_000) : sizeOf(shown);
   cells[COLUMN.sizeBytes] = sizeBytes % 2 ** 32;
   cells[COLUMN.sizeBytes + 1] = Math.floor(sizeBytes / 2 ** 32);
@@ -80,6 +89,7 @@ export function describeRow(
     (excerpt ? FLAG.cueTrack : entry.id === shown.song ? 0 : FLAG.reissue) |
     (isOwn ? FLAG.own : 0) |
     (details.trackVersion === '' ? 0 : FLAG.versioned) |
+    (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle) |
     ((shown === original ? isOriginalVague : isVague(shown)) ? FLAG.vague : 0);
   cells[COLUMN.titleHash] = hashOf(plainName(tags.title));
   cells[COLUMN.artistHash] = hashOf(leadArtist(tags.artist));

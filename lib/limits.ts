@@ -167,6 +167,10 @@ export const PINNED_COLLECTIONS_MAX = 1_000;
 export const TRASH_KEPT_MS = 30 * 86_400_000;
 /** The last copy of a deleted song outranks spare copies for this long, which is enough to notice a mistake. */
 export const LAST_COPY_KEPT_MS = 7 * 86_400_000;
+/** Reports count a computer or a backup disk for this long after it was last seen, which covers a long holiday. */
+export const SEEN_RECENTLY_MS = 30 * 86_400_000;
+/** The kinds of music disks that a computer publishes, and the ids of each. Together they fit in one register. */
+export const DISK_LAYOUT_MAX = { disks: 4, ids: 48 };
 /** Songs that one request can pick from the trash. Without a list, all of them are restored. */
 export const RESTORE_SONGS_MAX = 10_000;
 /** A backup, packed or unpacked: 100,000 covers of the largest size. Backups are streamed, so this costs no memory. */

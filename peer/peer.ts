@@ -14,6 +14,7 @@ import { eachStep, Shutdown } from '../lib/shutdown.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
 import { damageBehind, invalidRow } from '../storage/database-damage.ts';
 import { reopenIfFailed } from '../storage/database.ts';
+import { systemDisks } from '../storage/disks/system.ts';
 import type { SessionOptions } from './core/session/options.ts';
 import { CacheLocation } from './core/settings/cache-location.ts';
 import { Core } from './core/core.ts';
@@ -95,6 +96,7 @@ export class Peer {
       data,
       database,
       cacheLocation,
+      diskOf: options.diskOf ?? systemDisks(data),
       tagEncoding: settings.tagEncoding,
       cloudFiles: plan.settings.cloudFiles === true,
       graceMs,

@@ -84,7 +84,7 @@ function declareFolders(program: Command): void {
     .description('Add music to your library, on a computer that has an inbox')
     .argument('<paths...>', 'Files, folders or ZIP archives')
     .option('--to <computer>', 'Computer to store it on (default: the inbox with the most room)')
-    .option('--no-wait', "Don't wait until two computers have verified it")
+    .option('--no-wait', "Don't wait until it is verified in two places")
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('upload ~/Downloads/album.zip'))

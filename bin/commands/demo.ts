@@ -85,6 +85,7 @@ async function startPeer(name: Machine, { folder, music, network, children }: St
   const options = { data, name, network, port: '0', http: '0' };
   const args = ['start', music, ...Object.entries(options).flatMap(([option, value]) => [`--${option}`, value]), '--json'];
   const child = spawn(process.execPath, [process.argv[1] as string, ...args], {
+    env: { ...process.env, SPOTIFY_PEER_SIMULATED_COMPUTER: '1' },
     stdio: ['ignore', 'pipe', 'inherit'],
     detached: true,
   });

@@ -7,6 +7,7 @@ import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseRate, parseSize } from '../options/sizes.ts';
+import { backupDiskLines, onlyThereText } from '../output/protection.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
@@ -72,6 +73,7 @@ function storageText(storage: StorageJson): string {
     `full copy  ${fullCopyText(storage)}`,
     ...(storage.offsite ? offsiteLines(storage.offsite) : []),
     ...(storage.verify === undefined ? [] : [`verify     ${storage.verify ? 'once a month' : 'off'}`]),
+    ...backupDiskLines(storage.backupDisk),
   ].join('\n');
 }
 
@@ -100,6 +102,12 @@ export async function storage({
     await confirm('This may permanently remove the last copies of recently deleted songs. Continue?', options);
   if (folder !== undefined && current.isFolderMissing)
     process.stderr.write(`The copies in ${printable(current.folder)} can't be moved while its disk is disconnected.\n`);
+  if (folder !== undefined && current.backupDisk?.onlyThere) {
+    const remedy =
+      'To keep that music in your library, choose that disk again when it is connected, and then move the copies.';
+    process.stderr.write(`${onlyThereText(current.backupDisk.onlyThere)} ${remedy}\n`);
+    await confirm('Switch to another folder without it?', options);
+  }
   if (folder !== undefined) {
     if (!json && current.usedBytes > 0) process.stderr.write(`Moving ${formatBytes(current.usedBytes)} of copies…\n`);
     current = await client.api('POST /api/storage/folder', {

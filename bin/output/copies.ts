@@ -4,6 +4,7 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isDone, isOnlyDamageLeft } from '../commands/leave-wait.ts';
 import { program } from '../program.ts';
+import { offlineText, protectionLines } from './protection.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatBytes, plural, printable } from './text.ts';
 
@@ -67,13 +68,6 @@ export function elsewhereLines({ wanted, songs, toDo, elsewhere = [] }: Counted)
 /** The copies that are still to come. Those that lack space are not. */
 const pendingIn = ({ toDo, shortfall }: Pick<Counted, 'shortfall' | 'toDo'>): number => Math.max(0, toDo - (shortfall?.songs ?? 0));
 
-function protectedText(counted: Pick<Counted, 'missing' | 'songs'>): string {
-  const { 1: single = 0, ...others } = counted.songs;
-  const safe = Object.values(others).reduce((sum, count) => sum + count, 0);
-  const total = safe + single + counted.missing;
-  return `${safe.toLocaleString('en')} of ${plural(total, 'song')} protected (on at least two online computers)`;
-}
-
 /** Lines of status: how many songs are on as many machines as is wanted, and what is to be done. */
 export function copiesLines(counted: Counted, colors: Colors): string[] {
   const { wanted, songs, missing, shortfall } = counted;
@@ -88,7 +82,8 @@ export function copiesLines(counted: Counted, colors: Colors): string[] {
     ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} unavailable`)] : []),
   ];
   return [
-    on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} ${wanted > 1 ? 'protected ' : ''}on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
+    ...protectionLines(counted.protection, colors.yellow),
+    on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
     ...(left.length > 0 ? [left.join(', ')] : []),
     ...(counted.unreadable ?? []).map((computer) => colors.yellow(unreadableText(computer))),
     ...(shortfall ? shortfallLines(shortfall).map((line) => colors.yellow(line)) : []),
@@ -139,6 +134,19 @@ function unreadThere({ scanning }: NonNullable<SafeJson['vanishing']>, name: str
  *  to keep what he has: that is what `leave` waits for. */
 export const isSafe = ({ vanishing }: SafeJson): boolean => vanishing === null || (vanishing.total === 0 && vanishing.scanning === false);
 
+function vanishingLines(vanishing: NonNullable<SafeJson['vanishing']>, name: string): string[] {
+  const { lost = { ...vanishing, onSecondDisk: 0 }, alsoOn = [] } = vanishing;
+  const waiting = vanishing.total - lost.total;
+  const lines: string[] = [];
+  if (lost.total > 0) {
+    const what = lost.onSecondDisk > 0 ? `${name} and its backup disk` : name;
+    lines.push(`Without ${what}, ${plural(lost.total, 'song')} would be lost (${formatBytes(lost.bytes)}):`, ...songLines(lost));
+  }
+  if (lost.onSecondDisk > 0) lines.push(`The disk alone can restore ${lost.onSecondDisk.toLocaleString('en')} of them.`);
+  if (waiting > 0) lines.push(`Without ${name}, ${plural(waiting, lost.total > 0 ? 'more song' : 'song')} would be unavailable for now.`);
+  return [...lines, ...alsoOn.map((computer) => `Also on ${offlineText(computer)}.`)];
+}
+
 /** @param name of the machine that was asked about */
 export function safeText(safe: SafeJson, name?: string): string {
   const { wanted, missing, vanishing, shortfall } = safe;
@@ -147,11 +155,11 @@ export function safeText(safe: SafeJson, name?: string): string {
     const shown = printable(name);
     const rest = [...unreadThere(vanishing, shown), ...outOfReach(safe)];
     if (vanishing.total === 0) return [`Right now, no songs would be lost without ${shown}.`, ...rest, BEFORE_IT_GOES].join('\n');
-    return [`Without ${shown}, ${plural(vanishing.total, 'song')} would be lost (${formatBytes(vanishing.bytes)}):`, ...songLines(vanishing), ...rest, ...(shortfall ? shortfallLines(shortfall) : [])].join('\n');
+    return [...vanishingLines(vanishing, shown), ...rest, ...(shortfall ? shortfallLines(shortfall) : [])].join('\n');
   }
   const elsewhere = elsewhereLines(safe);
   const lines = [
-    ...(Object.keys(safe.songs).length > 0 ? [protectedText(safe)] : []),
+    ...protectionLines(safe.protection),
     songsByMachines(safe),
     `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall || elsewhere.length > 0 || Object.keys(safe.songs).every((count) => Number(count) >= wanted) ? '' : ', if there are enough computers'}`,
     ...(shortfall ? shortfallLines(shortfall) : []),

@@ -22,7 +22,7 @@ export function safetyLines({ mayDelete, holders, songs, results }: UploadJson):
   if (songs === 0) return [];
   if (results.some(({ isLibraryFile }) => isLibraryFile))
     return ["Keep these files: some seem to be your library's own, in a music folder."];
-  if (mayDelete === 'nothing') return ['Keep your copy for now: it has not been verified on two computers.'];
+  if (mayDelete === 'nothing') return ['Keep your copy for now: it has not been verified in two independent places.'];
   const names = holders
     .filter(({ verified }) => verified > 0)
     .map(({ name, verified }) => (verified === songs ? name : `${name} (${verified} of ${songs})`));
@@ -30,7 +30,7 @@ export function safetyLines({ mayDelete, holders, songs, results }: UploadJson):
   if (mayDelete === 'everything') return [`${where} You can delete your copy.`];
   const toKeep = results.filter(({ verified }) => verified < 2).map(({ path }) => `  ${path}`);
   return [
-    `${where} You can delete your copy, except for these files, which two computers have not verified:`,
+    `${where} You can delete your copy, except for these files, which were not verified in two places:`,
     ...toKeep,
   ];
 }

@@ -1,6 +1,7 @@
 // Copies of songs, the space for them, pins, and machines that are leaving.
 import { COPIES_MAX, OFFSITE_RATE, PINS_MAX, VANISHING_SONGS_MAX } from '../limits.ts';
 import { count, diskPath, id, peerId, songId, text } from './fields.ts';
+import { backupDisk, offlineComputers, ProtectionSchema } from './protection.ts';
 import type { Routes } from './route.ts';
 import {
   array,
@@ -69,7 +70,8 @@ export const SafetySchema = object(
     missing: { ...count, description: 'Songs with no complete copy on any online computer' },
   },
   {
-    protected: { ...count, description: 'Songs with a complete copy on at least two online computers' },
+    protected: { ...count, description: 'Songs on at least two online computers, with a spare on another disk' },
+    protection: ProtectionSchema,
     shortfall: { ...nullable(ShortfallSchema), description: 'Null if there is enough space for all copies' },
     unreadable: array(UnreadableSchema, { description: "Computers with files that don't count as protection" }),
     elsewhere: array(object({ id, name: text, link: oneOf(DISTANT_LINKS) }), {
@@ -109,16 +111,28 @@ const SafeSchema = extend(SafetySchema, {
   foldersMissing,
   vanishing: {
     ...nullable(
-      object({
-        ...vanishing,
-        scanning: {
-          ...nullable(flag),
-          description:
-            'Whether that computer is still scanning its music folders. Files not yet scanned would be lost too. Null if it is online but does not report this.',
+      object(
+        {
+          ...vanishing,
+          scanning: {
+            ...nullable(flag),
+            description:
+              'Whether that computer is still scanning its music folders. Files not yet scanned would be lost too. Null if it is online but does not report this.',
+          },
         },
-      }),
+        {
+          lost: {
+            ...object({
+              ...vanishing,
+              onSecondDisk: { ...count, description: 'Those with a spare on its backup disk' },
+            }),
+            description: 'Those of the songs that no computer seen in the last 30 days has either',
+          },
+          alsoOn: offlineComputers,
+        },
+      ),
     ),
-    description: 'Songs that would be lost without the computer given in `peer`; null if none was given',
+    description: 'Songs that would be unavailable without the computer given in `peer`; null if none was given',
   },
 });
 export type SafeJson = Infer<typeof SafeSchema>;
@@ -208,7 +222,7 @@ const StorageSchema = object(
     songsElsewhere: count,
     bytesElsewhere: count,
   },
-  { offsite: OffsiteSchema, verify: monthlyCheck },
+  { backupDisk, offsite: OffsiteSchema, verify: monthlyCheck },
 );
 export type StorageJson = Infer<typeof StorageSchema>;
 

@@ -51,7 +51,10 @@ const ResultSchema = object(
     title: text,
     artist: text,
     hasOtherVersion: { ...flag, description: 'Whether the library has this song with other tags or in another format' },
-    verified: { ...count, description: 'Online computers that have read this very file and found it intact' },
+    verified: {
+      ...count,
+      description: 'Places where this very file was read and found intact. Below 2 unless two of them are independent.',
+    },
   },
   { isLibraryFile: { ...flag, description: "Whether the uploader's copy seems to be the one in a music folder" } },
 );
@@ -72,7 +75,8 @@ const UploadSchema = object({
   }),
   mayDelete: {
     ...oneOf(['nothing', 'songs', 'everything']),
-    description: 'The files that two computers have verified. With `songs`, keep those whose `verified` is below 2.',
+    description:
+      'The files that were verified in two independent places. With `songs`, keep those whose `verified` is below 2.',
   },
   isCopying: { ...flag, description: 'Whether `mayDelete` may still improve with the computers that are online' },
 });

@@ -1,6 +1,7 @@
 // What this machine fetches in the background, and in which order: songs that a person pinned, then what only a machine has
 // that leaves, then own copies that became incomplete, then what else the holder of the role `music` asks for,
-// and last the off-site backup. A pure machine: one song
+// then the off-site backup, and last the spares of songs that are on enough computers.
+// A pure machine: one song
 // at a time, none while music is read for somebody, again after a while where it failed, and not for ever, unless a person pinned it.
 // The next song starts while the last ones are still being flushed to disk.
 import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
@@ -8,7 +9,7 @@ import { COPIES_QUEUED_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** In the order in which they are fetched. */
-export const WHYS = ['pin', 'leaving', 'heal', 'copy', 'offsite'] as const;
+export const WHYS = ['pin', 'leaving', 'heal', 'copy', 'offsite', 'spare'] as const;
 export type Why = (typeof WHYS)[number];
 
 export interface Job {
@@ -144,7 +145,7 @@ export class Copier {
       case 'wanted': {
         const isSlow = this.#fetching?.job.why === 'offsite' && !this.#calledOff;
         this.#add(input.job, now);
-        if (!isSlow || input.job.why === 'offsite' || !this.has(input.job.payload)) return this.#next(now);
+        if (!isSlow || WHYS.indexOf(input.job.why) >= WHYS.indexOf('offsite') || !this.has(input.job.payload)) return this.#next(now);
         // With its rate limit, a song of the off-site backup could keep the others waiting for many minutes.
         this.#calledOff = true;
         return [{ kind: 'callOff' }];

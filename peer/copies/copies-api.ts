@@ -5,20 +5,25 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
+import type { BackupDisk } from './protection/backup-disk.ts';
+import { offlineHolders, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
+import { isProtected } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
 import { unreadableOf } from './unreadable-json.ts';
 
 /** The status doesn't wait longer for other computers to report their space. */
 const SPACE_WAIT_MS = 300;
 
-export interface CopiesApiOptions {
+export interface CopiesApiOptions extends ReportOptions {
+  readonly backupDisk: BackupDisk;
   readonly copies: Copies;
   readonly departureCheck: DepartureCheck;
-  readonly catalog: Pick<Catalog, 'settled' | 'current' | 'encoding' | 'isForgotten' | 'leaves' | 'library' | 'recordings'>;
-  readonly members: Pick<Members, 'knows' | 'nameOf'>;
+  readonly catalog: Pick<Catalog, 'settled' | 'current' | 'encoding' | 'holderCounts' | 'isForgotten' | 'leaves' | 'library' | 'recordings'>;
+  readonly members: Pick<Members, 'isOnline' | 'knows' | 'nameOf' | 'online'>;
   /** Are the music folders of this machine still being read? Until then not all that it has is known. */
   readonly scanning: () => boolean;
   readonly onChange: () => void;
@@ -34,13 +39,15 @@ export class CopiesApi {
   /** @param counting whether to count where something has changed; else the last count is told. @returns null before the first one is over */
   async counted({ counting }: { readonly counting: boolean }): Promise<NonNullable<StatusJson['copies']> | null> {
     const { copies } = this.#options;
+    // A catalog that can't be read is reported elsewhere.
+    const diskCounted = this.#options.backupDisk.count().catch(() => undefined);
     if (counting) {
       const counted = await copies.counted();
-      await Promise.race([copies.space.update(), pause(SPACE_WAIT_MS, undefined, { ref: false })]);
-      return counted ? { ...toJson(copies.wanted, counted), shortfall: this.#shortfall, unreadable: this.#unreadable, elsewhere: this.#elsewhere } : null;
+      await Promise.race([Promise.all([copies.space.update(), diskCounted]), pause(SPACE_WAIT_MS, undefined, { ref: false })]);
+      return counted ? { ...this.#toJson(counted), shortfall: this.#shortfall, unreadable: this.#unreadable, elsewhere: this.#elsewhere } : null;
     }
     const last = copies.lastCounted;
-    return last ? { ...toJson(copies.wanted, last), shortfall: this.#shortfall, unreadable: this.#unreadable, elsewhere: this.#elsewhere, ageMs: 0 } : null;
+    return last ? { ...this.#toJson(last), shortfall: this.#shortfall, unreadable: this.#unreadable, elsewhere: this.#elsewhere, ageMs: 0 } : null;
   }
 
   /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
@@ -48,13 +55,32 @@ export class CopiesApi {
     const { copies, members } = this.#options;
     if (peer !== undefined && !members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     const missing = await copies.foldersMissing();
-    const counted = { ...toJson(copies.wanted, await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
+    await this.#options.backupDisk.count();
+    const counted = { ...this.#toJson(await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     const unreadable = this.#unreadable;
     if (peer === undefined) return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: null };
     // Older releases don't say which files are affected, so none of their originals is relied on.
     const unknown = missing.filter((other) => !unreadable.some(({ id, folders }) => id === other && folders > 0));
     const { total, bytes, songs } = await copies.vanishingWith(peer, new Set(unknown));
-    return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: { total, bytes, songs: [...songs], scanning: (await copies.isScanning(peer)) ?? null } };
+    const loss = await this.#lossOf(peer, new Set(unknown));
+    return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: { total, bytes, songs: [...songs], ...loss, scanning: (await copies.isScanning(peer)) ?? null } };
+  }
+
+  /** Of the songs that would be unavailable without a computer, those that no offline computer has either. */
+  async #lossOf(peer: PeerId, missing: ReadonlySet<PeerId>): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
+    const { copies, catalog, places } = this.#options;
+    const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, missing);
+    const keepersOf = (holders: Holders): PeerId[] => offlineHolders(holders, this.#options).filter((other) => other !== peer);
+    const isLost = (holders: Holders): boolean => vanishes(holders) && keepersOf(holders).length === 0;
+    const { total, bytes, songs } = await copies.survey.only(peer, (holders) => !isLost(holders));
+    const alone = { ...places.recent, counts: (other: PeerId) => other === peer };
+    const onSecondDisk = await copies.survey.count((holders) => isLost(holders) && isProtected(holders, alone));
+    const keepers = [...(catalog.holderCounts ?? [])].flatMap(([holders]) => (vanishes(holders) ? keepersOf(holders) : []));
+    return { lost: { total, bytes, songs: [...songs], onSecondDisk }, alsoOn: withDates(keepers, this.#options) };
+  }
+
+  #toJson(counted: Counted): NonNullable<StatusJson['copies']> {
+    return { ...toJson(this.#options.copies.wanted, counted), ...protectionReport(this.#options) };
   }
 
   /** Null if the computers that are online have enough space for all copies. */
@@ -148,7 +174,6 @@ export class CopiesApi {
 const toJson = (wanted: number, { songs, toDo, missing, machines: held }: Counted): NonNullable<StatusJson['copies']> => ({
   wanted,
   songs: Object.fromEntries([...songs].sort(([a], [b]) => a - b).map(([machines, count]) => [String(machines), count])),
-  protected: [...songs].reduce((sum, [machines, count]) => sum + (machines > 1 ? count : 0), 0),
   toDo,
   missing,
   machines: [...held].map(([id, { songs: all, only }]) => ({ id, songs: all, only })),

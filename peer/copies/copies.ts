@@ -36,9 +36,11 @@ import { Copying } from './copying.ts';
 import { type DepartureOptions, type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
 import { changesFavourites, type Favourites } from './planning/favourites.ts';
+import { Spares } from './spares.ts';
+import type { Places } from './protection/places.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './lans.ts';
-import { Machines } from './machines.ts';
+import { GRACE_MS, Machines } from './machines.ts';
 import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, MORE_COPIES_METHOD, MORE_ROOM_METHOD, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { Mending } from './mending.ts';
 import { MissingCompanions } from './missing-companions.ts';
@@ -89,6 +91,7 @@ export interface CopiesOptions {
   readonly catalog: Catalog;
   readonly people: Pick<People, 'settled'>;
   readonly members: Members;
+  readonly places: Pick<Places, 'present' | 'recent'>;
   readonly roles: CopiesRoles;
   readonly ownRegisters: OwnRegisters;
   readonly cache: ChunkCache;
@@ -120,7 +123,8 @@ export class Copies {
   readonly #missingCompanions: MissingCompanions;
   readonly #mending: Mending;
   readonly #director: Director;
-  readonly #survey: Survey;
+  readonly #spares: Spares;
+  readonly survey: Survey;
   readonly #offsiteLimit: RateLimit;
   /** The off-site backup takes the songs of all other subnets, however fast their link is. */
   readonly #subnet: Lan;
@@ -227,7 +231,7 @@ export class Copies {
       token: () => (roles.holds('music') ? this.#token : undefined),
       trouble: trouble('cannot update copies'),
     });
-    this.#survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying.length });
+    this.survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying.length });
     this.offline = new Offline({
       ...options,
       fullCopy,
@@ -243,6 +247,8 @@ export class Copies {
       fullCopy,
       offsiteRate,
       favourites,
+      wanted,
+      present: options.places.present,
       isLikedOrListed: (audio) => options.favourites.isLikedOrListed(audio),
       keepsLastCopies,
       machines: { counts: machines.counts, stays: machines.stays, isDistant },
@@ -250,13 +256,29 @@ export class Copies {
       isPinned: (payload) => this.pins.has(payload) || this.offline.keeps(this.keeping.songOf(payload)),
       mayLackOriginals: () => machine.folderMissing() === true || options.ownRegisters.leaving,
     });
-    this.space = new Space({
+    const planning = {
       clock,
       catalog,
       machines,
       wanted,
       staying: () => this.#staying,
-      roomOf: async (peer) => (peer === self ? this.#roomFor(self, undefined) : roomOf(peer, { ask })),
+      roomOf: async (peer: PeerId) => (peer === self ? this.#roomFor(self, undefined) : roomOf(peer, { ask })),
+    };
+    this.space = new Space(planning);
+    this.#spares = new Spares({
+      ...planning,
+      self,
+      background,
+      copying: this.#copying,
+      recent: options.places.recent,
+      present: options.places.present,
+      fullCopy,
+      giveUp: async (payload) => {
+        await this.keeping.settled();
+        if (cache.has(payload)) await this.retention.giveUp(payload);
+      },
+      delayMs: machine.graceMs ?? GRACE_MS,
+      onError: this.#missingTrouble,
     });
     replica.listen({ changed: (_, winners) => this.#refresh(winners), dropped: () => this.dropped() });
     replica.listen({ prefix: COPIES_SETTING, changed: () => this.#readSetting() });
@@ -311,6 +333,7 @@ export class Copies {
     this.#announcer.flush();
     this.machines.stop();
     this.#mending.stop();
+    this.#spares.stop();
     await Promise.all([this.offline.stop(), this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
     await this.keeping.settled();
   }
@@ -439,7 +462,12 @@ export class Copies {
     this.#changed();
   }
 
+  disksChanged(): void {
+    this.#spares.changed();
+  }
+
   #changed(): void {
+    this.#spares.changed();
     this.offline.changed();
     this.#director.changed();
   }
@@ -488,7 +516,9 @@ export class Copies {
   async #roomFor(asker: PeerId, missing: boolean | undefined): Promise<Room> {
     const { self, cache, ownRegisters, replica, machine } = this.#options;
     const roomFor = await cache.measureRoom();
-    const { jobs, busy, slots } = this.#copying;
+    const { busy, slots } = this.#copying;
+    // Spares give way to any other copy, so no space is set aside for them.
+    const jobs = this.#copying.jobs.filter(({ why }) => why !== 'spare');
     // what was dropped for want of that knowledge is said when nothing is left to be written
     const said = this.machines.leaves(asker) && !this.machines.leaves(self) && !ownRegisters.leaving && ownRegisters.isSettled;
     const promised = jobs.reduce((sum, { payload, bytes }) => sum + (cache.has(payload) ? 0 : bytes), 0);
@@ -498,6 +528,7 @@ export class Copies {
     const reserved = jobs.reduce((sum, { bytes }) => sum + bytes, 0) - promised;
     return {
       roomBytes: available(spareBytes),
+      surplusBytes: available(roomFor('redundantTrash')),
       space: {
         spareBytes: spareBytes + reserved,
         favouriteBytes: available(roomFor('ordinary')),
@@ -575,12 +606,12 @@ export class Copies {
 
   /** @returns undefined before the first count is over */
   counted(): Promise<Counted | undefined> {
-    return this.#survey.latest();
+    return this.survey.latest();
   }
 
   /** Without waiting for the catalog; undefined while that loads. */
   get lastCounted(): Counted | undefined {
-    return this.#survey.now;
+    return this.survey.now;
   }
 
   /** The complete copies of audio that has lost a file. */
@@ -627,13 +658,17 @@ export class Copies {
   }
 
   countedNow(): Promise<Counted> {
-    return this.#survey.fresh();
+    return this.survey.fresh();
   }
 
   /** Songs that no other machine holds whole that is here and stays. @param missing machines of which a music folder is missing: what they own is not relied on */
   vanishingWith(peer: PeerId, missing: ReadonlySet<PeerId> = new Set()): Promise<Vanishing> {
-    const has = (song: Holders, other: PeerId): boolean => other !== peer && this.machines.stays(other) && !(missing.has(other) && song.owners.includes(other));
-    return this.#survey.only(peer, (song) => [...machinesOf(song)].some((other) => has(song, other)));
+    return this.survey.only(peer, (song) => this.isAvailableWithout(peer, song, missing));
+  }
+
+  isAvailableWithout(peer: PeerId, song: Holders, missing: ReadonlySet<PeerId>): boolean {
+    const has = (other: PeerId): boolean => other !== peer && this.machines.stays(other) && !(missing.has(other) && song.owners.includes(other));
+    return [...machinesOf(song)].some(has);
   }
 
   /** Machines here, this one among them, that say that a music folder of theirs is missing. */
@@ -666,7 +701,7 @@ export class Copies {
 
   async leaving(): Promise<Leaving> {
     const { machines } = this;
-    return { leaving: this.#options.ownRegisters.leaving, ...(await lookAtDeparture({ ...this.#options, machines, survey: this.#survey })) };
+    return { leaving: this.#options.ownRegisters.leaving, ...(await lookAtDeparture({ ...this.#options, machines, survey: this.survey })) };
   }
 
   /** The computers of this LAN that can take copies. */

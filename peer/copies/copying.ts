@@ -208,7 +208,8 @@ export class Copying {
     if (!song) throw new PeerError('NOT_FOUND', 'no computer has this song any more');
     // its own file has come meanwhile
     const isOwn = song.owners.includes(self);
-    if (isOwn && !this.#options.copiesOwn()) return;
+    const isSpare = job.why === 'spare' || (job.why === 'heal' && cache.filesOf(payload).length > 0);
+    if (isOwn && !isSpare && !this.#options.copiesOwn()) return;
     const reach = this.#options.reachOf(song, payload);
     const reaches = (peer: PeerId): boolean => sources.reaches(peer, reach);
     const file = chooseFile(song, job, reaches);
@@ -218,7 +219,7 @@ export class Copying {
     const holders = [...song.files.filter((one) => one.description.payload === payload).flatMap(({ providers }) => providers), ...(song.copies.get(payload) ?? []).map(({ peer }) => peer)];
     if (!holders.some(reaches)) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
     if (!cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
-    const evict = job.why === 'pin' ? 'wanted' : isFavourite(song.id) ? 'ordinary' : 'trash';
+    const evict = job.why === 'pin' ? 'wanted' : job.why === 'spare' ? 'redundantTrash' : isFavourite(song.id) ? 'ordinary' : 'trash';
     if (!cache.has(payload) && job.why !== 'pin' && !cache.fits(sizeOf(description), evict, payload)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
     note(song);
     const release = sources.want(song, { lingers: false });

@@ -7,7 +7,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
-import { keptWithout } from './judge.ts';
+import { keptWithout } from './protection/rule.ts';
 import type { Machines } from './machines.ts';
 import { decodeRoom, type Room, ROOM_METHOD } from './messages.ts';
 import type { Survey, Vanishing } from './survey.ts';

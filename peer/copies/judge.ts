@@ -32,24 +32,12 @@ export function worthOf({ self, complete, owners, copiers, stays, isDistant = ()
     peers.filter((peer) => peer !== self && stays(peer) && (foreign || !isDistant(peer)));
   // While a foreign song's owner is online, distant copies rank first, because its own LAN keeps them anyway.
   const isAhead = (peer: PeerId): boolean => peer < self || (isDistant(peer) && others(owners).length > 0);
-  const copies = others(copiers);
+  // An owner that also has a spare is still one computer.
+  const copies = others(copiers).filter((peer) => !owners.includes(peer));
   const ranked = copiers.includes(self);
   // who does not count itself comes behind all who do
   const ahead = others(owners).length + (ranked ? copies.filter(isAhead).length : copies.length);
   if (!ranked) return ahead > 0 ? 'free' : complete ? 'last' : 'wanted';
   if (ahead === 0) return 'last';
   return ahead < wanted ? 'wanted' : 'free';
-}
-
-/** Does this song stay when `self` is gone for good? The first of those who hold it and stay never drops it, once it knows that `self` leaves:
- *  whether it does, it has to have confirmed. */
-export function keptWithout(
-  self: PeerId,
-  { owners, copiers, stays, confirms }: Holders & Pick<Judged, 'stays'> & { readonly confirms: (peer: PeerId) => boolean },
-): 'yes' | 'unconfirmed' | 'no' {
-  const others = (peers: readonly PeerId[]): PeerId[] => peers.filter((peer) => peer !== self && stays(peer));
-  const first = others(owners);
-  if (first.length === 0) first.push(...others(copiers).sort().slice(0, 1));
-  if (first.length === 0) return 'no';
-  return first.some(confirms) ? 'yes' : 'unconfirmed';
 }

@@ -140,6 +140,10 @@ export class Keeping {
     return this.#kept.get(payload)?.song;
   }
 
+  holdersOf(payload: PayloadId): Holders | undefined {
+    return this.#kept.get(payload)?.holders;
+  }
+
   songOf(payload: PayloadId): SongId {
     return this.#kept.get(payload)?.song ?? this.#noted.get(payload) ?? (payload as string as SongId);
   }

@@ -1,7 +1,7 @@
 // What the holder of the role `music` and the machines say to each other about copies. Nothing of it is kept by the holder: what is
 // under way each machine knows itself, and the next holder asks as this one did.
 //
-//     room   []                                           [room bytes, uptime ms, [payload, …], busy, slots, scanning, log, missing, space, alone]: what is being
+//     room   []                                           [room bytes, uptime ms, [payload, …], busy, slots, scanning, log, missing, space, alone, plans, surplus bytes]: what is being
 //                                                             fetched, or waits for it; busy: music is read there for so long that nothing is
 //                                                             taken; log: null, but where the asker leaves, that is known there, and no music folder is missing
 //                                                             space: [spare, for favourites, limit, free on disk], in bytes
@@ -47,6 +47,8 @@ export interface Room {
   readonly isAlone?: boolean;
   /** It holds the role `music` on its subnet, and has not left the planning to another subnet's holder. */
   readonly plans?: boolean;
+  /** Space that nothing else needs, for the spares of spares.ts. Releases before 0.5 make none. */
+  readonly surplusBytes?: number;
 }
 
 export interface CacheSpace {
@@ -80,6 +82,7 @@ export const encodeRoom = ({
   space,
   isAlone,
   plans,
+  surplusBytes = 0,
 }: Room): unknown => [
   Math.floor(roomBytes),
   Math.floor(uptimeMs),
@@ -92,11 +95,12 @@ export const encodeRoom = ({
   space ? SPACE_FIELDS.map((field) => Math.floor(Math.min(space[field], Number.MAX_SAFE_INTEGER))) : null,
   isAlone === true,
   plans === true,
+  Math.floor(surplusBytes),
 ];
 
 /** What versions of before do not say is as they mean it. @throws PeerError BAD_FRAME */
 export function decodeRoom(answer: unknown): Room {
-  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone, plans] = checkAnswer.list(
+  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone, plans, surplus] = checkAnswer.list(
     answer,
     3,
   );
@@ -113,6 +117,7 @@ export function decodeRoom(answer: unknown): Room {
     ...(space != null && { space: decodeSpace(space) }),
     ...(alone === true && { isAlone: true }),
     ...(plans === true && { plans }),
+    ...(Boolean(surplus) && { surplusBytes: checkAnswer.count(surplus) }),
   };
 }
 

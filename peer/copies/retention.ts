@@ -7,12 +7,13 @@ import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Fate } from '../../storage/cache/other-caches.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { type Holding, isFile, machinesOf } from '../../storage/library/song-view.ts';
+import { type Holders, type Holding, isFile, machinesOf } from '../../storage/library/song-view.ts';
 import { type Worth, worthOf } from './judge.ts';
 import type { Keeping } from './keeping.ts';
 import { isForeign } from './lans.ts';
 import type { Machines } from './machines.ts';
 import type { FullCopy } from './offline.ts';
+import { isSpareNeeded, type View } from './protection/rule.ts';
 import type { Trash } from './trash.ts';
 
 export interface RetentionOptions {
@@ -20,8 +21,11 @@ export interface RetentionOptions {
   readonly catalog: Pick<Catalog, 'current'>;
   readonly cache: Pick<ChunkCache, 'complete' | 'delete'>;
   readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'stays'>;
-  readonly keeping: Pick<Keeping, 'judge' | 'songOf'>;
+  readonly keeping: Pick<Keeping, 'holdersOf' | 'judge' | 'songOf'>;
   readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags'>;
+  readonly present: View;
+  /** The target number of computers for each song. */
+  readonly wanted: () => number;
   readonly isPinned: (payload: PayloadId) => boolean;
   /** The weight of each song that anyone has liked, listed or played. */
   readonly favourites: () => ReadonlyMap<SongId, number>;
@@ -43,6 +47,7 @@ function hasVanished(library: Library, audio: SongId): boolean {
 
 export class Retention {
   readonly #options: RetentionOptions;
+  readonly #spares = new Map<Holders, boolean>();
 
   constructor(options: RetentionOptions) {
     this.#options = options;
@@ -56,7 +61,9 @@ export class Retention {
     if (worth === 'wanted') return favourites().has(keeping.songOf(payload)) ? 'wanted' : 'ordinary';
     if (worth === 'free') {
       const surplus = this.#judgeSurplus(payload);
-      return surplus === 'free' && this.#options.trash.hasWipedTags(payload) ? 'trash' : surplus;
+      if (surplus !== 'free') return surplus;
+      if (this.#options.trash.hasWipedTags(payload)) return 'trash';
+      return this.#isSpare(payload) ? 'spare' : 'free';
     }
     if (worth !== 'trash') return worth;
     const deleted = this.#judgeDeleted(payload);
@@ -73,6 +80,22 @@ export class Retention {
     const { catalog, cache } = this.#options;
     const library = catalog.current;
     if (library?.holders.audiosOf(payload).every((audio) => !library.entry(audio)?.exists)) await cache.delete(payload);
+  }
+
+  /** Deletes a spare that another computer's copy has replaced, unless it is kept for any other reason. */
+  async giveUp(payload: PayloadId): Promise<void> {
+    if (['free', 'spare'].includes(this.judge(payload))) await this.#options.cache.delete(payload);
+  }
+
+  #isSpare(payload: PayloadId): boolean {
+    const { self, keeping, present, wanted } = this.#options;
+    const holders = keeping.holdersOf(payload);
+    if (!holders || wanted() < 2) return false;
+    // The cache judges all of its songs in one go, and they have few combinations of holders.
+    if (this.#spares.size === 0) queueMicrotask(() => this.#spares.clear());
+    const isNeeded = this.#spares.get(holders) ?? isSpareNeeded(self, holders, present);
+    this.#spares.set(holders, isNeeded);
+    return isNeeded;
   }
 
   /** Judges a song that, going by the registers, has enough holders without this copy. */

@@ -88,6 +88,9 @@ export async function metricsOf({ status, stats, version }: Measured): Promise<{
   // age.
   if (copies != null) {
     gauge('spotify_peer_copies_songs', 'Songs by number of complete copies on online computers, at the last count', by('machines', Object.entries(copies.songs)));
+    const { songs = 0, total = 0 } = copies.protection ?? {};
+    gauge('spotify_peer_copies_protected_songs', 'Songs in two independent places that were seen in the last 30 days', songs);
+    gauge('spotify_peer_copies_unprotected_songs', 'Songs that one failed disk or one deletion could destroy', total - songs);
     gauge('spotify_peer_copies_lacking_songs', 'Songs with fewer copies than the target even though enough computers were online, at the last count', copies.toDo);
     gauge('spotify_peer_copies_missing_songs', 'Songs with no complete copy on any online computer, at the last count', copies.missing);
     gauge('spotify_peer_copies_shortfall_bytes', 'Space that the online computers lack for the missing copies, at the last count', copies.shortfall?.bytes ?? 0);

@@ -6,6 +6,8 @@ import type { NetworkCache } from '../../storage/cache/network-cache.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
+import type { FullCopy } from '../copies/offline.ts';
+import type { View } from '../copies/protection/rule.ts';
 import type { Members } from '../members/members.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
@@ -25,10 +27,11 @@ export interface UploadHost {
       readonly members: Members;
       readonly cache: NetworkCache;
       readonly neighbours: { readonly paths: Paths };
+      readonly places: { readonly present: View };
       readonly copies: { readonly wanted: number };
     }>;
   };
-  readonly music: { readonly files: FileStore; readonly originals: Originals; rescan(): void };
+  readonly music: { readonly files: FileStore; readonly originals: Originals; fullCopy(): FullCopy; rescan(): void };
   /** Full paths. */
   readonly musicFolders: () => readonly string[];
   readonly data: string;

@@ -96,9 +96,9 @@ export class LocalReceiver implements Receiver {
     return (await this.#inbox()).append(record, piece);
   }
 
-  async hasCompanion(id: string, file: FileId): Promise<boolean> {
+  async hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean> {
     const { core, music } = this.#host;
-    const beside = await new CompanionFiles(music.files).read(id, file);
+    const beside = isCopy ? undefined : await new CompanionFiles(music.files).read(id, file);
     return Boolean(beside ?? (await (await core.session()).cache.companions.read(id)));
   }
 
@@ -127,7 +127,11 @@ export class LocalReceiver implements Receiver {
     const { neighbours, cache } = await core.session();
     const isHere = peer === core.id;
     if (companion)
-      return (isHere ? this : remoteReceiver(peer, neighbours.paths)).hasCompanion(companion, description.file);
+      return (isHere ? this : remoteReceiver(peer, neighbours.paths)).hasCompanion(
+        companion,
+        description.file,
+        !isOriginal,
+      );
     const stores = { files: music.files, originals: music.originals, cache: cache.chunks };
     const answer = isHere
       ? verifyHere(stores, { payload: description.payload, file: description.file, isCopy: !isOriginal }, pace)
@@ -161,6 +165,8 @@ export class LocalReceiver implements Receiver {
       ...(await safety.report(results, {
         catalog,
         computers,
+        present: session.places.present,
+        backsUp: this.#host.music.fullCopy() === 'all' ? core.id : undefined,
         keepsCopies: session.copies.wanted > 1,
         verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
       })),

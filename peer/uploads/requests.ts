@@ -41,8 +41,8 @@ export interface Receiver {
   offer(person: string, files: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null>;
   act(upload: UploadRef, action: Action): Promise<UploadJson>;
   append(upload: UploadRef, piece: Piece): Promise<number>;
-  /** Reads a cover or lyrics from the disk, and checks them against their id. */
-  hasCompanion(id: string, file: FileId): Promise<boolean>;
+  /** Reads a cover or lyrics from the disk, and checks them against their id. With `isCopy`, only a spare counts. */
+  hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean>;
   /** Tells the computer that some computer's list has changed. */
   changed(): Promise<null>;
 }
@@ -97,7 +97,8 @@ export function remoteReceiver(peer: PeerId, paths: Pick<Paths, 'chunkLink' | 's
       const answer = link.requestBytes(UPLOAD_BYTES_METHOD, [id, caller, index, offset, bytes], { timeoutMs });
       return check.count(Number(Buffer.from(await answer.catch(failed)).toString()));
     },
-    hasCompanion: async (id, file) => (await call(VERIFY_COMPANION_METHOD, [idToBytes(id), idToBytes(file)])) === true,
+    hasCompanion: async (id, file, isCopy) =>
+      (await call(VERIFY_COMPANION_METHOD, [idToBytes(id), idToBytes(file), isCopy])) === true,
     changed: () => call(UPLOAD_CHANGED_METHOD, []),
   };
 }
@@ -145,7 +146,9 @@ export function handlersOf(receiver: Receiver): ReadonlyMap<string, Handler> {
       });
       return { kind: 'bytes', bytes: Buffer.from(String(received)) };
     },
-    [VERIFY_COMPANION_METHOD]: json(([id, file]) => receiver.hasCompanion(check.id(id), check.id<FileId>(file))),
+    [VERIFY_COMPANION_METHOD]: json(([id, file, isCopy]) =>
+      receiver.hasCompanion(check.id(id), check.id<FileId>(file), isCopy === true),
+    ),
     [UPLOAD_CHANGED_METHOD]: json(() => receiver.changed()),
   };
   return new Map(Object.entries(handlers));

@@ -4,11 +4,11 @@ import type { FileId, PeerId } from '../../lib/ids.ts';
 import { companionsOf } from '../../lib/music/sidecars.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { SongFile } from '../../storage/library/song-view.ts';
+import type { Holders, SongFile } from '../../storage/library/song-view.ts';
+import { isProtected, type View } from '../copies/protection/rule.ts';
 import type { RemoteFile } from '../verification/remote-file.ts';
 import type { Result } from './records.ts';
 
-const COMPUTERS_NEEDED = 2;
 /** Files are read again for somebody who returns to the report after this long. */
 const FRESH_MS = 120_000;
 /** Without progress for this long, no more copies are expected. */
@@ -29,6 +29,9 @@ export interface House {
   readonly catalog: Pick<Catalog, 'encoding'>;
   /** Online computers that are not leaving. */
   readonly computers: ReadonlySet<PeerId>;
+  readonly present: View;
+  /** This computer, if it copies its own songs to a backup disk. */
+  readonly backsUp: PeerId | undefined;
   /** With a target of one copy, cached songs may be evicted at any time. */
   readonly keepsCopies: boolean;
   /** Older releases can't be asked about covers and lyrics. */
@@ -37,6 +40,11 @@ export interface House {
 
 const keyOf = ({ peer, description, companion, isOriginal }: Check): string =>
   `${peer} ${companion ?? description.file} ${isOriginal}`;
+
+const holdersOf = (checks: readonly Check[]): Holders => ({
+  owners: checks.flatMap(({ peer, isOriginal }) => (isOriginal ? peer : [])),
+  copiers: checks.flatMap(({ peer, isOriginal }) => (isOriginal ? [] : peer)),
+});
 
 export class Safety {
   readonly #options: SafetyOptions;
@@ -52,33 +60,38 @@ export class Safety {
   /** Reports what is verified so far, and starts verifying the rest. */
   async report(
     results: readonly Result[],
-    { catalog, computers, keepsCopies, verifiesCompanions }: House,
+    { catalog, computers, present, backsUp, keepsCopies, verifiesCompanions }: House,
   ): Promise<Pick<UploadJson, 'results' | 'songs' | 'holders' | 'mayDelete' | 'isCopying'>> {
     const now = this.#options.clock.now();
     if (now - this.#askedAt > FRESH_MS) [this.#intact, this.#progressAt] = [new Set(), now];
     this.#askedAt = now;
     // The songs of an album may be copied to different computers, and each takes the cover along.
-    const held = new Map<FileId | string | undefined, SongFile[]>();
+    const held = new Map<FileId | string | undefined, (SongFile & Holders)[]>();
     for (const { audio } of results) {
       const song = audio && (await catalog.encoding(audio.song));
       const file = song?.files.find(({ description }) => description.file === audio?.file);
-      if (!file) continue;
+      if (!song || !file) continue;
+      const copies = song.copies.get(file.description.payload) ?? [];
+      const copiers = copies.flatMap(({ peer, files }) => (files.includes(file.description.file) ? peer : []));
       for (const id of [file.description.file, ...companionsOf(file.description.details)]) {
         if (!held.has(id)) held.set(id, []);
-        held.get(id)?.push(file);
+        held.get(id)?.push({ ...file, copiers });
       }
     }
     const rows = results.map(({ json, audio, companion }) => {
       const files = held.get(audio?.file ?? companion) ?? [];
       const checks = [...computers].flatMap((peer): Check[] => {
-        const file = files.find(
-          ({ owners, providers }) => owners.includes(peer) || (keepsCopies && providers.includes(peer)),
-        );
-        if (!file || (companion && !verifiesCompanions(peer))) return [];
-        return [{ peer, description: file.description, isOriginal: file.owners.includes(peer), companion }];
+        if (companion && !verifiesCompanions(peer)) return [];
+        const keepsSpares = keepsCopies || peer === backsUp;
+        const original = files.find(({ owners }) => owners.includes(peer));
+        const spare = files.find(({ copiers }) => keepsSpares && copiers.includes(peer));
+        return [
+          ...(original ? [{ peer, description: original.description, isOriginal: true, companion }] : []),
+          ...(spare ? [{ peer, description: spare.description, isOriginal: false, companion }] : []),
+        ];
       });
       const passed = checks.filter((check) => this.#intact.has(keyOf(check)));
-      return { json, audio, checks, passed, isSafe: passed.length >= COMPUTERS_NEEDED };
+      return { json, audio, checks, passed, isSafe: isProtected(holdersOf(passed), present) };
     });
     // A file that a computer has lost and fetched again has to be read again.
     const current = new Set(rows.flatMap(({ checks }) => checks.map(keyOf)));
@@ -89,10 +102,16 @@ export class Safety {
     const count = (id: PeerId, list: 'checks' | 'passed'): number =>
       songs.filter((song) => song[list].some(({ peer }) => peer === id)).length;
     const areSongsSafe = songs.length > 0 && songs.every(({ isSafe, json }) => isSafe && !json.isLibraryFile);
+    const takers = [...computers].filter((peer) => (keepsCopies && computers.size > 1) || peer === backsUp);
+    const expectsSpare = ({ owners }: Holders): boolean =>
+      owners.length === 0 ? takers.length > 0 : isProtected({ owners, copiers: takers }, present);
     const mayImprove = ({ audio, checks, isSafe }: (typeof rows)[number]): boolean =>
-      !isSafe && (checks.length >= COMPUTERS_NEEDED || (audio !== undefined && keepsCopies && computers.size > 1));
+      !isSafe && (isProtected(holdersOf(checks), present) || (audio !== undefined && expectsSpare(holdersOf(checks))));
     return {
-      results: rows.map(({ json, passed }) => ({ ...json, verified: passed.length })),
+      results: rows.map(({ json, passed, isSafe }) => ({
+        ...json,
+        verified: isSafe ? Math.max(2, new Set(passed.map(({ peer }) => peer)).size) : Math.min(1, passed.length),
+      })),
       songs: songs.length,
       holders: [...computers]
         .map((id) => ({

@@ -24,8 +24,9 @@ const BITMAP_AT = 32;
 const HEAD_BYTES = 512;
 
 /** Cached songs are evicted in this order: those with enough copies elsewhere, deleted ones that have another copy or
- *  encoding, other deleted ones, spare copies of songs that nobody has liked or played, and the other spare copies. */
-export const EVICTION_ORDER = ['free', 'redundantTrash', 'trash', 'ordinary', 'wanted'] as const;
+ *  encoding, spares of songs that are on enough computers, other deleted ones, copies of songs that nobody has liked or
+ *  played, and the other copies. */
+export const EVICTION_ORDER = ['free', 'redundantTrash', 'spare', 'trash', 'ordinary', 'wanted'] as const;
 /** As a limit on eviction, a class includes those before it. */
 export type Evictable = (typeof EVICTION_ORDER)[number];
 

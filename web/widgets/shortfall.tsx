@@ -4,6 +4,7 @@ import type { ShortfallJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { size } from '../locales/format.ts';
 import { copies as words } from '../locales/later-texts.ts';
+import { ProtectedSongs } from './protection.tsx';
 
 const COMPUTERS_SHOWN = 3;
 
@@ -21,11 +22,10 @@ function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: Shortf
 }
 
 export function Protection({ copies }: { readonly copies: Copies }): VNode {
-  const { songs, missing, shortfall } = copies;
-  const total = Object.values(songs).reduce((sum, count) => sum + count, missing);
+  const { protection, shortfall } = copies;
   return (
     <>
-      {copies.protected !== undefined && total > 0 && <p>{words.protected(copies.protected, total)}</p>}
+      {protection && <ProtectedSongs protection={protection} />}
       {shortfall && (
         <p>
           <strong>{words.shortfall(shortfall.songs, size(shortfall.bytes))}</strong>{' '}

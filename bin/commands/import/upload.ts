@@ -1,4 +1,4 @@
-// Uploads files and folders to an inbox, and waits until two computers have verified them.
+// Uploads files and folders to an inbox, and waits until they are verified in two places.
 import { createReadStream } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';

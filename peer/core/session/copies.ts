@@ -5,6 +5,8 @@ import { Copies } from '../../copies/copies.ts';
 import { CopyWarnings } from '../../copies/copy-warnings.ts';
 import { Favourites } from '../../copies/planning/favourites.ts';
 import { OutdatedCopies } from '../../copies/outdated-copies.ts';
+import { BackupDisk } from '../../copies/protection/backup-disk.ts';
+import { Places } from '../../copies/protection/places.ts';
 import { Trash } from '../../copies/trash.ts';
 import { UnreadableFiles } from '../../copies/unreadable-files.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
@@ -19,6 +21,8 @@ import type { Views } from './views.ts';
 
 export interface CopyParts {
   readonly copies: Copies;
+  readonly places: Places;
+  readonly backupDisk: BackupDisk;
   readonly copiesApi: CopiesApi;
   readonly cachedCopies: CachedCopies;
   readonly trash: Trash;
@@ -53,8 +57,17 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   shutdown.add(() => trash.settled());
   new OutdatedCopies({ ...context, cache: chunks }).start();
 
+  const places = new Places(context);
+  const backupDisk = new BackupDisk({
+    ...context,
+    places,
+    cache: chunks,
+    isFullCopy: () => machine.fullCopy() !== 'off',
+    folder: machine.chosenFolder(),
+  });
   const copies: Copies = new Copies({
     ...context,
+    places,
     cache: chunks,
     pinStore: cache.pins,
     trash,
@@ -64,6 +77,10 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
       return contentsOf(collection, { ...context, library: await catalog.library() });
     },
     onRoomChange: onSpaceChange,
+  });
+  places.on('change', () => {
+    copies.disksChanged();
+    emit('cache');
   });
   neighbours.serve(copies.handlers());
   const unreadable = new UnreadableFiles({
@@ -83,6 +100,8 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   const copiesApi = new CopiesApi({
     ...context,
     copies,
+    places,
+    backupDisk,
     departureCheck,
     scanning: machine.scanning,
     onChange: () => emit('network'),
@@ -90,6 +109,8 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   const warnings = new CopyWarnings({ ...context, trash, copies: copiesApi, onChange: () => emit('cache') });
   return {
     copies,
+    places,
+    backupDisk,
     copiesApi,
     cachedCopies: new CachedCopies({ ...context, cache: chunks, copies }),
     trash,

@@ -13,6 +13,8 @@ import type { Database } from '../../../storage/database.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import type { LocalFiles } from '../../../storage/local-files.ts';
 import type { CopiesMachine } from '../../copies/copies.ts';
+import type { ChosenFolder } from '../../copies/protection/backup-disk.ts';
+import type { Layout } from '../../copies/protection/rule.ts';
 import type { Programs } from '../../services/programs.ts';
 import type { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { SentBytes } from '../../sharing/sent-bytes.ts';
@@ -33,6 +35,9 @@ export interface MachineMusic extends CopiesMachine {
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;
   readonly sent: SentBytes;
+  readonly layout: () => Promise<Layout>;
+  /** The folder for copies, unless it is the default. */
+  readonly chosenFolder: () => ChosenFolder | undefined;
   /** The paths of the music folders that were missing at the last check; undefined before the first one. */
   readonly unreadableFolders: () => readonly string[] | undefined;
   /** The paths of the files that iCloud has replaced with stubs. */

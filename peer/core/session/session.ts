@@ -136,6 +136,8 @@ async function goOnline(session: Session, { log, trouble }: SessionContext): Pro
   // The announced copies have to match the cache before anybody can ask for them.
   await session.ownRegisters.reconcileCopies().catch(trouble('cannot compare the catalog with the cache'));
   await session.household.load();
+  await session.places.load();
+  await session.backupDisk.load();
   await neighbours.listen();
   session.roles.start();
   neighbours.start();

@@ -8,12 +8,16 @@ import { eachStep } from '../../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';
+import type { DiskOf } from '../../../storage/disks/disk.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
 import { Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
+import type { ChosenFolder } from '../../copies/protection/backup-disk.ts';
+import { OwnDisks } from '../../copies/protection/own-disks.ts';
+import type { Layout } from '../../copies/protection/rule.ts';
 import { FileAnnouncer, type ScanChange } from '../../replication/file-announcer.ts';
 import { SentBytes } from '../../sharing/sent-bytes.ts';
 import { Originals } from '../../verification/originals.ts';
@@ -30,7 +34,8 @@ export interface OwnMusicOptions {
   /** Data folder of this machine. */
   readonly data: string;
   readonly database: Database;
-  readonly cacheLocation: Pick<CacheLocation, 'bytesMax' | 'folder' | 'fullCopy' | 'offsiteRate'>;
+  readonly cacheLocation: CacheLocation;
+  readonly diskOf: DiskOf;
   /** Code page of old tags, where their folder does not show it. */
   readonly tagEncoding: CodePage | undefined;
   /** Whether online-only files are read, which downloads them. */
@@ -66,10 +71,12 @@ export class OwnMusic implements MachineMusic {
   readonly #checking = new Set<string>();
   #scan: Promise<void> | undefined;
   #scanned = false;
+  readonly #disks: OwnDisks;
 
   constructor(options: OwnMusicOptions) {
     this.#options = options;
     const { folders, data, database, cacheLocation, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
+    this.#disks = new OwnDisks(options.diskOf, folders);
     this.graceMs = options.graceMs;
     this.guard = new PlaybackGuard(clock);
     this.background = options.background;
@@ -167,6 +174,8 @@ export class OwnMusic implements MachineMusic {
 
   /** Scans these folders from now on, and withdraws the songs of any others. */
   setFolders(folders: readonly string[]): Promise<void> {
+    this.#disks.musicFolders = folders;
+    void this.#options.latest()?.places.refresh();
     return this.#scanner.setFolders(folders);
   }
 
@@ -174,6 +183,13 @@ export class OwnMusic implements MachineMusic {
   isPlaying(): boolean {
     return this.#options.latest()?.isPlaying ?? false;
   }
+
+  readonly layout = (): Promise<Layout> => this.#disks.layout(this.#options.cacheLocation.folder);
+
+  readonly chosenFolder = (): ChosenFolder | undefined => {
+    const { isChosen, chosenFolder: path, isMissing } = this.#options.cacheLocation;
+    return isChosen ? { path, isMissing } : undefined;
+  };
 
   readonly fullCopy = (): FullCopy => this.#options.cacheLocation.fullCopy;
 
@@ -215,6 +231,7 @@ export class OwnMusic implements MachineMusic {
   #tellUnreadable(): void {
     const telling = this.#options.session().then(({ unreadable }) => unreadable.changed());
     telling.catch(() => undefined);
+    void this.#options.latest()?.places.refresh();
   }
 
   /** Looks again at a file that is not what the last scan saw. */

@@ -1,6 +1,7 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
 import { access, statfs } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import type { StorageJson } from '../../../lib/api/copies.ts';
 import { formatBytes } from '../../../lib/bytes-text.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
@@ -21,6 +22,8 @@ import type { Settings } from '../settings/settings.ts';
 
 /** How often a chosen disk is checked for being connected. */
 const CHECK_MS: Millis = 5_000;
+/** A dead share may never say which disk it is. */
+const DISKS_WAIT_MS: Millis = 3_000;
 
 export interface StorageSettingsOptions {
   /** The name of this computer. */
@@ -73,7 +76,9 @@ export class StorageSettings {
 
   async describe(): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
-    const { catalog, copies } = await current.session();
+    const { catalog, copies, places, backupDisk } = await current.session();
+    await Promise.race([places.refresh(), pause(DISKS_WAIT_MS, undefined, { ref: false })]);
+    await backupDisk.count();
     await catalog.complete();
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
     for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
@@ -86,6 +91,7 @@ export class StorageSettings {
       folder: location.chosenFolder,
       isFolderChosen: location.isChosen,
       isFolderMissing: location.isMissing,
+      backupDisk: backupDisk.json,
       cacheBytes: location.cacheBytes,
       ...copies.cacheUse,
       freeBytes: disk ? disk.bavail * disk.bsize : 0,

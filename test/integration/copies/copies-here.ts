@@ -126,7 +126,9 @@ async function machine(
   const events = new EventEmitter();
   const shutdown = new Shutdown();
   replica.listen({ changed: (_, winners) => catalog.refresh(winners) });
+  const present = { layoutOf: () => undefined, counts: (peer: PeerId) => peer === self || here.has(peer) };
   const copies = new Copies({
+    places: { present, recent: present },
     self,
     clock: { now: () => clock.now() + it.aheadMs, wall: () => clock.wall(), after: (...timer) => clock.after(...timer) },
     log: () => undefined,

@@ -2,6 +2,7 @@
 // makes them quick enough for every change: `npm run mutants -- --faults`.
 import type { Mutation } from '../mutation.ts';
 import { PEOPLE } from './people.ts';
+import { PROTECTION } from './protection.ts';
 
 const TRASH = 'peer/copies/trash.js';
 const EMPTYINGS = 'peer/copies/emptyings.js';
@@ -179,7 +180,7 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'upload-counts-cache',
     why: '"Safe to delete" counts a cached song that may be evicted at any time.',
-    patches: [{ file: 'peer/uploads/safety.js', find: 'keepsCopies && providers', replace: 'providers' }],
+    patches: [{ file: 'peer/uploads/safety.js', find: 'keepsSpares && copiers', replace: 'copiers' }],
     trace: { file: 'uploads/verdict', claim: 'a cached song does not count' },
   },
 ];
@@ -517,4 +518,12 @@ const BYSTANDERS: readonly Mutation[] = [
   },
 ];
 
-export const FAULTS: readonly Mutation[] = [...RECOVERY, ...PRIVACY, ...PEOPLE, ...MERGING, ...TRUST, ...BYSTANDERS];
+export const FAULTS: readonly Mutation[] = [
+  ...RECOVERY,
+  ...PROTECTION,
+  ...PRIVACY,
+  ...PEOPLE,
+  ...MERGING,
+  ...TRUST,
+  ...BYSTANDERS,
+];

@@ -13,15 +13,15 @@ const songs = Array.from({ length: 30 }, (_, i) => ({ id: `${i}`.padStart(32, '0
 const safe: SafeJson = { wanted: 2, songs: { 1: 20, 2: 180 }, toDo: 20, missing: 0, scanning: false, foldersMissing: [], vanishing: null };
 
 t.test('status says how many songs are on as many machines as is wanted, and what is still to be done', async (t) => {
-  t.same(copiesLines(safe, colors), ['180 songs protected on 2 computers, 20 on fewer', '20 to copy']);
-  t.same(copiesLines({ wanted: 2, songs: { 1: 1, 2: 4, 3: 5, 10: 1 }, toDo: 0, missing: 3 }, colors), ['10 songs protected on 2 computers or more, 1 on fewer', '3 unavailable']);
+  t.same(copiesLines(safe, colors), ['180 songs on 2 computers, 20 on fewer', '20 to copy']);
+  t.same(copiesLines({ wanted: 2, songs: { 1: 1, 2: 4, 3: 5, 10: 1 }, toDo: 0, missing: 3 }, colors), ['10 songs on 2 computers or more, 1 on fewer', '3 unavailable']);
   t.same(copiesLines({ wanted: 1, songs: { 1: 1 }, toDo: 0, missing: 0 }, colors), ['1 song on 1 computer']);
   t.same(copiesLines({ wanted: 2, songs: {}, toDo: 0, missing: 0 }, colors), ['no songs']);
 });
 
 t.test('safe tells of all songs, or of what would vanish with a machine, as many as a person reads', async (t) => {
-  t.match(safeText({ ...safe, songs: { 9: 1, 10: 2 } }), /\n2 songs on 10 computers, 1 on 9\n/, 'in order of numbers and not of letters');
-  t.equal(safeText(safe), '180 of 200 songs protected (on at least two online computers)\n180 songs on 2 computers, 20 on 1\nTarget: each song on 2 computers (20 still to copy)');
+  t.match(safeText({ ...safe, songs: { 9: 1, 10: 2 } }), /^2 songs on 10 computers, 1 on 9\n/, 'in order of numbers and not of letters');
+  t.equal(safeText(safe), '180 songs on 2 computers, 20 on 1\nTarget: each song on 2 computers (20 still to copy)');
   t.match(safeText({ ...safe, wanted: 1, toDo: 0 }), /each song on 1 computer \(no extra copies\)$/);
   t.match(safeText({ ...safe, missing: 1 }), /\n1 song is unavailable/);
   const lines = safeText({ ...safe, vanishing: { total: 1_234, bytes: 5_000_000, songs, scanning: false } }, 'old\u001b[2Jnas').split('\n');

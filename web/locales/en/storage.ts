@@ -16,8 +16,22 @@ export const copies = {
   tooFew: (computers: number): string =>
     `Only ${common.computers(computers)} ${plural(computers, { one: 'is', other: 'are' })} online. Start spotify-peer on another one to keep more copies.`,
   missing: (songs: number): string => `${common.songs(songs)} unavailable: no online computer has a copy.`,
-  protected: (safe: number, songs: number): string =>
-    `${number(safe)} of ${common.songs(songs)} protected on at least two online computers.`,
+  protection: {
+    summary: (safe: number, songs: number, playable: number): string =>
+      `${number(safe)} of ${common.songs(songs)} protected, ${number(playable)} playable right now.`,
+    offline: (computer: string, date: string): string => `That counts ${computer}, last seen on ${date}.`,
+    withoutSpare: (songs: number): string =>
+      `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} on more than one computer, with no spare yet.`,
+    sameDisk: (songs: number): string =>
+      `${common.songs(songs)} ${plural(songs, { one: 'has', other: 'have' })} a spare, but it may be on the same disk or file server.`,
+    offer: 'To add a backup disk, choose it as the location for copies in Settings, and turn on the full copy.',
+    unplugged: (date: string): string => `The backup disk is unplugged, and was last seen on ${date}.`,
+    overdue: (date: string): string =>
+      `The backup disk hasn’t been seen since ${date}, so it no longer counts. Connect it.`,
+    ownDisk: 'The copies seem to be on the music’s own disk, so they won’t survive its failure. Choose another disk.',
+    onlyThere: (songs: number): string =>
+      `The unplugged disk has the last ${plural(songs, { one: 'copy', other: 'copies' })} of ${common.songs(songs)}. Connect it before you change the location.`,
+  },
   shortfall: (songs: number, space: string): string =>
     `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
   priority: 'Liked songs, songs in playlists and songs you’ve played are copied first.',

@@ -55,13 +55,13 @@ export const uploads = {
     wait: ['Keep your copy for now.', 'Your computers are still copying and verifying the songs.'],
     keep: [
       'Keep your copy.',
-      'Two computers have to verify the songs. Check that a second one is online and has room.',
+      'The songs need a spare on another disk. Check that a second computer or a backup disk is connected and has room.',
     ],
     songs: [
       'You can delete your copy, except for the files below.',
-      'Two computers have verified the rest. If these files are in a ZIP, extract them first.',
+      'The rest were verified in two places. If these files are in a ZIP, extract them first.',
     ],
-    everything: ['You can delete your copy.', 'Two computers have verified every file.'],
+    everything: ['You can delete your copy.', 'Every file was verified in two places.'],
   },
   keep: 'Keep',
   recent: 'Recent uploads',

@@ -16,8 +16,20 @@ export const copies: Texts['copies'] = {
   tooFew: (computers) =>
     `Solo hay ${common.computers(computers)} en línea. Inicia spotify-peer en otro para guardar más copias.`,
   missing: (songs) => `Sin acceso a ${common.songs(songs)}: ningún ordenador en línea tiene una copia.`,
-  protected: (safe, songs) =>
-    `Con copia en al menos dos ordenadores en línea: ${number(safe)} de ${common.songs(songs)}.`,
+  protection: {
+    summary: (safe, songs, playable) =>
+      `Canciones protegidas: ${number(safe)} de ${number(songs)}. Disponibles ahora: ${number(playable)}.`,
+    offline: (computer, date) => `Se incluye ${computer}, visto por última vez el ${date}.`,
+    withoutSpare: (songs) => `Hay ${common.songs(songs)} en más de un ordenador, aún sin copia de reserva.`,
+    sameDisk: (songs) => `Hay ${common.songs(songs)} cuya copia podría estar en el mismo disco o servidor.`,
+    offer:
+      'Para añadir un disco de respaldo, elígelo como ubicación de las copias en Ajustes y activa la copia completa.',
+    unplugged: (date) => `El disco de respaldo está desconectado; se vio por última vez el ${date}.`,
+    overdue: (date) => `El disco de respaldo no se conecta desde el ${date}, así que ya no cuenta. Conéctalo.`,
+    ownDisk: 'Las copias parecen estar en el mismo disco que la música y se perderán si falla. Elige otro disco.',
+    onlyThere: (songs) =>
+      `El disco desconectado tiene la última copia de ${common.songs(songs)}. Conéctalo antes de cambiar la ubicación.`,
+  },
   shortfall: (songs, space) => `No hay sitio para copiar ${common.songs(songs)}: faltan ${space}.`,
   priority: 'Primero se copian las canciones que gustan, están en listas o se han escuchado.',
   raiseLimit: (computer, limit) => `En ${computer}, sube el límite para copias a ${limit} en Ajustes.`,

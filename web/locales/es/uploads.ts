@@ -55,13 +55,13 @@ export const uploads: Texts['uploads'] = {
     wait: ['Conserva tu copia por ahora.', 'Tus ordenadores aún están copiando y verificando las canciones.'],
     keep: [
       'Conserva tu copia.',
-      'Dos ordenadores deben verificar las canciones. Comprueba que hay otro conectado y con espacio.',
+      'Las canciones necesitan una copia en otro disco. Comprueba que hay otro ordenador o un disco de respaldo conectado y con espacio.',
     ],
     songs: [
       'Puedes borrar tu copia, salvo los archivos siguientes.',
-      'Dos ordenadores han verificado el resto. Si estos archivos están en un ZIP, extráelos antes.',
+      'El resto se ha verificado en dos lugares. Si estos archivos están en un ZIP, extráelos antes.',
     ],
-    everything: ['Puedes borrar tu copia.', 'Dos ordenadores han verificado todos los archivos.'],
+    everything: ['Puedes borrar tu copia.', 'Todos los archivos se han verificado en dos lugares.'],
   },
   keep: 'Conservar',
   recent: 'Subidas recientes',

@@ -1,0 +1,38 @@
+// How many songs would survive the loss of a disk, and the state of a computer's backup disk.
+import { count, id, text } from './fields.ts';
+import { array, flag, type Infer, nullable, object, oneOf } from './schema.ts';
+
+export const offlineComputers = array(object({ id, name: text, seenAtMs: count }), {
+  description: 'The offline computers that this relies on, and when each was last seen',
+});
+
+const BackupDiskSchema = object({
+  state: {
+    ...oneOf(['connected', 'same-disk', 'unplugged', 'overdue']),
+    description: "With same-disk, it isn't known to be separate from the music's disk. It is overdue after 30 days.",
+  },
+  seenAtMs: { ...nullable(count), description: 'When it was last seen; null if it is connected, or that is unknown' },
+  onlyThere: { ...count, description: 'While it is unplugged, the songs that no remaining computer has' },
+});
+export type BackupDiskJson = Infer<typeof BackupDiskSchema>;
+
+export const backupDisk = {
+  ...nullable(BackupDiskSchema),
+  description: "The disk that was chosen for this computer's copies, if it keeps a full copy or is unplugged",
+};
+
+export const ProtectionSchema = object({
+  songs: {
+    ...count,
+    description:
+      'Songs in two independent places, of which all originals together are one. Computers and disks count for 30 days after they were last seen.',
+  },
+  total: count,
+  playable: { ...count, description: 'Songs that an online computer has' },
+  withoutSpare: { ...count, description: 'Unprotected songs with originals on several computers, and no spare' },
+  sameDisk: { ...count, description: 'Unprotected songs on several computers, whose spare may be on the same disk' },
+  offline: offlineComputers,
+  isOnlyComputer: { ...flag, description: 'Whether no other computer is online, or has songs and was seen recently' },
+  backupDisk,
+});
+export type ProtectionJson = Infer<typeof ProtectionSchema>;

@@ -1,0 +1,122 @@
+// Keeps track of the disks that each computer uses, and of when it was last seen.
+import { EventEmitter } from 'node:events';
+import { isDeepStrictEqual } from 'node:util';
+import type { PeerId } from '../../../lib/ids.ts';
+import { SEEN_RECENTLY_MS } from '../../../lib/limits.ts';
+import type { Trouble } from '../../../lib/log.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
+import type { Shutdown } from '../../../lib/shutdown.ts';
+import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import type { Members } from '../../members/members.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { Known } from '../../transport/known-peers.ts';
+import { readable } from '../../user-data/base/merge.ts';
+import { type DatedLayout, decodeLayout, encodeLayout, LAYOUT_KEY, opaque } from './layout-register.ts';
+import type { Layout, View } from './rule.ts';
+
+/** Nothing announces that another disk was mounted on a folder. */
+const CHECK_MS: Millis = 60_000;
+/** The register is renewed daily, which dates a computer even for those that never meet it. */
+const RENEW_MS: Millis = 86_400_000;
+
+export interface PlacesOptions {
+  readonly self: PeerId;
+  readonly clock: Clock;
+  readonly machine: { readonly layout: () => Promise<Layout> };
+  readonly store: Pick<OperationStore, 'registers'>;
+  readonly replica: Pick<Replica, 'listen' | 'write'>;
+  readonly catalog: Pick<Catalog, 'counts' | 'leaves' | 'onChange'>;
+  readonly members: Pick<Members, 'isOnline'>;
+  readonly known: Pick<Known, 'offlineSince'>;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
+}
+
+/** A time in the future comes from a wrong clock, and would otherwise count for too long. */
+export const isRecent = (atMs: WallClock, nowMs: WallClock): boolean =>
+  atMs > nowMs - SEEN_RECENTLY_MS && atMs < nowMs + RENEW_MS;
+
+export class Places extends EventEmitter<{ change: [] }> {
+  /** Counts the computers that are online and staying. */
+  readonly present: View;
+  /** Also counts those that were seen in the last 30 days. */
+  readonly recent: View;
+  readonly #options: PlacesOptions;
+  readonly #published = new Map<PeerId, DatedLayout>();
+  readonly #queue = new SerialQueue();
+  #own: Layout | undefined;
+  #hasSongs = false;
+  #cancelTimer: (() => void) | undefined;
+
+  constructor(options: PlacesOptions) {
+    super();
+    this.#options = options;
+    const { self, clock, replica, catalog, members, shutdown } = options;
+    const layoutOf: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
+    const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
+    this.present = { layoutOf, counts: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
+    this.recent = { layoutOf, counts: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
+    replica.listen({ prefix: LAYOUT_KEY, changed: (_, winners) => this.#take(winners) });
+    replica.listen({
+      dropped: () => {
+        this.#published.clear();
+        void this.refresh();
+      },
+    });
+    const stopListening = catalog.onChange(() => {
+      if (this.#hasSongs || catalog.counts.songs === 0) return;
+      this.#hasSongs = true;
+      void this.refresh();
+    });
+    shutdown.addFirst(stopListening);
+    shutdown.addFirst(() => this.#cancelTimer?.());
+  }
+
+  /** Call this before going online. It doesn't wait for the disks, because a dead share may never answer. */
+  async load(): Promise<void> {
+    for await (const winners of this.#options.store.registers(`${LAYOUT_KEY}\0`)) this.#take(winners);
+    void this.refresh();
+  }
+
+  /** When an offline computer was last known to be running; 0 if that is unknown. */
+  seenAt(peer: PeerId): WallClock {
+    const { known, clock } = this.#options;
+    const times = [known.offlineSince(peer) ?? 0, this.#published.get(peer)?.atMs ?? 0];
+    return Math.max(0, ...times.filter((atMs) => atMs < clock.wall() + RENEW_MS));
+  }
+
+  /** Looks at this computer's disks again, and publishes any change. Never rejects. */
+  async refresh(): Promise<void> {
+    const { clock, shutdown, trouble } = this.#options;
+    await this.#queue.run(() => this.#publish()).catch(trouble("cannot identify this computer's disks"));
+    this.#cancelTimer?.();
+    if (!shutdown.hasBegun) this.#cancelTimer = clock.after(CHECK_MS, () => void this.refresh(), { ref: false });
+  }
+
+  async #publish(): Promise<void> {
+    const { self, clock, machine, replica, shutdown } = this.#options;
+    const layout = opaque(await machine.layout());
+    if (shutdown.hasBegun) return;
+    const hasChanged = !isDeepStrictEqual(layout, this.#own);
+    this.#own = layout;
+    if (hasChanged) this.emit('change');
+    const [before, atMs] = [this.#published.get(self), clock.wall()];
+    const isCurrent = before && isDeepStrictEqual(layout, before.layout) && Math.abs(atMs - before.atMs) < RENEW_MS;
+    if (isCurrent || !this.#hasSongs) return;
+    // A full disk or a clone is reported elsewhere, and the next check tries again.
+    await replica.write([{ key: LAYOUT_KEY, value: encodeLayout({ layout, atMs }) }]).catch(() => undefined);
+  }
+
+  #take(winners: readonly Operation[]): void {
+    for (const { origin, key, value } of winners) {
+      if (key !== LAYOUT_KEY) continue;
+      const dated = value && readable(value, decodeLayout);
+      if (dated) this.#published.set(origin, dated);
+      else this.#published.delete(origin);
+      this.emit('change');
+    }
+  }
+}

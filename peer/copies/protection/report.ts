@@ -1,0 +1,57 @@
+// Applies the rule to the whole library, for `status`, `safe`, the metrics and the web app.
+import type { ProtectionJson } from '../../../lib/api/protection.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
+import type { Members } from '../../members/members.ts';
+import type { BackupDisk } from './backup-disk.ts';
+import type { Places } from './places.ts';
+import { isProtected } from './rule.ts';
+
+export interface ReportOptions {
+  readonly self: PeerId;
+  readonly catalog: Pick<Catalog, 'holderCounts'>;
+  readonly members: Pick<Members, 'isOnline' | 'nameOf' | 'online'>;
+  readonly places: Pick<Places, 'recent' | 'seenAt'>;
+  readonly backupDisk: Pick<BackupDisk, 'json' | 'sparesOf'>;
+}
+
+/** The holders that are switched off, and still count in reports. */
+export const offlineHolders = (holders: Holders, { places, members }: ReportOptions): PeerId[] =>
+  [...machinesOf(holders)].filter((peer) => places.recent.counts(peer) && !members.isOnline(peer));
+
+export const withDates = (peers: Iterable<PeerId>, { places, members }: ReportOptions): ProtectionJson['offline'] =>
+  [...new Set(peers)].sort().map((id) => ({ id, name: members.nameOf(id), seenAtMs: places.seenAt(id) }));
+
+export function protectionReport(options: ReportOptions): { protected: number; protection: ProtectionJson } {
+  const { self, catalog, members, places, backupDisk } = options;
+  const { recent } = places;
+  const online = { ...recent, counts: members.isOnline };
+  const totals = { songs: 0, total: 0, playable: 0, withoutSpare: 0, sameDisk: 0 };
+  const offline = new Set<PeerId>();
+  let protectedOnline = 0;
+  let isOnlyComputer = [...members.online()].length === 0;
+  for (const [holders, songs] of catalog.holderCounts ?? []) {
+    const peers = [...machinesOf(holders)];
+    const counted = peers.filter(recent.counts);
+    const isSafeOnline = isProtected(holders, online);
+    isOnlyComputer &&= counted.every((peer) => peer === self);
+    totals.total += songs;
+    if (peers.some(members.isOnline)) totals.playable += songs;
+    if (isSafeOnline && peers.filter(members.isOnline).length > 1) protectedOnline += songs;
+    if (isProtected(holders, recent)) {
+      totals.songs += songs;
+      if (!isSafeOnline) for (const peer of offlineHolders(holders, options)) offline.add(peer);
+      continue;
+    }
+    const unplugged = backupDisk.sparesOf(holders);
+    const backedUp = unplugged && isProtected(holders, recent, unplugged.place) ? Math.min(songs, unplugged.songs) : 0;
+    totals.songs += backedUp;
+    if (counted.length > 1)
+      totals[holders.copiers.some(recent.counts) ? 'sameDisk' : 'withoutSpare'] += songs - backedUp;
+  }
+  return {
+    protected: protectedOnline,
+    protection: { ...totals, offline: withDates(offline, options), isOnlyComputer, backupDisk: backupDisk.json },
+  };
+}

@@ -1,0 +1,141 @@
+// Makes spares of the songs that are on enough computers but aren't protected, such as those in a shared or mirrored
+// folder. They come after all other copies, and only get space that nothing else needs.
+//
+// Each computer works out for itself whether it is the one to store them, because the role `music` may be held by a
+// release that knows nothing about disks. If two decide that they are, one of the spares is merely surplus.
+import type { Background } from '../../lib/background.ts';
+import type { PayloadId, PeerId } from '../../lib/ids.ts';
+import { sizeOf } from '../../lib/music/song.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import { misleadsOlderRelease } from './compat/double-counted-spares.ts';
+import type { Copying } from './copying.ts';
+import { isCopiedHere, nearbyHolders } from './lans.ts';
+import type { Machines } from './machines.ts';
+import type { Room } from './messages.ts';
+import type { FullCopy } from './offline.ts';
+import { sparesFor, type View } from './protection/rule.ts';
+
+const QUEUED_MAX = 64;
+/** With a full cache, a pass gives up after this many songs that don't fit. */
+const SKIPPED_MAX = 1_000;
+/** Besides its bytes, a copy needs a manifest and whole disk blocks. */
+const OVERHEAD_BYTES = 16_384;
+const REFILL_MS: Millis = 500;
+/** Nothing announces that a disk has space again. */
+const RETRY_MS: Millis = 60_000;
+
+export interface SparesOptions {
+  readonly self: PeerId;
+  readonly clock: Clock;
+  readonly background: Background;
+  readonly catalog: Pick<Catalog, 'holderCounts' | 'library'>;
+  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
+  readonly copying: Pick<Copying, 'jobs' | 'takes' | 'want'>;
+  readonly recent: View;
+  readonly present: View;
+  readonly fullCopy: () => FullCopy;
+  readonly giveUp: (payload: PayloadId) => Promise<void>;
+  readonly wanted: () => number;
+  /** The online computers of this LAN that aren't leaving. */
+  readonly staying: () => readonly PeerId[];
+  readonly roomOf: (peer: PeerId) => Promise<Room | undefined>;
+  /** The wait after a change, in which a folder that is being moved between computers is on both. */
+  readonly delayMs: Millis;
+  readonly onError: (error: unknown) => void;
+}
+
+export class Spares {
+  readonly #options: SparesOptions;
+  #next: { readonly at: Millis; readonly cancel: () => void } | undefined;
+  readonly #stop = new AbortController();
+
+  constructor(options: SparesOptions) {
+    this.#options = options;
+  }
+
+  /** Songs, computers, disks or settings have changed. */
+  changed(): void {
+    this.#planWithin(this.#options.delayMs);
+  }
+
+  stop(): void {
+    this.#stop.abort();
+    this.#next?.cancel();
+  }
+
+  #planWithin(ms: Millis): void {
+    const { clock, background, onError } = this.#options;
+    const { signal } = this.#stop;
+    const at = clock.now() + ms;
+    if (signal.aborted || (this.#next && this.#next.at <= at)) return;
+    this.#next?.cancel();
+    const plan = (): void => {
+      this.#next = undefined;
+      background.run('copy-planning', () => this.#plan(), signal).catch(onError);
+    };
+    this.#next = { at, cancel: clock.after(ms, plan, { ref: false }) };
+  }
+
+  async #plan(): Promise<void> {
+    const { self, catalog, machines, copying, recent, wanted, staying, roomOf } = this.#options;
+    await this.#yieldToOlderReleases();
+    const lacking = [...(catalog.holderCounts ?? [])].filter(
+      ([holders]) => isCopiedHere(holders, machines) && sparesFor(holders, [self], recent).length > 0,
+    );
+    if (wanted() < 2 || lacking.length === 0) return;
+    this.#planWithin(RETRY_MS);
+    if (copying.jobs.length > QUEUED_MAX / 2) return this.#planWithin(REFILL_MS);
+    const rooms = new Map(await Promise.all(staying().map(async (peer) => [peer, await roomOf(peer)] as const)));
+    const ours = lacking.filter(([holders, songs, bytes]) => this.#isOurTurn(holders, bytes / songs, rooms));
+    if (ours.length === 0 || this.#stop.signal.aborted) return;
+    await this.#enqueue(new Set(ours.map(([holders]) => holders)), rooms.get(self)?.surplusBytes ?? 0);
+    if (copying.jobs.some(({ why }) => why === 'spare')) this.#planWithin(REFILL_MS);
+  }
+
+  async #yieldToOlderReleases(): Promise<void> {
+    const { self, catalog, present, wanted, fullCopy, giveUp } = this.#options;
+    if (!catalog.holderCounts || fullCopy() === 'all') return;
+    const misleads = (holders: Holders): boolean => misleadsOlderRelease(self, holders, present, wanted());
+    for (const song of (await catalog.library()).encodings(misleads)) {
+      if (this.#stop.signal.aborted || !misleads(song)) return;
+      for (const payload of song.copies.keys()) await giveUp(payload);
+    }
+  }
+
+  #isOurTurn(holders: Holders, songBytes: number, rooms: ReadonlyMap<PeerId, Room | undefined>): boolean {
+    const { self, machines, recent, wanted } = this.#options;
+    const fits = (bytes = 0): boolean => bytes >= songBytes + OVERHEAD_BYTES;
+    const getsOrdinaryCopy =
+      nearbyHolders(holders, machines).filter(machines.counts).length < wanted() &&
+      [...rooms].some(([peer, room]) => !machinesOf(holders).has(peer) && fits(room?.roomBytes));
+    const candidates = sparesFor(holders, [...rooms.keys()], recent);
+    // If nobody has room for an average song, each takes the smaller ones that it can.
+    return !getsOrdinaryCopy && (candidates.find((peer) => fits(rooms.get(peer)?.surplusBytes)) ?? self) === self;
+  }
+
+  async #enqueue(groups: ReadonlySet<Holders>, roomBytes: number): Promise<void> {
+    const { self, catalog, machines, copying } = this.#options;
+    const library = await catalog.library();
+    const underWay = new Set(copying.jobs.map(({ payload }) => payload));
+    let leftBytes = copying.jobs.reduce((left, { bytes }) => left - bytes - OVERHEAD_BYTES, roomBytes);
+    let [slots, skips] = [QUEUED_MAX - underWay.size, SKIPPED_MAX];
+    for (const { id, shown, files, owners } of library.encodings((holders) => groups.has(holders))) {
+      if (slots <= 0 || skips <= 0 || this.#stop.signal.aborted) break;
+      const { description } =
+        [shown, ...files].find((file) =>
+          owners.includes(self) ? file.owners.includes(self) : file.providers.some(machines.lives),
+        ) ?? shown;
+      const { payload, file } = description;
+      const bytes = sizeOf(description);
+      if (underWay.has(payload) || bytes + OVERHEAD_BYTES > leftBytes || !copying.takes(payload, 'copy')) {
+        skips -= 1;
+        continue;
+      }
+      leftBytes -= bytes + OVERHEAD_BYTES;
+      slots -= 1;
+      copying.want({ payload, song: id, file, why: 'spare', bytes });
+    }
+  }
+}

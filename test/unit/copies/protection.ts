@@ -1,0 +1,75 @@
+// The rule for protection, and what it lets a cache evict.
+import fc from 'fast-check';
+import t from 'tap';
+import type { PeerId } from '../../../lib/ids.ts';
+import { decodeLayout, encodeLayout, opaque } from '../../../peer/copies/protection/layout-register.ts';
+import { isProtected, isSpareNeeded, type Layout, sparesFor, type View } from '../../../peer/copies/protection/rule.ts';
+import { type Disk, UNKNOWN_DISK } from '../../../storage/disks/disk.ts';
+import { anyHouse, PEERS } from '../../fixtures/disk-layouts.ts';
+
+const local = (...ids: string[]): Disk => ({ ids, isShare: false });
+const share = (...ids: string[]): Disk => ({ ids, isShare: true });
+
+/** Each computer is a letter, and has one disk of that name unless the case says otherwise. Null is an older release. */
+type Case = [claim: string, owners: string, copiers: string, layouts?: Record<string, Partial<Layout> | null>];
+const ON_NAS = { music: [share('nas')] };
+
+const PROTECTED: Case[] = [
+  ['a spare on another computer', 'a', 'b'],
+  ['a spare on an older release', 'a', 'b', { b: null }],
+  ['a backup disk', 'a', 'a', { a: { spares: local('usb') } }],
+  ['a local spare of a NAS folder', 'ab', 'a', { a: ON_NAS, b: ON_NAS }],
+  ['a spare beside one of two mirrors', 'ab', 'a'],
+  ['a spare on a known file server', 'a', 'a', { a: { spares: share('nas') } }],
+  ['two spares without an original', '', 'ab'],
+];
+const UNPROTECTED: Case[] = [
+  ['originals alone', 'abc', ''],
+  ['a spare alone', '', 'a'],
+  ["a spare on the music's disk", 'a', 'a'],
+  ['a spare on one of two music disks', 'a', 'a', { a: { music: [local('usb'), local('a')] } }],
+  ["a volume that spans the music's disk", 'a', 'a', { a: { spares: local('usb', 'a') } }],
+  ['an unknown disk of the same computer', 'a', 'a', { a: { spares: UNKNOWN_DISK } }],
+  ['two peers on one disk', 'a', 'b', { b: { spares: local('a') } }],
+  ['two shares, which may be one server', 'a', 'b', { a: ON_NAS, b: { spares: share('other') } }],
+  ['a spare on an unknown server', 'a', 'b', { b: { spares: share() } }],
+  ['two spares, one on an unknown server', '', 'ab', { b: { spares: share() } }],
+  ['a spare on a share of the owner', 'a', 'b', { b: { spares: share('address of a') } }],
+  ['a spare on the server of the originals', 'a', 'b', { a: { music: [share('address of b')] } }],
+  ['a spare beside a folder that an older release may mount', 'ab', 'a', { b: null }],
+];
+
+t.test('a song is protected only in two independent places', async (t) => {
+  for (const each of [...PROTECTED, ...UNPROTECTED]) {
+    const [claim, owners, copiers, layouts = {}] = each;
+    const layoutOf: View['layoutOf'] = (peer) => {
+      if (layouts[peer] === null) return undefined;
+      const layout = opaque({
+        music: [local(peer)],
+        spares: local(peer),
+        addresses: [`address of ${peer}`],
+        ...layouts[peer],
+      });
+      return decodeLayout(encodeLayout({ layout, atMs: 1 })).layout;
+    };
+    const holders = { owners: owners.split('') as PeerId[], copiers: copiers.split('') as PeerId[] };
+    t.equal(isProtected(holders, { layoutOf, counts: () => true }), PROTECTED.includes(each), claim);
+  }
+});
+
+t.test('every spare that is asked for is then kept', async (t) => {
+  const property = fc.property(anyHouse, ({ holders, recent, present }) =>
+    sparesFor(holders, PEERS.filter(present.counts), recent).every((peer) =>
+      isSpareNeeded(peer, { ...holders, copiers: [...holders.copiers, peer] }, present),
+    ),
+  );
+  t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
+});
+
+t.test('a song stays protected if all computers evict their surplus at once', async (t) => {
+  const property = fc.property(anyHouse, ({ holders, present }) => {
+    const copiers = holders.copiers.filter((peer) => isSpareNeeded(peer, holders, present));
+    return isProtected({ ...holders, copiers }, present) === isProtected(holders, present);
+  });
+  t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
+});

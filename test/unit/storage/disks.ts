@@ -1,0 +1,54 @@
+// Which disk a path is on, with a made-up /proc and /sys.
+import { mkdir, rm, symlink, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import t from 'tap';
+import { hostOf } from '../../../storage/disks/file-server.ts';
+import { linuxDiskOf } from '../../../storage/disks/linux.ts';
+import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
+
+const FILES = {
+  'proc/self/mountinfo': String.raw`1 0 8:1 / / rw shared:1 - ext4 /dev/sda1 rw
+2 1 253:0 / /home rw - ext4 /dev/mapper/home rw
+3 1 0:40 / /my\040disk rw - btrfs /dev/sdb rw
+4 1 0:41 / /nas rw - autofs systemd-1 rw
+5 4 0:42 / /nas rw - cifs //192.0.2.8/music rw,addr=192.0.2.7
+6 1 7:0 / /image rw - vfat /dev/loop0 rw
+7 1 0:43 / /cloud rw - fuse.rclone drive: rw
+8 1 0:44 / /pool rw - fuse.mergerfs a:b rw`,
+  'sys/sda/sda1/partition': '1',
+  'sys/sda/sda2/partition': '2',
+  'sys/sdb/size': '1',
+  'sys/loop0/loop/backing_file': '/my disk/image\n',
+};
+const LINKS = {
+  'sys/dm-0/slaves/sda2': 'sys/sda/sda2',
+  'sys/dev/block/8:1': 'sys/sda/sda1',
+  'sys/dev/block/253:0': 'sys/dm-0',
+  'sys/dev/block/7:0': 'sys/loop0',
+  'sys/class/block/sdb': 'sys/sdb',
+};
+
+const skip = process.platform === 'win32' && 'Windows allows no colons in file names';
+
+t.test('partitions, volumes and images lead to their drive, and shares to their server', { skip }, async (t) => {
+  const root = createTemporaryFolder('disks-');
+  t.teardown(() => rm(root, { recursive: true }));
+  for (const path of Object.keys({ ...FILES, ...LINKS })) await mkdir(dirname(join(root, path)), { recursive: true });
+  for (const [path, text] of Object.entries(FILES)) await writeFile(join(root, path), text);
+  for (const [path, target] of Object.entries(LINKS)) await symlink(join(root, target), join(root, path), 'junction');
+  for (const [path, ids, isShare] of [
+    ['/nasty', ['sda'], false],
+    ['/home/anna', ['sda'], false],
+    ['/my disk', ['sdb'], false],
+    ['/image/copies', ['sdb'], false],
+    ['/nas/jazz', ['192.0.2.7'], true],
+    ['/cloud', [], true],
+    ['/pool', [], false],
+  ] as const)
+    t.strictSame(await linuxDiskOf(path, root), { ids, isShare }, path);
+});
+
+t.test("a share's server is found in each system's notation", async (t) => {
+  const sources = ['//anna@nas._smb._tcp.local/music', '\\\\nas\\music', 'anna@nas:/music', '[fd00::1]:/a', 'C:\\a'];
+  t.strictSame(sources.map(hostOf), ['nas.local', 'nas', 'nas', 'fd00::1', undefined]);
+});

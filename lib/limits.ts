@@ -149,6 +149,16 @@ export const SERVICE_CALLS_MAX = 64;
 
 /** Files whose beginnings and ends one copy has: of a song that everybody tagged otherwise. */
 export const COPY_FILES_MAX = 64;
+/** Paths that are stored for one file. Real libraries have a file in a few places, on a few computers. */
+export const NAMES_PER_FILE_MAX = 256;
+/** Linux's limit for a whole path. */
+export const STORED_PATH_CHARACTERS_MAX = 4_096;
+/** A cue sheet that is stored with its file's name. One for 99 tracks has about 15 KiB. */
+export const STORED_SHEET_BYTES_MAX = 64 * KiB;
+/** The names in one request, which has to fit into a frame. */
+export const NAMES_MESSAGE_BYTES_MAX = 128 * KiB;
+/** A label usually has 1 KiB. This allows for several versions of a file with the longest cue sheet. */
+export const COPY_LABEL_BYTES_MAX = 32 * MiB;
 /** Machines for each song; more is a backup of everything on everything. */
 export const COPIES_MAX = 8;
 /** Songs that one machine is asked to fetch and has not fetched yet: a request of 9 KB, and minutes of work. */

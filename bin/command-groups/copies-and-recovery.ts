@@ -111,7 +111,11 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--deleted', 'Songs deleted in the last 30 days (without --to, list them)')
     .option('--machine <name>', 'All songs of this computer, by name or ID prefix')
     .option('--copy-only', 'Songs that exist only as copies, also from previous networks')
+    .option('--from <disk>', 'Songs on a backup disk, with their own names (without --to, list them)', filePath)
+    .option('--house <id>', 'With --from, choose one of several libraries on the disk')
     .option('--to <dir>', 'Folder to write the songs to, as Artist/Album/NN Title', filePath)
+    .option('--original-names', 'With --to, use the stored file and folder names')
+    .option('--in-place', 'With --deleted, put the songs back where they were')
     .option('--backup <file>', 'Add the playlists, likes and history from this backup', filePath)
     .option('--profile <name>', 'Restore a one-person backup to this new or existing profile')
     .option('--yes', 'Do not ask for confirmation')
@@ -127,6 +131,8 @@ export function declareCopiesAndRecovery(program: Command): void {
       examples(
         'restore --deleted',
         'restore --deleted blue hour --to ~/Music',
+        'restore --deleted --in-place',
+        'restore --from /media/usb --to ~/Music',
         'restore --machine old-laptop --to ~/Music',
         'restore --copy-only --to ~/Music',
         'restore --backup music.jsonl.gz',

@@ -81,6 +81,11 @@ function problemLines(problems: readonly RestoreProblemJson[]): string[] {
   return [
     ...section('other-tags', () => "Restored with the tags of another computer's file (the audio is identical):"),
     ...section('offline', (computers) => `Not restored yet. Turn on ${computers}, then run this command again:`),
+    ...section(
+      'elsewhere',
+      () => "Not from this computer's connected music folders. To restore them here, use --to DIR:",
+    ),
+    ...section('damaged', () => 'Not restored, because the copy on the disk is damaged or missing:'),
     ...section('no-copy', () => 'Not restored, because no copy was found:'),
   ];
 }

@@ -76,9 +76,11 @@ export type VerifyJson = Infer<typeof VerifySchema>;
 const RestoreProblemSchema = object({
   path: { ...text, description: 'Relative to the target folder' },
   reason: {
-    ...oneOf(['no-copy', 'offline', 'other-tags']),
+    ...oneOf(['no-copy', 'offline', 'other-tags', 'damaged', 'elsewhere']),
     description:
       'no-copy: no computer has a copy. offline: only computers that could not be reached have one. ' +
+      'damaged: its copy on the backup disk is damaged or missing. ' +
+      "elsewhere: with inPlace, it wasn't in any of this computer's connected music folders. " +
       "other-tags: the audio was restored exactly, but with the tags of another computer's file.",
   },
   computers: array(text, { description: 'For offline, the computers that have a copy' }),
@@ -198,8 +200,14 @@ export const recoveryRoutes = {
     summary: "Start writing recently deleted songs, or a lost computer's songs, into a folder on this computer",
     audience: 'machine',
     body: input(
-      { to: diskPath },
+      {},
       {
+        to: { ...diskPath, description: 'The target folder. Required, except with `inPlace`.' },
+        inPlace: { ...flag, description: "Put deleted songs back where they were in this computer's music folders" },
+        originalNames: { ...flag, description: 'Use the stored file and folder names' },
+        from: { ...diskPath, description: 'Restore from this backup disk, with the stored names' },
+        house: string({ maxLength: 64, description: 'With `from`, which library on the disk. Default: the largest.' }),
+        withDeleted: { ...flag, description: 'With `from`, also restore deleted songs' },
         machine: { ...peerId, description: 'The lost computer. Without it, recently deleted songs are restored.' },
         songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Restore only these deleted songs' }),
         copyOnly: { ...flag, description: 'Restore the songs that exist only as copies, also from previous networks' },

@@ -96,6 +96,7 @@ export interface CopiesOptions {
   readonly ownRegisters: OwnRegisters;
   readonly cache: ChunkCache;
   readonly pinStore: PinStore;
+  readonly isBackup: (payload: PayloadId) => boolean;
   readonly sharing: {
     readonly sources: Sources;
     readonly payloads: PayloadReader;

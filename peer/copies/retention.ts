@@ -26,6 +26,8 @@ export interface RetentionOptions {
   readonly present: View;
   /** The target number of computers for each song. */
   readonly wanted: () => number;
+  /** Whether a copy that no computer describes can still be restored from the backup disk. */
+  readonly isBackup: (payload: PayloadId) => boolean;
   readonly isPinned: (payload: PayloadId) => boolean;
   /** The weight of each song that anyone has liked, listed or played. */
   readonly favourites: () => ReadonlyMap<SongId, number>;
@@ -116,8 +118,8 @@ export class Retention {
     const library = catalog.current;
     if (!library) return 'last';
     const [audio] = library.holders.audiosOf(payload);
-    // No computer describes this audio, so it can neither be played nor restored.
-    if (audio === undefined) return 'trash';
+    // No computer describes this audio, so only `restore --from` can use it.
+    if (audio === undefined) return this.#options.isBackup(payload) ? 'last' : 'trash';
     const copiers = library.holders.copiesOf(payload).flatMap(({ peer, files }) => (files.length > 0 ? peer : []));
     const stays = (peer: PeerId): boolean => machines.stays(peer) && (peer === self || keepsLastCopies(peer));
     const isLast = worthOf({ self, complete: true, owners: [], copiers, stays, wanted: 1 }) === 'last';

@@ -170,6 +170,7 @@ export class Core {
       self: () => this.id,
       musicFolders: folders,
       isCopiesDiskMissing: () => options.cacheLocation.isMissing,
+      presentRoots: music.presentRoots,
       isFolderMissing: music.folderMissing,
       leftBehind: (library) => leftBehind.missingFrom(library),
       nameOf,

@@ -1,5 +1,5 @@
-// Writes a cue sheet from the tracks that the catalog has for an album image. The original sheet is not copied to
-// other computers, so its comments and pre-gaps are lost.
+// Writes a cue sheet from the tracks that the catalog has for an album image. This stands in for an original
+// sheet that was not stored or names another file, and lacks its comments and pre-gaps.
 import type { Loudness } from '../../lib/music/file-details.ts';
 import { CUE_FRAMES_PER_SECOND, type FileDescription } from '../../lib/music/song.ts';
 

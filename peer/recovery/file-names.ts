@@ -1,5 +1,6 @@
 // Names for restored files. They come from tags, so they are made safe for Windows, macOS, Linux and FAT disks alike.
 import type { FileDescription } from '../../lib/music/song.ts';
+import type { NamingTags } from '../../storage/scanner/scan-file.ts';
 
 /** Leaves room for a number and an extension within the 143 bytes that encrypted home folders allow. */
 const NAME_BYTES_MAX = 120;
@@ -32,9 +33,14 @@ export function safeName(text: string, fallback: string): string {
   );
 }
 
+export const isWindowsName = (name: string): boolean =>
+  !/[<>:"/\\|?*\p{Cc}]|[. ]$/u.test(name) && !WINDOWS_DEVICE.test(name);
+
+export const pathText = ({ folders, stem, extension }: SongPath): string => `${folders.join('/')}/${stem}.${extension}`;
+
 /** `Artist/Album/NN Title.ext`. The image of a cue sheet is named after its album.
  *  @param tracks the file's cue tracks, if it has any */
-export function songPathOf(file: FileDescription, tracks: readonly FileDescription[]): SongPath {
+export function songPathOf(file: NamingTags, tracks: readonly FileDescription[]): SongPath {
   const { tags, details } = tracks[0] ?? file;
   const artist = tags.albumArtist || (details.compilation ? 'Various Artists' : tags.artist);
   const disc = tags.disc > 1 || (tags.disc === 1 && details.discs > 1) ? tags.disc : 0;

@@ -1,14 +1,15 @@
 // One run of a restore: fetches the planned files from their copies, and writes them into a folder.
 import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
-import { codeOf, messageOf } from '../../lib/errors.ts';
+import { codeOf } from '../../lib/errors.ts';
 import { type PeerId, shortId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { songPathOf } from './file-names.ts';
+import { type Destination, NamedWriter } from './destinations.ts';
+import { pathText, songPathOf } from './file-names.ts';
 import { type Plan, type PlannedFile, type Readers, type Source, sourceOf } from './restore-plan.ts';
-import { Sidecars } from './sidecars.ts';
-import { type Place, TargetFolder } from './target-folder.ts';
+import { sidecarFactsOf, Sidecars } from './sidecars.ts';
+import { type Contents, failureText, type Place, TargetFolder } from './target-folder.ts';
 
 /** Each file begins with two round trips and ends with a sync, during which the others keep the network busy. */
 const FILES_AT_ONCE = 6;
@@ -24,6 +25,8 @@ export interface RestoreJobOptions {
     readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
     readonly sharing: Readers;
   }>;
+  /** Only if stored names are used. Resolves to undefined if the computers that have the names don't answer. */
+  readonly destinationsOf?: ((source: Source) => Promise<readonly Destination[] | undefined>) | undefined;
   readonly nameOf: (peer: PeerId) => string;
 }
 
@@ -38,6 +41,7 @@ export class RestoreJob {
   readonly #options: RestoreJobOptions;
   readonly #target: TargetFolder;
   readonly #sidecars: Sidecars;
+  readonly #named = new NamedWriter();
   readonly #stop = new AbortController();
   readonly #bytes: number;
   readonly #counts = { doneBytes: 0, restored: 0, existing: 0, missing: 0 };
@@ -57,7 +61,9 @@ export class RestoreJob {
 
   get progress(): RestoreJson {
     const { plan, to, isShared } = this.#options;
-    const sidecars = [...this.#sidecars.missing].map((path) => ({ path, reason: 'no-copy', computers: [] }) as const);
+    const sidecars = [...this.#sidecars.missing, ...this.#named.missingSidecars].map(
+      (path) => ({ path, reason: 'no-copy', computers: [] }) as const,
+    );
     const problems = this.#state === 'running' ? [] : [...this.#problems, ...sidecars];
     return {
       state: this.#state,
@@ -94,8 +100,7 @@ export class RestoreJob {
           await work(next.value);
       } catch (error) {
         if (this.#stop.signal.aborted) return;
-        const isFull = ['ENOSPC', 'EDQUOT'].includes(codeOf(error) ?? '');
-        this.#error = isFull ? `the disk containing ${this.#options.to} is full` : messageOf(error);
+        this.#error = failureText(error, this.#options.to);
         this.#stop.abort();
       }
     };
@@ -108,11 +113,15 @@ export class RestoreJob {
   }
 
   async *#tasks(): AsyncGenerator<Task> {
-    const { plan, isShared, isOnDisk } = this.#options;
+    const { plan, isShared, isOnDisk, destinationsOf } = this.#options;
     for (const planned of plan.files) {
       const source = await this.#sourceOf(planned);
       const name = source && songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
-      const place = name && (await this.#target.placeOf(name, source.description));
+      const place =
+        name &&
+        (destinationsOf
+          ? { path: pathText(name), exists: false }
+          : await this.#target.placeOf(name, source.description));
       if (place && (place.exists || !isShared || !(await isOnDisk(source.description)))) {
         yield { planned, source, ...place };
       } else {
@@ -132,39 +141,55 @@ export class RestoreJob {
 
   /** @returns false if the computers that have a copy could not be reached */
   async #restore(task: Task): Promise<boolean> {
-    const { planned, source, path, exists } = task;
+    const { planned, source, exists } = task;
     const readers = source.readers ?? (await this.#options.session()).sharing;
-    const { signal } = this.#stop;
     if (!exists && source.providers.length === 0) {
       this.#skip(task, 'no-copy');
       return true;
     }
     if (!exists && !source.providers.some((peer) => readers.sources.reaches(peer))) return false;
+    const { destinationsOf } = this.#options;
+    const destinations = await destinationsOf?.(source);
+    if (destinationsOf && !destinations) return false;
+    if (destinations?.length === 0) {
+      this.#skip(task, 'elsewhere');
+      return true;
+    }
     const release = readers.sources.use(source);
     try {
-      if (!exists && !(await this.#write(task, readers))) return false;
-      await this.#sidecars.restore(path, source, (id) => readers.companions.read(id, source.planned, signal));
-    } finally {
-      release();
-    }
-    this.#counts[exists ? 'existing' : 'restored'] += 1;
-    this.#counts.doneBytes += planned.bytes;
-    if (source.description.file !== planned.file) this.#problems.push({ path, reason: 'other-tags', computers: [] });
-    return true;
-  }
-
-  async #write({ source: { description: file }, path }: Task, { files }: Readers): Promise<boolean> {
-    const contents = files.open({ file, start: 0, end: sizeOf(file), isUncached: true, signal: this.#stop.signal });
-    try {
-      await this.#target.write(path, contents, file.details.changedMs);
+      const places = await this.#write(task, readers, destinations);
+      this.#counts[places.every((place) => place.exists) ? 'existing' : 'restored'] += 1;
+      this.#counts.doneBytes += planned.bytes;
+      if (source.description.file !== planned.file)
+        for (const { path } of places) this.#problems.push({ path, reason: 'other-tags', computers: [] });
       return true;
     } catch (error) {
       if (codeOf(error) === 'SONG_UNAVAILABLE') return false;
       throw error;
+    } finally {
+      release();
     }
   }
 
-  #skip({ planned, source, path }: Task, reason: 'no-copy' | 'offline'): void {
+  async #write(task: Task, readers: Readers, destinations: readonly Destination[] | undefined): Promise<Place[]> {
+    const { source, path, exists } = task;
+    const { description: file } = source;
+    const { changedMs } = file.details;
+    const { signal } = this.#stop;
+    const open = (): Contents => readers.files.open({ file, start: 0, end: sizeOf(file), isUncached: true, signal });
+    const readCompanion = (id: string): Promise<Uint8Array> => readers.companions.read(id, source.planned, signal);
+    if (!destinations) {
+      if (!exists) await this.#target.write(path, open(), changedMs);
+      await this.#sidecars.restore(path, sidecarFactsOf(source), readCompanion);
+      return [task];
+    }
+    const song = { ...sidecarFactsOf(source), layout: file, pathFromTags: path, changedMs, open, readCompanion };
+    const places: Place[] = [];
+    for (const destination of destinations) places.push(await this.#named.write(song, destination));
+    return places;
+  }
+
+  #skip({ planned, source, path }: Task, reason: 'no-copy' | 'offline' | 'elsewhere'): void {
     const computers = (reason === 'offline' ? source.providers : []).map(
       (peer) => this.#options.nameOf(peer) || shortId(peer),
     );

@@ -3,6 +3,7 @@ import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { compareCompleteness } from '../../storage/library/completeness.ts';
+import { cueTracksOf } from '../../storage/library/cue-tracks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type Holding, isFile, type Song } from '../../storage/library/song-view.ts';
 import { isCopyOnly } from '../copies/copy-only.ts';
@@ -43,6 +44,8 @@ export interface Source extends Pick<Song, 'files' | 'copies'> {
   readonly providers: readonly PeerId[];
   /** Default: those of the current network. */
   readonly readers?: Readers;
+  /** The folder of a previous network's cache that has the file. */
+  readonly cache?: string;
 }
 
 /** Album by album, so that an interrupted restore leaves whole albums. */
@@ -92,16 +95,6 @@ export function planForDeleted(audios: readonly SongId[], library: Library, tras
       files.set(held.file, { audio, file: held.file, bytes: sizeOf(held), isExact });
   }
   return { files: inOrder([...files.values()], library) };
-}
-
-export function cueTracksOf(holdings: readonly Holding[]): FileDescription[] {
-  const all = holdings.map(({ description }) => description).filter(({ excerpt }) => excerpt);
-  // Tracks that were removed from the sheet earlier have records too. The last track is the one without an end.
-  const byIndex = new Map<number, FileDescription>();
-  for (const track of all.sort((a, b) => (a.goneAtMs ?? Number.MAX_VALUE) - (b.goneAtMs ?? Number.MAX_VALUE)))
-    byIndex.set(track.excerpt?.index ?? 0, track);
-  const tracks = [...byIndex].sort(([a], [b]) => a - b).map(([, track]) => track);
-  return tracks.slice(0, tracks.findIndex(({ excerpt }) => excerpt?.endFrames === null) + 1);
 }
 
 /** @returns undefined if the catalog no longer describes the file */

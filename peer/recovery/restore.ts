@@ -6,18 +6,36 @@ import { PeerError } from '../../lib/errors.ts';
 import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
+import type { FileName } from '../../storage/cache/file-name.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
 import type { Trash } from '../copies/trash.ts';
+import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
+import { DiskRestore, planDiskRestore } from './disk/disk-restore.ts';
 import { missingFolderHint } from './missing-folder.ts';
-import { RestoreJob } from './restore-job.ts';
-import { type Plan, planForComputer, planForCopies, planForDeleted, type Readers } from './restore-plan.ts';
+import { RestoreJob, type RestoreJobOptions } from './restore-job.ts';
+import {
+  type Plan,
+  planForComputer,
+  planForCopies,
+  planForDeleted,
+  type Readers,
+  type Source,
+} from './restore-plan.ts';
 import { type StoredFile, storedSource } from './stored-files.ts';
 import { isSharedIn, writableFolder } from './writable-folder.ts';
 
 export interface RestoreRequest {
-  readonly to: string;
+  /** Required, except with `inPlace`. */
+  readonly to?: string | undefined;
+  readonly inPlace?: boolean | undefined;
+  readonly originalNames?: boolean | undefined;
+  /** A backup disk. */
+  readonly from?: string | undefined;
+  readonly house?: string | undefined;
+  readonly withDeleted?: boolean | undefined;
   /** The lost computer. Without it, recently deleted songs are restored. */
   readonly machine?: PeerId | undefined;
   readonly songs?: readonly SongId[] | undefined;
@@ -28,10 +46,13 @@ export interface RestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
     readonly sharing: Readers;
+    readonly storedNames: Pick<StoredNames, 'find'>;
     readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
   }>;
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
+  /** The real paths of the music folders that are connected. */
+  readonly presentRoots: () => Promise<readonly string[]>;
   readonly isFolderMissing: () => boolean | undefined;
   readonly isCopiesDiskMissing: () => boolean;
   /** The files in the caches of previous networks that this library lacks. */
@@ -42,9 +63,21 @@ export interface RestoreOptions {
   readonly rescan: () => void;
 }
 
+type Target = Pick<RestoreJobOptions, 'to' | 'isShared' | 'destinationsOf'>;
+
+function checkRequest({ to, inPlace, from, house, withDeleted, machine, songs, copyOnly }: RestoreRequest): void {
+  const fail = (message: string): never => {
+    throw new PeerError('BAD_USAGE', message);
+  };
+  if ((to === undefined) !== (inPlace === true)) fail('specify either to or inPlace');
+  if (inPlace && (from !== undefined || machine || copyOnly)) fail('inPlace only works for recently deleted songs');
+  if (from !== undefined && (machine || songs || copyOnly)) fail('from takes no computer, songs or copyOnly');
+  if (from === undefined && (house !== undefined || withDeleted)) fail('house and withDeleted only work with from');
+}
+
 export class Restore {
   readonly #options: RestoreOptions;
-  #job: RestoreJob | undefined;
+  #job: RestoreJob | DiskRestore | undefined;
 
   constructor(options: RestoreOptions) {
     this.#options = options;
@@ -56,18 +89,69 @@ export class Restore {
 
   /** @throws PeerError BAD_USAGE, BUSY, NOT_FOUND */
   async start(request: RestoreRequest): Promise<RestoreJson> {
-    const { session, musicFolders, nameOf, rescan } = this.#options;
+    checkRequest(request);
+    const { from, to } = request;
+    if (from !== undefined && to !== undefined) {
+      const plan = await planDiskRestore({ ...request, from, to }, this.#options.musicFolders());
+      return this.#begin(() => new DiskRestore(plan));
+    }
     const plan = await this.#plan(request);
-    const to = await writableFolder(request.to);
-    const isShared = await isSharedIn(to, musicFolders());
+    const target = to === undefined ? await this.#inPlace() : await this.#into(to, request);
+    return this.#begin(
+      () => new RestoreJob({ ...this.#options, ...target, plan, isOnDisk: (file) => this.#isOnDisk(file) }),
+    );
+  }
+
+  async #into(typed: string, { originalNames, machine = this.#options.self() }: RestoreRequest): Promise<Target> {
+    const to = await writableFolder(typed);
+    const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
+      const names = await this.#namesOf(source);
+      const owner = names?.some(({ computer }) => computer === machine) ? machine : names?.[0]?.computer;
+      return (
+        names &&
+        destinationsIn(
+          to,
+          names.filter(({ computer }) => computer === owner),
+        )
+      );
+    };
+    return {
+      to,
+      isShared: await isSharedIn(to, this.#options.musicFolders()),
+      ...(originalNames && { destinationsOf }),
+    };
+  }
+
+  async #inPlace(): Promise<Target> {
+    const [self, roots] = [this.#options.self(), await this.#options.presentRoots()];
+    if (roots.length === 0)
+      throw new PeerError(
+        'BAD_USAGE',
+        "this computer's music folders are empty or missing; choose a folder with --to DIR",
+      );
+    const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
+      const names = await this.#namesOf(source);
+      const holdings = await (await this.#options.session()).catalog.holdingsOf(source.planned.song);
+      const wasHere = holdings.some(({ origin }) => origin === self);
+      return names && destinationsInPlace(names, { self, roots, wasHere });
+    };
+    return { to: roots.join(', '), isShared: true, destinationsOf };
+  }
+
+  async #namesOf({ description, providers, cache }: Source): Promise<readonly FileName[] | undefined> {
+    if (cache !== undefined) return namesInCache(cache, description);
+    return (await this.#options.session()).storedNames.find(description, providers);
+  }
+
+  #begin(create: () => RestoreJob | DiskRestore): RestoreJson {
     const running = this.latest;
     if (running?.state === 'running')
       throw new PeerError(
         'BUSY',
         `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
       );
-    this.#job = new RestoreJob({ plan, to, isShared, session, nameOf, isOnDisk: (file) => this.#isOnDisk(file) });
-    if (isShared) void this.#job.finished.then(rescan);
+    this.#job = create();
+    if (this.#job.progress.shared) void this.#job.finished.then(this.#options.rescan);
     return this.#job.progress;
   }
 

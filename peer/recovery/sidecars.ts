@@ -1,12 +1,13 @@
 // Restores the files that lay beside a song: its cover, its lyrics and its cue sheet. Existing ones are kept.
-import { basename, dirname, extname, join } from 'node:path';
+import { basename, extname } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
+import { KeyedQueue } from '../../lib/keyed-queue.ts';
+import type { FileName } from '../../storage/cache/file-name.ts';
 import { parseLyrics } from '../../storage/scanner/tags/lyrics.ts';
 import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
 import { pictureTypeOf } from '../library/picture-type.ts';
 import { cueSheetOf } from './cue-sheet.ts';
 import type { Source } from './restore-plan.ts';
-import type { TargetFolder } from './target-folder.ts';
 
 const PICTURE_EXTENSIONS = ['jpg', 'png', 'webp', 'gif', 'avif', 'bmp'];
 
@@ -19,53 +20,79 @@ interface Sidecar {
   readonly extensionOf?: (bytes: Uint8Array) => string | undefined;
 }
 
-function sidecarsOf(
-  path: string,
-  { planned, cueTracks }: Source,
-  read: (id: string) => Promise<Uint8Array>,
-): Sidecar[] {
+export interface SidecarFacts extends Pick<Source, 'cueTracks'> {
+  /** Empty if there is none. */
+  readonly coverId: string;
+  readonly lyricsId: string;
+  readonly name?: FileName | undefined;
+}
+
+interface Target {
+  has(path: string): Promise<boolean>;
+  write(path: string, contents: readonly Uint8Array[]): Promise<void>;
+}
+
+type ReadCompanion = (id: string) => Promise<Uint8Array>;
+
+export function sidecarFactsOf({ planned, cueTracks }: Pick<Source, 'planned' | 'cueTracks'>): SidecarFacts {
   const { cover, lyricsFile } = planned.details;
-  const stem = path.slice(0, -extname(path).length);
+  return { coverId: cover?.place === 'folder' ? cover.id : '', lyricsId: lyricsFile, cueTracks };
+}
+
+const stemOf = (path: string): string => path.slice(0, -extname(path).length);
+
+const exactly = (path: string, read: Sidecar['read']): Sidecar => ({
+  stem: stemOf(path),
+  extensions: [extname(path).slice(1)],
+  read,
+});
+
+function* sidecarsOf(
+  path: string,
+  { coverId, lyricsId, cueTracks, name }: SidecarFacts,
+  read: ReadCompanion,
+): Generator<Sidecar> {
+  // If the song had to take another name, its sidecars' own names would no longer match it.
+  const { cover, lyrics, sheet }: Partial<FileName> = name?.path === path ? name : {};
+  const stem = stemOf(path);
   const [first, ...others] = cueTracks;
-  const sidecars: Sidecar[] = [];
-  if (cover?.place === 'folder')
-    sidecars.push({
-      stem: join(dirname(path), 'cover'),
+  if (cover) yield exactly(cover.path, () => read(cover.content));
+  if (cover === undefined && coverId !== '')
+    yield {
+      stem: `${path.slice(0, -basename(path).length)}cover`,
       extensions: PICTURE_EXTENSIONS,
-      read: () => read(cover.id),
+      read: () => read(coverId),
       extensionOf: (bytes) => PICTURE_EXTENSIONS.find((each) => pictureTypeOf(bytes) === `image/${each}`),
-    });
-  if (lyricsFile !== '')
-    sidecars.push({
+    };
+  if (lyrics) yield exactly(lyrics.path, () => read(lyrics.content));
+  if (lyrics === undefined && lyricsId !== '')
+    yield {
       stem,
       extensions: ['lrc', 'txt'],
-      read: () => read(lyricsFile),
+      read: () => read(lyricsId),
       extensionOf: (bytes) => (parseLyrics(readPlainText(bytes))?.synced ? 'lrc' : 'txt'),
-    });
-  if (first)
-    sidecars.push({ stem, extensions: ['cue'], read: async () => cueSheetOf(basename(path), [first, ...others]) });
-  return sidecars;
+    };
+  if (sheet) yield exactly(sheet.path, async () => Buffer.from(sheet.content, 'base64'));
+  if (sheet === undefined && first)
+    yield exactly(`${stem}.cue`, async () => cueSheetOf(basename(path), [first, ...others]));
 }
 
 export class Sidecars {
-  readonly #target: TargetFolder;
+  readonly #target: Target;
   /** The songs of an album are restored at the same time, and take turns with its cover. */
-  readonly #turns = new Map<string, Promise<unknown>>();
+  readonly #turns = new KeyedQueue();
   /** The paths of those that no computer supplied. A later song of the album may still bring the cover. */
   readonly missing = new Set<string>();
 
-  constructor(target: TargetFolder) {
+  constructor(target: Target) {
     this.#target = target;
   }
 
   /** @param path of the song @param read fetches a cover or lyrics by id */
-  async restore(path: string, source: Source, read: (id: string) => Promise<Uint8Array>): Promise<void> {
-    for (const sidecar of sidecarsOf(path, source, read)) {
+  async restore(path: string, facts: SidecarFacts, read: ReadCompanion): Promise<void> {
+    for (const sidecar of sidecarsOf(path, facts, read)) {
       const key = `${sidecar.stem}.${sidecar.extensions[0]}`;
-      const turn = (this.#turns.get(key) ?? Promise.resolve()).then(() => this.#write(key, sidecar));
-      this.#turns.set(key, turn);
-      await turn;
-      if (this.#turns.get(key) === turn) this.#turns.delete(key);
+      await this.#turns.run(key, () => this.#write(key, sidecar));
     }
   }
 

@@ -2,8 +2,9 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
+import { cueTracksOf } from '../../storage/library/cue-tracks.ts';
 import type { Holding } from '../../storage/library/song-view.ts';
-import { cueTracksOf, type Readers, type Source } from './restore-plan.ts';
+import type { Readers, Source } from './restore-plan.ts';
 
 export interface StoredFile {
   /** The folder of the cache. */
@@ -28,5 +29,6 @@ export function storedSource({ cache, description, holdings }: StoredFile, self:
     files: [{ description, owners: [], providers }],
     copies: new Map(),
     readers,
+    cache,
   };
 }

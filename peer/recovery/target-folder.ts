@@ -2,11 +2,13 @@
 // file is ever replaced. Running a restore again finds its files by their contents.
 import { lstat, open, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { codeOf } from '../../lib/errors.ts';
+import { codeOf, messageOf } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
+import { pathOnDisk } from '../../lib/path-bytes.ts';
+import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { makeFolder, putInPlace } from '../../storage/durable.ts';
 import { readAt } from '../../storage/open-files.ts';
 import type { SongPath } from './file-names.ts';
@@ -18,15 +20,21 @@ export interface Place {
   readonly exists: boolean;
 }
 
-const sizeAt = (path: string): Promise<number | undefined> =>
-  lstat(path).then(
+export type Contents = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
+export const failureText = (error: unknown, folder: string): string =>
+  ['ENOSPC', 'EDQUOT'].includes(codeOf(error) ?? '') ? `the disk containing ${folder} is full` : messageOf(error);
+
+/** @returns -1 for anything but a regular file, and undefined if the name is free */
+export const sizeAt = (path: string): Promise<number | undefined> =>
+  lstat(pathOnDisk(path)).then(
     (stats) => (stats.isFile() ? stats.size : -1),
     (error: unknown) => (codeOf(error) === 'ENOENT' ? undefined : Promise.reject(error)),
   );
 
-async function hasContentsOf(path: string, file: FileDescription): Promise<boolean> {
+export async function hasContentsOf(path: string, file: StoredLayout): Promise<boolean> {
   const { prefixBytes, payloadBytes, suffixBytes } = file;
-  const handle = await open(path);
+  const handle = await open(pathOnDisk(path));
   try {
     const hashAt = async (position: number, length: number): Promise<Buffer> =>
       sha256(await readAt(handle, position, length));
@@ -38,6 +46,26 @@ async function hasContentsOf(path: string, file: FileDescription): Promise<boole
     return fileIdOf({ prefixHash, payload: payloadIdOf(Buffer.concat(hashes)), suffixHash }) === file.file;
   } finally {
     await handle.close();
+  }
+}
+
+/** @throws PeerError EXISTS, and whatever `contents` or the disk throws */
+export async function writeNewFile(path: string, contents: Contents, changedMs = 0): Promise<void> {
+  // The name is the same in every run, so that the next one removes what a kill has left.
+  const name = `.spotify-peer-${contentId('name', basename(path)).slice(0, 16)}.part`;
+  const [temporary, whole] = [pathOnDisk(join(dirname(path), name)), pathOnDisk(path)];
+  await rm(temporary, { force: true });
+  try {
+    const handle = await open(temporary, 'wx');
+    try {
+      for await (const bytes of contents) await handle.appendFile(bytes);
+      if (changedMs > 0) await handle.utimes(new Date(), new Date(changedMs)).catch(() => undefined);
+    } finally {
+      await handle.close();
+    }
+    await putInPlace(temporary, whole, { replace: false });
+  } finally {
+    await rm(temporary, { force: true });
   }
 }
 
@@ -71,24 +99,10 @@ export class TargetFolder {
   }
 
   /** @throws PeerError EXISTS, and whatever `contents` or the disk throws */
-  async write(path: string, contents: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, changedMs = 0): Promise<void> {
+  async write(path: string, contents: Contents, changedMs = 0): Promise<void> {
     const whole = join(this.#root, path);
-    // The name is the same in every run, so that the next one removes what a kill has left.
-    const temporary = join(dirname(whole), `.spotify-peer-${contentId('name', basename(path)).slice(0, 16)}.part`);
     await makeFolder(dirname(whole), 0o777);
-    await rm(temporary, { force: true });
-    try {
-      const handle = await open(temporary, 'wx');
-      try {
-        for await (const bytes of contents) await handle.appendFile(bytes);
-        if (changedMs > 0) await handle.utimes(new Date(), new Date(changedMs)).catch(() => undefined);
-      } finally {
-        await handle.close();
-      }
-      await putInPlace(temporary, whole, { replace: false });
-    } finally {
-      await rm(temporary, { force: true });
-    }
+    await writeNewFile(whole, contents, changedMs);
   }
 
   #spelled(path: string): string {

@@ -18,7 +18,7 @@ import { DiskSpace } from './disk-space.ts';
 import { type Edges, edgesDiskBytes, edgesHeader } from './edges.ts';
 import { CacheEntry, type Evictable } from './entry.ts';
 import { CacheFiles } from './files.ts';
-import { type CacheFileSystem, chunksName, edgesName, loadFolder } from './folder.ts';
+import { type CacheFileSystem, chunksName, edgesName, labelName, loadFolder } from './folder.ts';
 import { CachedSongs, type Extras, type EvictionClassifier } from './songs.ts';
 import { type CopyVerdict, verifyCopy } from './verify-copy.ts';
 
@@ -139,6 +139,11 @@ export class ChunkCache {
   /** Files whose edges are here. */
   filesOf(payload: PayloadId): readonly FileId[] {
     return [...(this.#songs.all.get(payload)?.edges.keys() ?? [])];
+  }
+
+  /** The payload of a file whose edges are here. */
+  payloadOf(file: FileId): PayloadId | undefined {
+    return this.#songsOfFiles.get(file)?.payload;
   }
 
   bytesOf(payload: PayloadId): number {
@@ -491,7 +496,7 @@ export class ChunkCache {
     for (const file of song.edges.keys()) this.#songsOfFiles.delete(file);
     if (unlink) this.#disk.leftBytes += song.bytes;
     const removal = this.#removal(song, async () => {
-      const names = [...[...song.edges.keys()].map((file) => edgesName(payload, file)), chunksName(payload)];
+      const names = [labelName(payload), ...[...song.edges.keys()].map((file) => edgesName(payload, file)), chunksName(payload)];
       for (const name of names) await (unlink ? this.#files.remove(name) : this.#files.close(name));
     });
     if (song.complete) this.#tell('lost', payload);

@@ -14,6 +14,7 @@ export type CacheFileSystem = Pick<typeof fileSystem, 'mkdir' | 'open' | 'readdi
 const READING_AT_ONCE = 8;
 
 export const chunksName = (payload: PayloadId): string => `${payload}.chunks`;
+export const labelName = (payload: PayloadId): string => `${payload}.label`;
 export const edgesName = (payload: PayloadId, file: FileId): string => `${payload}.${file}.edges`;
 
 /** @returns songs, least recently used first @throws as `mkdir` and `readdir` do */
@@ -39,6 +40,10 @@ export async function loadFolder(fs: CacheFileSystem, folder: string): Promise<C
     });
     if (song && edges && edges !== 'unreadable') song.edges.set(file, edges);
   });
+  // A release before 0.5 evicts a song without its label, and a kill may leave an unfinished one.
+  const isLeftOver = (name: string): boolean =>
+    name.endsWith('.label.new') || (name.endsWith('.label') && !songs.has(name.slice(0, -'.label'.length)));
+  await eachOf(names.filter(isLeftOver), (name) => fs.unlink(join(folder, name)).catch(() => undefined));
   return [...songs.values()].filter((song) => song !== 'unreadable').sort((a, b) => a.lastUsed - b.lastUsed);
 }
 
@@ -54,7 +59,7 @@ async function readOrRemove<T>(fs: CacheFileSystem, path: string, read: (path: s
 }
 
 /** Several at once, since each waits for the disk. */
-export async function eachOf(names: readonly string[], work: (name: string) => Promise<void>): Promise<void> {
+export async function eachOf<T>(names: readonly T[], work: (name: T) => Promise<void>): Promise<void> {
   const left = names.values();
   const worker = async (): Promise<void> => {
     for (const name of left) await work(name);

@@ -8,11 +8,12 @@ import type { PayloadId } from '../../lib/ids.ts';
 import { makeFolder, saveFile, syncFile, syncFolder } from '../durable.ts';
 import { readAt } from '../open-files.ts';
 import { rename } from '../rename.ts';
+import { removeNoteIfAlone } from './disk-note.ts';
 import { readEntry } from './entry.ts';
 import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
 
 /** Each cache is named after the hash of its network's key. */
-const CACHE_NAME = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
+export const CACHE_NAME = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
 
 const COPY_BLOCK_BYTES = 1024 * 1024;
 
@@ -26,6 +27,8 @@ const cachesIn = async (folder: string): Promise<string[]> =>
 
 /** How much a file holds: the number of its chunks if it is audio, or else its size. -1 if it doesn't exist. */
 async function contentOf(path: string): Promise<number> {
+  // A newer label may be shorter, so its size must not decide.
+  if (path.endsWith('.label')) return (await unlessMissing(stat(path))) ? 0 : -1;
   if (!path.endsWith(CHUNKS)) return (await unlessMissing(stat(path)))?.size ?? -1;
   const handle = await unlessMissing(open(path));
   if (handle === undefined) return -1;
@@ -100,5 +103,6 @@ async function isOutdated(target: string, path: string): Promise<boolean> {
 export async function moveCaches(from: string, to: string): Promise<void> {
   await copyCaches(from, to);
   for (const name of await cachesIn(from)) await rm(join(from, name), { recursive: true, force: true });
+  await removeNoteIfAlone(from);
   await rmdir(from).catch(() => undefined);
 }

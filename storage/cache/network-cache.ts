@@ -94,10 +94,13 @@ export class NetworkCache {
   readonly pins: PinStore;
   /** Set before a switch to another network: the computers whose originals make copies here mere spares. */
   confirmedOwners: readonly PeerId[] = [];
-  readonly #folder: string;
+  readonly folder: string;
+  /** Whether it is in a folder that a person chose, instead of the data folder. */
+  readonly isOnChosenDisk: boolean;
 
-  private constructor(folder: string, parts: Pick<NetworkCache, 'chunks' | 'companions' | 'transcoded' | 'pins'>) {
-    this.#folder = folder;
+  private constructor(folder: string, parts: Pick<NetworkCache, 'chunks' | 'companions' | 'transcoded' | 'pins' | 'isOnChosenDisk'>) {
+    this.isOnChosenDisk = parts.isOnChosenDisk;
+    this.folder = folder;
     this.chunks = parts.chunks;
     this.companions = parts.companions;
     this.transcoded = parts.transcoded;
@@ -125,7 +128,8 @@ export class NetworkCache {
     );
     const companions = await CompanionStore.open(folder, chunks);
     const transcoded = await TranscodedSongs.open(folder, chunks);
-    const cache = new NetworkCache(folder, { chunks, companions, transcoded, pins });
+    const isOnChosenDisk = cachesFolder(options) !== cachesFolder({ data: options.data });
+    const cache = new NetworkCache(folder, { chunks, companions, transcoded, pins, isOnChosenDisk });
     await cache.#markUsed();
     // The cache's folder may be new. A disk that fails is reported when a song is written.
     await syncFolder(cachesFolder(options)).catch(() => undefined);
@@ -134,7 +138,7 @@ export class NetworkCache {
 
   /** Applies a changed limit. */
   async resize(options: NetworkCacheOptions): Promise<void> {
-    await this.chunks.resize(await shareOf(basename(this.#folder), options));
+    await this.chunks.resize(await shareOf(basename(this.folder), options));
   }
 
   async close(): Promise<void> {
@@ -145,6 +149,6 @@ export class NetworkCache {
 
   /** A disk that takes nothing keeps nothing longer either. */
   async #markUsed(): Promise<void> {
-    await writeFile(join(this.#folder, USED_FILE), this.confirmedOwners.join('\n')).catch(() => undefined);
+    await writeFile(join(this.folder, USED_FILE), this.confirmedOwners.join('\n')).catch(() => undefined);
   }
 }

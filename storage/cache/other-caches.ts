@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import type { PayloadId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import { eachOf } from './folder.ts';
+import { CACHE_NAME } from './move-caches.ts';
 import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
 import { TRANSCODED } from './transcoded-songs.ts';
 
@@ -64,7 +65,7 @@ export async function sweepCaches(folder: string, { network, left, fates, bytesM
   const spares: CachedFile[] = [];
   let excess = -OTHERS_SHARE * bytesMax;
   for (const other of await namesIn(folder)) {
-    if (other === network) continue;
+    if (other === network || !(CACHE_NAME.test(other) || fates.has(other) || left.has(other))) continue;
     const fateOf = (name: string): Fate => fates.get(other)?.get(payloadOfName(name)) ?? 'keep';
     let files = await filesIn(join(folder, other));
     if (!left.has(other) && files.every(({ usedAt }) => now - usedAt > ABANDONED_MS)) {

@@ -3,10 +3,10 @@ import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';
-import { chunkLength, fileIdOf, HASH_BYTES, isChunk, payloadIdOf, sha256 } from '../../lib/music/content.ts';
+import { CHUNK_BYTES } from '../../lib/limits.ts';
+import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { isCompanion } from '../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { readAt } from '../open-files.ts';
 import { EDGES_AT } from './edges.ts';
 import { CacheEntry } from './entry.ts';
 import { chunksName, edgesName } from './folder.ts';
@@ -16,14 +16,14 @@ export const CHUNKS = '.chunks';
 /** The files of a song have names that begin with its payload. */
 export const payloadOfName = (name: string): PayloadId => name.split('.')[0] as PayloadId;
 
-/** Selects the files of these songs from the names in a cache: their tags, covers and lyrics, and lastly the audio. */
+/** Selects the files of these songs from the names in a cache: their names, tags, covers and lyrics, then the audio. */
 export function namesOfSongs(names: readonly string[], payloads: ReadonlySet<PayloadId>): string[] {
   const own = names.filter((name) => payloads.has(payloadOfName(name)));
   const uses = own.filter((name) => name.endsWith('.uses'));
   const companions = new Set(uses.map((name) => `${name.split('.')[1]}.companion`));
   return [
     ...names.filter((name) => companions.has(name)),
-    ...own.filter((name) => name.endsWith('.uses') || name.endsWith('.edges')),
+    ...own.filter((name) => /\.(uses|edges|label)$/.test(name)),
     ...own.filter((name) => name.endsWith(CHUNKS)),
   ];
 }
@@ -31,8 +31,20 @@ export function namesOfSongs(names: readonly string[], payloads: ReadonlySet<Pay
 const unavailable = (cause?: unknown): PeerError =>
   new PeerError('SONG_UNAVAILABLE', 'the stored copy is damaged or missing', { cause });
 
-/** Yields a whole file, verifying each part before it is used. @throws PeerError SONG_UNAVAILABLE */
-export async function* readStoredFile(cache: string, description: FileDescription): AsyncGenerator<Uint8Array> {
+export type StoredLayout = Pick<FileDescription, 'file' | 'payload' | 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>;
+
+const READ_BYTES = 16 * CHUNK_BYTES;
+
+/**
+ * Yields a whole file in pieces, each of which is valid until the next is requested. The audio is verified against its
+ * id after the last piece, so that damage to the stored hashes loses nothing. Discard everything if this throws.
+ * @throws PeerError SONG_UNAVAILABLE
+ */
+export async function* readStoredFile(
+  cache: string,
+  description: StoredLayout,
+  signal?: AbortSignal,
+): AsyncGenerator<Uint8Array> {
   const { payload, file, payloadBytes, prefixBytes } = description;
   const fail = (error: unknown): never => {
     throw unavailable(error);
@@ -43,14 +55,23 @@ export async function* readStoredFile(cache: string, description: FileDescriptio
   const layout = new CacheEntry(payload, payloadBytes, 0);
   const handle = await open(join(cache, chunksName(payload))).catch(fail);
   try {
-    const manifest = await readAt(handle, layout.manifestAt, layout.chunks * HASH_BYTES).catch(fail);
-    if (payloadIdOf(manifest) !== payload) throw unavailable();
     yield prefix;
-    for (let index = 0; index < layout.chunks; index++) {
-      const chunk = await readAt(handle, layout.positionOf(index), chunkLength(payloadBytes, index)).catch(fail);
-      if (!isChunk(manifest, index, chunk)) throw unavailable();
-      yield chunk;
+    const buffer = Buffer.allocUnsafe(Math.min(READ_BYTES, payloadBytes));
+    const hashes: Buffer[] = [];
+    for (let offset = 0; offset < payloadBytes; offset += READ_BYTES) {
+      signal?.throwIfAborted();
+      const piece = buffer.subarray(0, payloadBytes - offset);
+      for (let filled = 0; filled < piece.byteLength;) {
+        const position = layout.positionOf(0) + offset + filled;
+        const { bytesRead } = await handle.read(piece, filled, piece.byteLength - filled, position).catch(fail);
+        if (bytesRead === 0) throw unavailable();
+        filled += bytesRead;
+      }
+      for (let at = 0; at < piece.byteLength; at += CHUNK_BYTES)
+        hashes.push(sha256(piece.subarray(at, at + CHUNK_BYTES)));
+      yield piece;
     }
+    if (payloadIdOf(Buffer.concat(hashes)) !== payload) throw unavailable();
     yield suffix;
   } finally {
     await handle.close();

@@ -8,13 +8,13 @@ import { contentId } from '../../lib/ids.ts';
 import { DURATION_MS_MAX } from '../../lib/limits.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { FileSource } from './byte-source.ts';
+import { type ByteSource, FileSource } from './byte-source.ts';
 import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';
 import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
 import type { CodePage } from './tags/code-page.ts';
 import { detailsOf } from './tags/details.ts';
-import { FolderFactsCache } from './tags/folder-facts.ts';
+import { FolderFacts, FolderFactsCache } from './tags/folder-facts.ts';
 import { readId3v2 } from './tags/id3v2.ts';
 import { formatOf } from './formats/formats.ts';
 import { type Between, type FileHashes, hashFile } from './hash-file.ts';
@@ -160,6 +160,26 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
     ],
   });
   return { ...scanned, ...(cue && { cue }), ...(!sheets.isComplete && { hasUnreadSheets: true }) };
+}
+
+export type NamingTags = Pick<FileDescription, 'tags' | 'suffix'> & {
+  readonly details: Pick<FileDescription['details'], 'compilation' | 'discs'>;
+};
+
+/** Reads what is needed to name a file that has no path. @returns undefined if it isn't audio */
+export async function readNamingTags(source: ByteSource, untitled: string): Promise<NamingTags | undefined> {
+  const layout = findLayout(source);
+  if (layout === undefined) return undefined;
+  const start = leadingTags(source).end;
+  const file = { source, layout, stream: layout.container === 'ogg' ? oggStreamAt(source, start) : undefined };
+  const [folder, id3v2] = [new FolderFacts('', []), readId3v2(source)];
+  const decode = folder.decoderFor({ source, id3v2 }, undefined);
+  const parsed = await parseTags(file, { start, id3v2, decode });
+  const texts = new TagTexts(parsed, decode);
+  const { tags } = tagsOf(parsed, texts, { name: untitled, folder });
+  const beside = { cover: null, lyricsFile: '' };
+  const details = detailsOf(parsed, { texts, silence: silenceOf(file, parsed), shown: tags, beside, hasLyrics: false });
+  return { tags, details, suffix: formatOf(layout.container, file.stream?.codec ?? codecOf(parsed)).extensions[0] };
 }
 
 /** Equal for the discs of an album, each in a folder of its own. */

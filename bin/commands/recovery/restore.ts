@@ -27,6 +27,10 @@ export interface RestoreOptions extends DataOptions {
   readonly deleted?: boolean;
   readonly machine?: string;
   readonly copyOnly?: boolean;
+  readonly from?: string;
+  readonly house?: string;
+  readonly inPlace?: boolean;
+  readonly originalNames?: boolean;
   readonly backup?: string;
   readonly profile?: string;
   readonly yes?: boolean;
@@ -39,29 +43,38 @@ const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 function checkUsage(words: readonly string[], options: RestoreOptions): void {
   const { deleted, machine, copyOnly, backup, cancel, to } = options;
+  const { from, house, inPlace, originalNames } = options;
   const needsFolder = machine !== undefined || copyOnly === true;
   const fail = (message: string): never => {
     throw new PeerError('BAD_USAGE', message);
   };
-  if ([deleted, machine, copyOnly, backup, cancel].filter((option) => option !== undefined).length !== 1)
-    fail('specify one of --deleted, --machine NAME, --copy-only or --backup FILE');
+  if ([from ?? deleted, machine, copyOnly, backup, cancel].filter((option) => option !== undefined).length !== 1)
+    fail('specify one of --deleted, --machine NAME, --copy-only, --from DISK or --backup FILE');
+  if (from === '') fail("specify the backup disk's folder with --from DISK");
+  if (from !== undefined && words.length > 0) fail('--from takes no search terms; put quotes around names with spaces');
+  if (house !== undefined && from === undefined) fail('--house only works with --from');
+  if (inPlace && (!deleted || (from ?? to) !== undefined))
+    fail('--in-place only works with --deleted, and without --to or --from');
+  if (originalNames && !inPlace && to === undefined) fail('--original-names needs a folder; add --to DIR');
   if (words.length > 0 && !deleted) fail('search terms only work with --deleted; put quotes around names with spaces');
   if (options.profile !== undefined && backup === undefined) fail('--profile only works with --backup');
   if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
-  if (to !== undefined && !deleted && !needsFolder) fail('--to only works with --deleted, --machine or --copy-only');
+  if (to !== undefined && from === undefined && !deleted && !needsFolder)
+    fail('--to only works with --deleted, --machine, --copy-only or --from');
 }
 
 export async function restore(words: readonly string[], options: RestoreOptions): Promise<void> {
   checkUsage(words, options);
-  const { machine, copyOnly, backup, cancel, to, json } = options;
+  const { machine, copyOnly, backup, cancel, from, to, inPlace, originalNames, json } = options;
   if (backup !== undefined) return (await import('./backup.ts')).restoreBackup(backup, options);
+  if (from !== undefined) return (await import('./restore-from.ts')).restoreFrom(from, options);
   const client = await Client.local(dataFolder(options));
   if (cancel) {
     const wasRunning = (await client.api('GET /api/restore'))?.state === 'running';
     const stopped = await client.api('POST /api/restore/cancel');
     return print(json ? JSON.stringify(stopped) : wasRunning ? 'Cancelled the restore.' : 'No restore is running.');
   }
-  if (to === undefined) {
+  if (to === undefined && !inPlace) {
     const deleted = await deletedSongs(client, words);
     listDeleted(deleted, words, options);
     if (!json && deleted.some(({ copy }) => copy === 'none') && (await client.status()).copiesDiskMissing)
@@ -81,7 +94,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
       'BAD_USAGE',
       `more than ${plural(RESTORE_SONGS_MAX, 'song')} match; add search terms, or leave them out`,
     );
-  const body = { to: resolve(to), machine: lost?.id, songs, copyOnly };
+  const body = { to: to && resolve(to), machine: lost?.id, songs, copyOnly, inPlace, originalNames };
   const started = await client.api('POST /api/restore', { body });
   const result = await followJob(started, {
     read: () => client.api('GET /api/restore'),

@@ -12,7 +12,7 @@ import { UNREADABLE_PREFIX } from '../../../lib/protocol/unreadable.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { CacheEntry } from '../../../storage/cache/entry.ts';
 import { type CacheFileSystem, edgesName, loadFolder } from '../../../storage/cache/folder.ts';
-import { hasCompleteCopy } from '../../../storage/cache/move-caches.ts';
+import { CACHE_NAME, hasCompleteCopy } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, type NetworkCacheOptions, sweepNetworkCaches } from '../../../storage/cache/network-cache.ts';
 import { type Fate, USED_FILE } from '../../../storage/cache/other-caches.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
@@ -115,7 +115,7 @@ export class LeftBehind {
   ): Promise<void> {
     const entries = await fileSystem.readdir(cachesFolder(this.#caches), { withFileTypes: true }).catch(() => []);
     const others = entries.flatMap((entry) =>
-      entry.isDirectory() && entry.name !== networks.network ? entry.name : [],
+      entry.isDirectory() && CACHE_NAME.test(entry.name) && entry.name !== networks.network ? entry.name : [],
     );
     const fates = new Map<string, Survey['fates']>();
     const files: (readonly LeftBehindFile[])[] = [];

@@ -4,6 +4,7 @@ import { CopiesApi } from '../../copies/copies-api.ts';
 import { Copies } from '../../copies/copies.ts';
 import { CopyWarnings } from '../../copies/copy-warnings.ts';
 import { Favourites } from '../../copies/planning/favourites.ts';
+import { StoredNames } from '../../copies/names/stored-names.ts';
 import { OutdatedCopies } from '../../copies/outdated-copies.ts';
 import { BackupDisk } from '../../copies/protection/backup-disk.ts';
 import { Places } from '../../copies/protection/places.ts';
@@ -26,6 +27,7 @@ export interface CopyParts {
   readonly copiesApi: CopiesApi;
   readonly cachedCopies: CachedCopies;
   readonly trash: Trash;
+  readonly storedNames: StoredNames;
   readonly unreadable: UnreadableFiles;
   /** Applies a new size limit to the cache. */
   readonly resizeCache: () => Promise<void>;
@@ -65,11 +67,14 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     isFullCopy: () => machine.fullCopy() !== 'off',
     folder: machine.chosenFolder(),
   });
+  const storedNames = new StoredNames(context);
+  neighbours.serve(storedNames.handlers());
   const copies: Copies = new Copies({
     ...context,
     places,
     cache: chunks,
     pinStore: cache.pins,
+    isBackup: (payload) => storedNames.labeller.isBackup(payload),
     trash,
     favourites: new Favourites(context),
     contentsOf: async (collection) => {
@@ -114,6 +119,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     copiesApi,
     cachedCopies: new CachedCopies({ ...context, cache: chunks, copies }),
     trash,
+    storedNames,
     unreadable,
     async resizeCache() {
       await cache.resize(machine.caches);

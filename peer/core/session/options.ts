@@ -40,6 +40,8 @@ export interface MachineMusic extends CopiesMachine {
   readonly chosenFolder: () => ChosenFolder | undefined;
   /** The paths of the music folders that were missing at the last check; undefined before the first one. */
   readonly unreadableFolders: () => readonly string[] | undefined;
+  /** The real paths of the music folders. */
+  readonly roots: () => Promise<readonly string[]>;
   /** The paths of the files that iCloud has replaced with stubs. */
   readonly stubs: () => ReadonlySet<string>;
 }

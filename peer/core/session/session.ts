@@ -152,6 +152,7 @@ async function goOnline(session: Session, { log, trouble }: SessionContext): Pro
   session.people.load();
   session.unreadable.changed();
   session.trash.load();
+  session.storedNames.start();
   session.copies.start();
   session.suggestions.start();
   void session.announceVerification();

@@ -7,6 +7,7 @@ import { expandHome } from '../../../lib/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { makeFolder } from '../../../storage/durable.ts';
+import { writeNote } from '../../../storage/cache/disk-note.ts';
 import { cachesFolder } from '../../../storage/cache/network-cache.ts';
 import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
@@ -18,7 +19,7 @@ const FULL_COPY_RESERVE = { bytes: 2e9, share: 0.05 };
 
 export interface CacheLocationOptions {
   readonly data: string;
-  readonly settings: Pick<Settings, 'copies' | 'saveCopies'>;
+  readonly settings: Pick<Settings, 'copies' | 'identity' | 'saveCopies'>;
   readonly cacheBytes: number;
   readonly log: Log;
 }
@@ -99,6 +100,8 @@ export class CacheLocation {
     } catch (error) {
       log('trouble', { what: 'cannot move the copies to their folder', why: messageOf(error) });
     }
+    // The cache reports a disk that can't be written to.
+    if (this.folder !== fallback) await writeNote(this.folder, settings.identity.peer).catch(() => undefined);
     if (this.isMissing)
       log('trouble', { what: `${this.chosenFolder} is missing; connect its disk to use the copies on it` });
     await this.updateLimit();

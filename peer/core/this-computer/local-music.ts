@@ -198,6 +198,11 @@ export class OwnMusic implements MachineMusic {
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
   readonly unreadableFolders = (): readonly string[] | undefined =>
     this.folderMissing() === undefined ? undefined : this.folderProblems.map(({ path }) => path);
+  readonly roots = (): Promise<readonly string[]> => this.#scanner.roots();
+  readonly presentRoots = async (): Promise<readonly string[]> => {
+    await this.lookForFolders();
+    return (await this.roots()).filter((root) => !this.unreadableFolders()?.includes(root));
+  };
   readonly stubs = (): ReadonlySet<string> => this.#scanner.stubs;
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();
 

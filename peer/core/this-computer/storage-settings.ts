@@ -1,6 +1,6 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
 import { access, statfs } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StorageJson } from '../../../lib/api/copies.ts';
 import { formatBytes } from '../../../lib/bytes-text.ts';
@@ -11,6 +11,7 @@ import type { Log } from '../../../lib/log.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { makeFolder } from '../../../storage/durable.ts';
+import { copiesFolderIn, writeNote } from '../../../storage/cache/disk-note.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
@@ -152,6 +153,7 @@ export class StorageSettings {
       if (folder !== location.folder) {
         if (await isWithin(folder, [location.folder])) return;
         await checkFits('the copies', await bytesOfCaches(location.folder), folder);
+        if (typed !== null) await writeNote(folder, this.#options.settings.identity.peer);
         // Most of the copying is done first, so that the music only stops for the rest.
         await copyCaches(location.folder, folder).catch((cause: unknown) => {
           throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot copy to ${folder} (${messageOf(cause)})`, { cause });
@@ -167,7 +169,7 @@ export class StorageSettings {
 
   /** Each computer gets a folder of its own, because several may choose the same network drive. */
   async #folderIn(typed: string): Promise<string> {
-    const { location, name } = this.#options;
+    const { location, name, settings } = this.#options;
     const isSame = location.isChosen && resolve(expandHome(typed)) === dirname(location.chosenFolder);
     if (isSame && location.isMissing)
       throw new PeerError(
@@ -178,7 +180,7 @@ export class StorageSettings {
     const parent = await writableFolder(typed);
     if (await isWithin(parent, [location.folder, location.defaultFolder]))
       throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
-    return join(parent, `spotify-peer copies (${safeName(name(), 'computer')})`);
+    return copiesFolderIn(parent, { name: safeName(name(), 'computer'), id: settings.identity.peer });
   }
 
   async #change(work: () => Promise<void>): Promise<StorageJson> {

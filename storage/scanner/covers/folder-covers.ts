@@ -1,6 +1,7 @@
 // Chooses a song's cover among the image files near it. The scanner takes the first candidate and records its id.
 // Whoever serves that cover later goes through the same candidates until one has the id.
 import { statSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { COVER_SAMPLE_FILES, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Cover } from '../../../lib/music/file-details.ts';
@@ -121,6 +122,15 @@ export class FolderCovers {
       return this.#last.cover;
     }
     return null;
+  }
+
+  /** The picture that `coverOf` chooses, without reading it. */
+  async pathOf(song: string): Promise<string | undefined> {
+    for await (const path of this.#candidates(song)) {
+      const stats = await stat(pathOnDisk(path)).catch(() => undefined);
+      if (stats?.isFile() && stats.size > 0 && stats.size <= TAG_READ_BYTES_MAX) return path;
+    }
+    return undefined;
   }
 
   /** Every picture that may be recorded as a song's cover, including by a version whose scan is not yet redone. */

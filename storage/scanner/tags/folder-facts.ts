@@ -21,7 +21,7 @@ export interface TaggedFile {
   readonly id3v2: Id3v2 | undefined;
 }
 
-class FolderFacts {
+export class FolderFacts {
   readonly covers: FolderCovers;
   readonly #folder: string;
   readonly #names: readonly string[];

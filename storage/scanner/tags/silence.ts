@@ -96,7 +96,7 @@ function silenceOfMp4(source: ByteSource): Silence {
   return isSane(delay) && delay > 0 ? { encoderDelay: delay, encoderPadding: isSane(padding) ? padding : 0 } : NONE;
 }
 
-export function silenceOf({ source, layout, stream }: OpenFile, parsed: ParsedTags): Silence {
+export function silenceOf({ source, layout, stream }: Omit<OpenFile, 'descriptor'>, parsed: ParsedTags): Silence {
   if (layout.container === 'mp3') return silenceOfMp3(source, layout.payload);
   if (stream !== undefined) return { encoderDelay: stream.preSkip, encoderPadding: 0 };
   const inTags = silenceInTags(parsed);

@@ -129,6 +129,7 @@ async function machine(
   const present = { layoutOf: () => undefined, counts: (peer: PeerId) => peer === self || here.has(peer) };
   const copies = new Copies({
     places: { present, recent: present },
+    isBackup: () => false,
     self,
     clock: { now: () => clock.now() + it.aheadMs, wall: () => clock.wall(), after: (...timer) => clock.after(...timer) },
     log: () => undefined,

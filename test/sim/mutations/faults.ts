@@ -1,6 +1,7 @@
 // One-line faults that would lose, overwrite or expose someone's data. Each names the test that must notice it, which
 // makes them quick enough for every change: `npm run mutants -- --faults`.
 import type { Mutation } from '../mutation.ts';
+import { BACKUP_DISK } from './backup-disk.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
 
@@ -521,6 +522,7 @@ const BYSTANDERS: readonly Mutation[] = [
 export const FAULTS: readonly Mutation[] = [
   ...RECOVERY,
   ...PROTECTION,
+  ...BACKUP_DISK,
   ...PRIVACY,
   ...PEOPLE,
   ...MERGING,

@@ -6,7 +6,7 @@ import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import type { SongPath } from '../../../peer/recovery/file-names.ts';
 import type { Source } from '../../../peer/recovery/restore-plan.ts';
-import { Sidecars } from '../../../peer/recovery/sidecars.ts';
+import { sidecarFactsOf, Sidecars } from '../../../peer/recovery/sidecars.ts';
 import { TargetFolder } from '../../../peer/recovery/target-folder.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { madeSong, noise, tagged } from '../../fixtures/made-song.ts';
@@ -67,7 +67,9 @@ t.test('an existing cover, lyrics file or cue sheet is kept, even in another for
   };
   const sidecars = new Sidecars(new TargetFolder(root));
   for (const folder of ['mine', 'empty'])
-    await sidecars.restore(join(folder, 'Heron.mp3'), source, async () => Buffer.from('[00:01.00]Grey'));
+    await sidecars.restore(join(folder, 'Heron.mp3'), sidecarFactsOf(source), async () =>
+      Buffer.from('[00:01.00]Grey'),
+    );
   t.strictSame(await textsIn(join(root, 'mine')), mine);
   t.strictSame((await readdir(join(root, 'empty'))).sort(), ['Heron.cue', 'Heron.lrc', 'cover.jpg']);
 });

@@ -59,6 +59,8 @@ export const recovery = {
   problems: {
     'no-copy': (): string => 'Not restored, because no copy was found',
     offline: (computers: string): string => `Not restored yet. Turn on ${computers}, then restore again`,
+    damaged: (): string => 'Not restored, because the copy on the disk is damaged or missing',
+    elsewhere: (): string => 'Not restored, because their music folder isn’t on this computer',
     'other-tags': (): string => 'Restored with the tags of another computer’s file',
   },
   others: (files: number): string => `And ${number(files)} more.`,

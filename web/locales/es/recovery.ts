@@ -59,6 +59,8 @@ export const recovery: Texts['recovery'] = {
   problems: {
     'no-copy': () => 'Sin restaurar, porque no se ha encontrado ninguna copia',
     offline: (computers) => `Pendientes. Enciende ${computers} y vuelve a restaurar`,
+    damaged: () => 'Sin restaurar, porque la copia del disco falta o está dañada',
+    elsewhere: () => 'Sin restaurar, porque su carpeta de música no está en este ordenador',
     'other-tags': () => 'Restauradas con las etiquetas del archivo de otro ordenador',
   },
   others: (files) => `Y ${number(files)} más.`,

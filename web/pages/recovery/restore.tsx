@@ -124,7 +124,7 @@ export function RestoreProgress(): VNode | null {
           <b>{words.done(done, songs, to)}</b>
           {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
           {!shared && done > 0 && <p>{words.notShared}</p>}
-          {(['offline', 'no-copy', 'other-tags'] as const).map((reason) => (
+          {(['offline', 'no-copy', 'damaged', 'elsewhere', 'other-tags'] as const).map((reason) => (
             <Problems key={reason} reason={reason} all={problems} />
           ))}
         </>

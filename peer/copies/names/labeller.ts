@@ -1,0 +1,138 @@
+// Keeps the labels of this computer's copies up to date with the catalog and with the owners' file names.
+import { isDeepStrictEqual } from 'node:util';
+import { codeOf } from '../../../lib/errors.ts';
+import type { PayloadId, SongId } from '../../../lib/ids.ts';
+import { KeyedQueue } from '../../../lib/keyed-queue.ts';
+import { type FileDescription, parseDescriptionKey } from '../../../lib/music/song.ts';
+import type { Shutdown } from '../../../lib/shutdown.ts';
+import type { Clock } from '../../../lib/time.ts';
+import { eachOf } from '../../../storage/cache/folder.ts';
+import { type LabelledFile, readLabel, removeLabel, writeLabel } from '../../../storage/cache/labels.ts';
+import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { RegisterChange } from '../../replication/transaction.ts';
+import type { Trouble } from '../../../lib/log.ts';
+import { Backlog } from './backlog.ts';
+import { labelFor } from './label-contents.ts';
+import type { NamedFile } from './messages.ts';
+import type { OwnFileNames } from './own-names.ts';
+
+/** The cache already reports a disk that is full, read-only or unplugged. */
+const REPORTED_ELSEWHERE = ['ENOENT', 'ENOSPC', 'EDQUOT', 'EROFS', 'CLOSED'];
+
+export interface LabellerOptions {
+  readonly clock: Clock;
+  readonly cache: Pick<NetworkCache, 'chunks' | 'folder' | 'isOnChosenDisk'>;
+  readonly catalog: Pick<Catalog, 'audiosOf' | 'complete' | 'current' | 'holdingsOf'>;
+  readonly replica: Pick<Replica, 'listen'>;
+  readonly fileNames: OwnFileNames;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
+}
+
+export class Labeller {
+  readonly #options: LabellerOptions;
+  readonly #backlog: Backlog;
+  readonly #turns = new KeyedQueue();
+  /** Copies that the catalog no longer describes, and whose labels say that they were deleted or retagged. */
+  readonly #obsolete = new Set<PayloadId>();
+  /** Retagging an Ogg file changes its payload. The earlier one stands in for the song until the new one is copied. */
+  readonly #standIns = new Map<SongId, PayloadId>();
+  #hasReported = false;
+
+  constructor(options: LabellerOptions) {
+    this.#options = options;
+    const { clock, cache, catalog, shutdown, trouble } = options;
+    this.#backlog = new Backlog({
+      clock,
+      all: async () => cache.chunks.payloads(),
+      work: (payloads) => eachOf(payloads, (payload) => this.#update(payload)),
+      onError: (error) => {
+        if (this.#hasReported || REPORTED_ELSEWHERE.includes(codeOf(error) ?? '')) return;
+        this.#hasReported = true;
+        trouble('cannot save the file names of copied songs')(error);
+      },
+    });
+    shutdown.add(async () => {
+      const stopping = this.#backlog.stop();
+      // Work that is waiting for the catalog to load only ends when the catalog closes.
+      if (catalog.current) await Promise.all([stopping, this.#turns.settled()]);
+    });
+  }
+
+  start(): void {
+    const { cache, replica } = this.#options;
+    cache.chunks.listen({ edges: (payload) => this.changed(payload) });
+    replica.listen({ changed: (changes) => changes.forEach((change) => this.#registerChanged(change)) });
+    // A removable disk misses what happens while it is unplugged.
+    if (cache.isOnChosenDisk) this.reviewAll();
+  }
+
+  changed(payload: PayloadId): void {
+    if (this.#options.cache.chunks.has(payload)) this.#backlog.add(payload);
+  }
+
+  reviewAll(): void {
+    this.#backlog.reviewAll();
+  }
+
+  /** Resolves when the names are on the disk. */
+  keep(files: readonly NamedFile[]): Promise<void> {
+    return eachOf(files, (named) => this.#update(named.payload, named));
+  }
+
+  /** Whether `restore --from` may need a copy that the catalog doesn't describe, as after damage to the database. */
+  isBackup(payload: PayloadId): boolean {
+    const { cache } = this.#options;
+    return cache.isOnChosenDisk && cache.chunks.filesOf(payload).length > 0 && !this.#obsolete.has(payload);
+  }
+
+  #registerChanged({ after }: RegisterChange): void {
+    const { chunks } = this.#options.cache;
+    const ids = chunks.songs > 0 ? parseDescriptionKey(after.key) : undefined;
+    if (ids) this.changed(chunks.payloadOf(ids.file) ?? (ids.song as string as PayloadId));
+  }
+
+  async #update(payload: PayloadId, received?: NamedFile): Promise<void> {
+    const { cache, catalog } = this.#options;
+    await catalog.complete();
+    await this.#turns.run(payload, async () => {
+      if (cache.chunks.filesOf(payload).length === 0) return;
+      const previous = await readLabel(cache.folder, payload);
+      const [described] = catalog.audiosOf(payload);
+      const song = described ?? previous[0]?.song;
+      if (song === undefined) return;
+      const files = await this.#labelOf({ payload, song }, previous, received);
+
+      const isCurrent = files.some(({ state }) => state === 'current');
+      if (described || isCurrent) this.#obsolete.delete(payload);
+      else this.#obsolete.add(payload);
+      const standIn = this.#standIns.get(song);
+      if (this.#standIns.delete(song) && standIn && described) this.changed(standIn);
+      if (!described && isCurrent && (song as string) !== payload) this.#standIns.set(song, payload);
+
+      const isUseful = cache.isOnChosenDisk || previous.length > 0 || files.some(({ names }) => names.length > 0);
+      if (!isUseful || files.length === 0 || isDeepStrictEqual(files, previous)) return;
+      await writeLabel(cache.folder, payload, files);
+      if (!cache.chunks.has(payload)) await removeLabel(cache.folder, payload);
+    });
+  }
+
+  async #labelOf(
+    { payload, song }: Pick<FileDescription, 'payload' | 'song'>,
+    label: readonly LabelledFile[],
+    received: NamedFile | undefined,
+  ): Promise<LabelledFile[]> {
+    const { cache, catalog, fileNames } = this.#options;
+    const holdings = await catalog.holdingsOf(song);
+    const isCopied = ({ file }: FileDescription): boolean => cache.chunks.payloadOf(file) !== undefined;
+    const files: LabelledFile[] = [];
+    for (const file of cache.chunks.filesOf(payload).toSorted()) {
+      const newNames = [...(await fileNames.of(file)), ...(received?.file === file ? received.names : [])];
+      const previous = label.find((each) => each.file === file);
+      files.push(labelFor({ file, song, previous, holdings, newNames, isCopied }));
+    }
+    return files;
+  }
+}

@@ -1,0 +1,107 @@
+// Sends the names of this computer's files to the computers that have copies of them, and to no others.
+import type { PayloadId, PeerId } from '../../../lib/ids.ts';
+import { parseCopyKey } from '../../../lib/music/song.ts';
+import type { Shutdown } from '../../../lib/shutdown.ts';
+import type { Clock } from '../../../lib/time.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Members } from '../../members/members.ts';
+import type { Replica } from '../../replication/replica.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { Backlog } from './backlog.ts';
+import { KEEP_NAMES_METHOD, keepNamesRequests, type NamedFile } from './messages.ts';
+import type { OwnFileNames } from './own-names.ts';
+
+export interface NameSenderOptions {
+  readonly self: PeerId;
+  readonly clock: Clock;
+  readonly catalog: Pick<Catalog, 'complete' | 'current' | 'library'>;
+  readonly members: Members;
+  readonly replica: Pick<Replica, 'listen'>;
+  readonly fileNames: OwnFileNames;
+  readonly shutdown: Shutdown;
+}
+
+export class NameSender {
+  readonly #options: NameSenderOptions;
+  readonly #backlogs = new Map<PeerId, Backlog>();
+  /** Computers with an older release. They may have been upgraded when they next come online. */
+  readonly #unsupported = new Set<PeerId>();
+
+  constructor(options: NameSenderOptions) {
+    this.#options = options;
+    const { members, replica, shutdown } = options;
+    members.on('online', (peer) => {
+      this.#unsupported.delete(peer);
+      this.#backlogOf(peer)?.resume();
+    });
+    members.on('links', () => {
+      for (const peer of members.online()) this.#backlogs.get(peer)?.resume();
+    });
+    replica.listen({
+      changed: (changes) => {
+        for (const { after } of changes) {
+          const payload = after.value ? parseCopyKey(after.key) : undefined;
+          if (payload && (this.#backlogs.has(after.origin) || members.isOnline(after.origin)))
+            this.#backlogOf(after.origin)?.add(payload);
+        }
+      },
+    });
+    // A request may be waiting for a computer that has gone, which must not delay the shutdown.
+    shutdown.addFirst(() => this.#backlogs.forEach((backlog) => void backlog.stop()));
+  }
+
+  changed(payload: PayloadId): void {
+    const copies = this.#options.catalog.current?.holders.copiesOf(payload);
+    for (const peer of copies?.map((copy) => copy.peer) ?? this.#backlogs.keys())
+      this.#backlogs.get(peer)?.add(payload);
+  }
+
+  reviewAll(): void {
+    for (const backlog of this.#backlogs.values()) backlog.reviewAll();
+  }
+
+  #backlogOf(peer: PeerId): Backlog | undefined {
+    const { self, clock, shutdown } = this.#options;
+    const known = this.#backlogs.get(peer);
+    if (known || peer === self || this.#unsupported.has(peer) || shutdown.hasBegun) return known;
+    const backlog: Backlog = new Backlog({
+      clock,
+      all: () => this.#ownPayloads(),
+      work: (payloads) => this.#send(peer, payloads),
+      onError: (error) => {
+        if (!(error instanceof PeerError) || error.code !== 'UNSUPPORTED') return;
+        this.#unsupported.add(peer);
+        this.#backlogs.delete(peer);
+        void backlog.stop();
+      },
+    });
+    this.#backlogs.set(peer, backlog);
+    // Files may have moved while the two computers were apart.
+    backlog.reviewAll();
+    return backlog;
+  }
+
+  async #ownPayloads(): Promise<Iterable<PayloadId>> {
+    const { self, catalog } = this.#options;
+    await catalog.complete();
+    const { holders } = await catalog.library();
+    return (function* () {
+      for (const { payload } of holders.filesOn(self)) yield payload;
+    })();
+  }
+
+  async #send(peer: PeerId, payloads: readonly PayloadId[]): Promise<void> {
+    const { catalog, members, fileNames } = this.#options;
+    if (!members.isOnline(peer)) throw new PeerError('NO_PEER', 'that computer is offline');
+    await catalog.complete();
+    const { holders } = await catalog.library();
+    const named: NamedFile[] = [];
+    for (const payload of payloads) {
+      for (const file of holders.copiesOf(payload).find((copy) => copy.peer === peer)?.files ?? []) {
+        const names = await fileNames.of(file);
+        if (names.length > 0) named.push({ payload, file, names });
+      }
+    }
+    for (const request of keepNamesRequests(named)) await members.ask(peer, KEEP_NAMES_METHOD, request);
+  }
+}

@@ -1,0 +1,103 @@
+// Looks up the names of this computer's files and of their sidecars.
+import { stat } from 'node:fs/promises';
+import { basename, dirname, sep } from 'node:path';
+import { LRUCache } from 'lru-cache';
+import { contentId, type FileId, type PeerId } from '../../../lib/ids.ts';
+import { STORED_SHEET_BYTES_MAX } from '../../../lib/limits.ts';
+import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { type FileName, parseFileNames } from '../../../storage/cache/file-name.ts';
+import type { FileStore } from '../../../storage/file-store.ts';
+import { FolderCovers } from '../../../storage/scanner/covers/folder-covers.ts';
+import { SheetReader } from '../../../storage/scanner/cue/folder-sheets.ts';
+import type { KnownFile } from '../../../storage/scanner/known-file.ts';
+import { namesIn, readUpTo } from '../../../storage/scanner/tags/beside-music.ts';
+import { lyricsAmong, lyricsPath } from '../../../storage/scanner/tags/companion-names.ts';
+
+const LISTINGS_KEPT = 64;
+
+interface Listing {
+  readonly covers: FolderCovers;
+  readonly lyrics: ReadonlyMap<string, string>;
+}
+
+export interface MusicFolders {
+  readonly files: Pick<FileStore, 'copiesOf' | 'onChange'>;
+  /** The real paths of the music folders. */
+  readonly roots: () => Promise<readonly string[]>;
+}
+
+export const folderIdOf = (root: string): string => contentId('music-folder', root);
+
+function below(root: string, path: string | undefined): string | undefined {
+  const prefix = root.endsWith(sep) ? root : root + sep;
+  return path?.startsWith(prefix) ? path.slice(prefix.length).replaceAll(sep, '/') : undefined;
+}
+
+function folderNameOf(root: string, roots: readonly string[]): string {
+  if (roots.length === 1) return '';
+  const nameOf = (path: string): string => basename(path).replace(/^\./, '_') || 'Music';
+  const position = roots.filter((other) => nameOf(other) === nameOf(root)).indexOf(root);
+  return position === 0 ? nameOf(root) : `${nameOf(root)} (${position + 1})`;
+}
+
+export class OwnFileNames {
+  readonly #self: PeerId;
+  readonly #music: MusicFolders;
+  readonly #listings = new LRUCache<string, Listing>({ max: LISTINGS_KEPT });
+  readonly #sheets = new SheetReader();
+
+  constructor(self: PeerId, music: MusicFolders) {
+    this.#self = self;
+    this.#music = music;
+  }
+
+  async of(file: FileId): Promise<FileName[]> {
+    const names: unknown[] = [];
+    for (const known of await this.#music.files.copiesOf(file)) {
+      const roots = await this.#music.roots();
+      const root = roots.find((each) => below(each, known.path) !== undefined);
+      if (root === undefined) continue;
+      names.push({
+        path: below(root, known.path),
+        computer: this.#self,
+        folderId: folderIdOf(root),
+        folder: folderNameOf(root, roots),
+        changedMs: Math.round(known.mtimeMs),
+        ...(await this.#sidecarsOf(known, root).catch(() => ({}))),
+      });
+    }
+    return parseFileNames(names);
+  }
+
+  /** A sidecar that isn't found gets no path, and so counts as unknown. @throws if the folder is missing */
+  async #sidecarsOf(known: KnownFile, root: string): Promise<object> {
+    const { path, description, cue } = known;
+    const { cover, lyricsFile } = description?.details ?? {};
+    const listing = (): Promise<Listing> => this.#listingOf(dirname(path));
+    const named = (found: string | undefined, content: string): object => ({ path: below(root, found), content });
+    return {
+      cover: cover?.place === 'folder' ? named(await (await listing()).covers.pathOf(path), cover.id) : null,
+      lyrics: lyricsFile ? named(lyricsPath(path, (await listing()).lyrics), lyricsFile) : null,
+      sheet: cue?.tracks.length ? await this.#sheetOf(known, root) : null,
+    };
+  }
+
+  async #sheetOf({ path, sheetStamp }: KnownFile, root: string): Promise<object | null> {
+    // The folder has no sheets, so this one is embedded.
+    if (sheetStamp === undefined) return null;
+    const { matches } = await this.#sheets.read(dirname(path), { sheetStamp });
+    const [sheet] = matches.get(basename(path)) ?? [];
+    const bytes = sheet && (await readUpTo(sheet.path, STORED_SHEET_BYTES_MAX));
+    return { path: below(root, sheet?.path), content: bytes?.toString('base64') };
+  }
+
+  async #listingOf(folder: string): Promise<Listing> {
+    const key = `${(await stat(pathOnDisk(folder))).ctimeMs} ${folder}`;
+    const known = this.#listings.get(key);
+    if (known) return known;
+    const names = await namesIn(folder);
+    const listing = { covers: new FolderCovers(folder, names), lyrics: lyricsAmong(names) };
+    this.#listings.set(key, listing);
+    return listing;
+  }
+}

@@ -1,0 +1,97 @@
+// Stores people's own file and folder names with the copies of their songs, and finds them again for a restore.
+import { codeOf, PeerError } from '../../../lib/errors.ts';
+import type { PayloadId, PeerId } from '../../../lib/ids.ts';
+import type { FileName } from '../../../storage/cache/file-name.ts';
+import { readLabel } from '../../../storage/cache/labels.ts';
+import type { Handler } from '../../transport/stream/connection.ts';
+import { Labeller, type LabellerOptions } from './labeller.ts';
+import {
+  type CopiedFile,
+  encodeCopiedFile,
+  encodeNames,
+  KEEP_NAMES_METHOD,
+  parseCopiedFile,
+  parseKeepNames,
+  parseNames,
+  STORED_NAMES_METHOD,
+} from './messages.ts';
+import { NameSender, type NameSenderOptions } from './name-sender.ts';
+import { type MusicFolders, OwnFileNames } from './own-names.ts';
+
+type StoredNamesOptions = Omit<LabellerOptions & NameSenderOptions, 'fileNames'> & { readonly machine: MusicFolders };
+
+export const namesInCache = async (cache: string, { payload, file }: CopiedFile): Promise<readonly FileName[]> =>
+  (await readLabel(cache, payload)).find((each) => each.file === file)?.names ?? [];
+
+export class StoredNames {
+  readonly labeller: Labeller;
+  readonly #options: StoredNamesOptions;
+  readonly #own: OwnFileNames;
+
+  constructor(options: StoredNamesOptions) {
+    this.#options = options;
+    this.#own = new OwnFileNames(options.self, options.machine);
+    this.labeller = new Labeller({ ...options, fileNames: this.#own });
+  }
+
+  /** Call this after the catalog has begun to load. */
+  start(): void {
+    const { machine, shutdown } = this.#options;
+    const parts = [this.labeller, new NameSender({ ...this.#options, fileNames: this.#own })];
+    this.labeller.start();
+    let known: string | undefined;
+    // A file's name depends on which other music folders there are.
+    const checkFolders = async (): Promise<void> => {
+      const roots = (await machine.roots()).join('\0');
+      if (known !== undefined && known !== roots) for (const part of parts) part.reviewAll();
+      known = roots;
+    };
+    void checkFolders();
+    const onChange = (payloads: readonly PayloadId[]): void => {
+      for (const part of parts) for (const payload of payloads) part.changed(payload);
+      void checkFolders();
+    };
+    shutdown.add(machine.files.onChange(onChange));
+  }
+
+  handlers(): ReadonlyMap<string, Handler> {
+    const { cache, members, shutdown } = this.#options;
+    const keep: Handler = async (params, { peer }) => {
+      if (shutdown.hasBegun) throw new PeerError('CLOSED', 'spotify-peer is stopping');
+      const files = parseKeepNames(params).map((file) => ({
+        ...file,
+        names: file.names.filter(({ computer }) => computer === peer),
+      }));
+      await this.labeller.keep(files).catch((cause: unknown) => {
+        throw new PeerError('DATA_FOLDER_UNUSABLE', 'the file names could not be saved', { cause });
+      });
+      return { kind: 'value', value: null };
+    };
+    const stored: Handler = async (params, { peer }) => {
+      if (members.mayBeApart(peer)) throw new PeerError('FORBIDDEN', 'that computer is not in this network');
+      return { kind: 'value', value: encodeNames(await namesInCache(cache.folder, parseCopiedFile(params))) };
+    };
+    return new Map([
+      [KEEP_NAMES_METHOD, keep],
+      [STORED_NAMES_METHOD, stored],
+    ]);
+  }
+
+  /** @returns undefined if none of the computers that have the file answered */
+  async find(file: CopiedFile, providers: readonly PeerId[]): Promise<readonly FileName[] | undefined> {
+    const { self, cache, members } = this.#options;
+    const stored = await namesInCache(cache.folder, file);
+    if (stored.length > 0) return stored;
+    let isAnswered = providers.includes(self);
+    for (const peer of providers.filter((each) => each !== self && members.isOnline(each))) {
+      try {
+        const names = parseNames(await members.ask(peer, STORED_NAMES_METHOD, encodeCopiedFile(file)));
+        if (names.length > 0) return names;
+        isAnswered = true;
+      } catch (error) {
+        isAnswered ||= codeOf(error) === 'UNSUPPORTED';
+      }
+    }
+    return isAnswered ? this.#own.of(file.file) : undefined;
+  }
+}

@@ -1,0 +1,80 @@
+// Works out what a label would have said from the copy itself. Releases before 0.5 wrote no labels.
+import { open } from 'node:fs/promises';
+import { join } from 'node:path';
+import { PeerError } from '../../../lib/errors.ts';
+import { coverId } from '../../../lib/music/sidecars.ts';
+import { EDGES_AT, edgesFromHeader } from '../../../storage/cache/edges.ts';
+import { readEntry } from '../../../storage/cache/entry.ts';
+import { chunksName, edgesName } from '../../../storage/cache/folder.ts';
+import { readStoredCompanion, type StoredLayout } from '../../../storage/cache/stored-copies.ts';
+import { type ByteSource, FileSource } from '../../../storage/scanner/byte-source.ts';
+import { readNamingTags } from '../../../storage/scanner/scan-file.ts';
+import type { CopiedFile } from '../../copies/names/messages.ts';
+import { pathText, songPathOf } from '../file-names.ts';
+import type { SidecarFacts } from '../sidecars.ts';
+
+async function withSource<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {
+  const handle = await open(path);
+  try {
+    return await use(new FileSource(handle.fd, (await handle.stat()).size));
+  } finally {
+    await handle.close();
+  }
+}
+
+const joined = (parts: readonly (readonly [source: ByteSource, start: number, bytes: number])[]): ByteSource => ({
+  size: parts.reduce((sum, [, , bytes]) => sum + bytes, 0),
+  read(offset, length) {
+    const pieces: Buffer[] = [];
+    let at = offset;
+    for (const [source, start, bytes] of offset < 0 ? [] : parts) {
+      const [from, to] = [Math.max(0, at), Math.min(bytes, at + length)];
+      if (from < to) pieces.push(source.read(start + from, to - from));
+      at -= bytes;
+    }
+    return Buffer.concat(pieces);
+  },
+});
+
+function withCopy<T>(
+  cache: string,
+  { payload, file }: CopiedFile,
+  use: (layout: StoredLayout, whole: ByteSource) => Promise<T>,
+): Promise<T> {
+  return withSource(join(cache, edgesName(payload, file)), (edges) =>
+    withSource(join(cache, chunksName(payload)), async (chunks) => {
+      const header = edgesFromHeader(payload, file, edges.read(0, EDGES_AT), edges.size);
+      const entry = await readEntry(payload, async (length) => chunks.read(0, length));
+      if (!header || !entry) throw new PeerError('SONG_UNAVAILABLE', 'the stored copy is damaged');
+      const [{ prefixBytes, suffixBytes }, { payloadBytes }] = [header, entry];
+      const whole = joined([
+        [edges, EDGES_AT, prefixBytes],
+        [chunks, entry.positionOf(0), payloadBytes],
+        [edges, EDGES_AT + prefixBytes, suffixBytes],
+      ]);
+      return use({ payload, file, prefixBytes, payloadBytes, suffixBytes }, whole);
+    }),
+  );
+}
+
+/** @returns undefined if the headers are damaged */
+export const layoutOf = (cache: string, ids: CopiedFile): Promise<StoredLayout | undefined> =>
+  withCopy(cache, ids, async (layout) => layout).catch(() => undefined);
+
+export async function pathFromTags(cache: string, ids: CopiedFile): Promise<string> {
+  const untitled = `Untitled ${ids.file.slice(0, 8)}`;
+  const found = await withCopy(cache, ids, (_, whole) => readNamingTags(whole, untitled)).catch(() => undefined);
+  return found ? pathText(songPathOf(found, [])) : `${untitled}.audio`;
+}
+
+/** @param companions the ids of the covers and lyrics that are stored for the copy */
+export async function sidecarsAmong(cache: string, companions: readonly string[]): Promise<SidecarFacts> {
+  const found = { coverId: '', lyricsId: '', cueTracks: [] };
+  for (const id of companions) {
+    const bytes = await readStoredCompanion(cache, id).catch(() => undefined);
+    // A damaged one is most likely a cover, and is reported as such.
+    if (!bytes) found.coverId ||= id;
+    else found[coverId(bytes) === id ? 'coverId' : 'lyricsId'] = id;
+  }
+  return found;
+}

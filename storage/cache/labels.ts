@@ -1,0 +1,63 @@
+// A label is a JSON file beside a copy that makes it usable without the database. It has the names and descriptions of
+// the copy's files, and says which of them were deleted. See docs/reference/backup-disk.md.
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { contentId, type FileId, isId, type PayloadId, type SongId } from '../../lib/ids.ts';
+import { COPY_LABEL_BYTES_MAX } from '../../lib/limits.ts';
+import { decodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import { saveFile } from '../durable.ts';
+import { ifReadable } from '../file-rows.ts';
+import { readUpTo } from '../scanner/tags/beside-music.ts';
+import { fieldsOf, type FileName, parseFileNames } from './file-name.ts';
+import { labelName } from './folder.ts';
+
+/** `retagged`: the same folder also has a later version of the file. */
+const STATES = ['current', 'deleted', 'retagged'] as const;
+
+export interface LabelledFile {
+  readonly file: FileId;
+  readonly song: SongId;
+  readonly state: (typeof STATES)[number];
+  readonly names: readonly FileName[];
+  /** The `holding` values of the file and then of its cue tracks, in Base64. */
+  readonly descriptions: readonly string[];
+}
+
+export const checksumOf = (files: unknown): string => contentId('label', JSON.stringify(files));
+
+function parseFile(value: unknown): LabelledFile[] {
+  const { file, song, state, names, descriptions } = fieldsOf(value);
+  if (!isId(file) || !isId(song) || !Array.isArray(descriptions)) return [];
+  return [
+    {
+      file: file as FileId,
+      song: song as SongId,
+      state: STATES.find((known) => known === state) ?? 'current',
+      names: parseFileNames(names),
+      descriptions: descriptions.filter((each) => typeof each === 'string'),
+    },
+  ];
+}
+
+/** A missing or damaged label is empty. Its copy can still be restored, under a name made from its tags. */
+export async function readLabel(cache: string, payload: PayloadId): Promise<LabelledFile[]> {
+  const bytes = await readUpTo(join(cache, labelName(payload)), COPY_LABEL_BYTES_MAX);
+  try {
+    const { files, checksum } = fieldsOf(bytes && JSON.parse(bytes.toString()));
+    return Array.isArray(files) && checksum === checksumOf(files) ? files.flatMap(parseFile) : [];
+  } catch {
+    return [];
+  }
+}
+
+export const writeLabel = (cache: string, payload: PayloadId, files: readonly LabelledFile[]): Promise<void> =>
+  saveFile(join(cache, labelName(payload)), `${JSON.stringify({ files, checksum: checksumOf(files) }, null, 1)}\n`, {
+    // As for the audio, the folder decides who has access.
+    mode: 0o666,
+  });
+
+export const removeLabel = (cache: string, payload: PayloadId): Promise<void> =>
+  rm(join(cache, labelName(payload)), { force: true });
+
+export const descriptionsIn = (file: LabelledFile): FileDescription[] =>
+  ifReadable(() => file.descriptions.map((value) => decodeHolding(file, Buffer.from(value, 'base64')))) ?? [];

@@ -1,0 +1,146 @@
+// Copies keep people's own file names, and a backup disk rebuilds the music folder by itself.
+import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import t, { type Test } from 'tap';
+import { UNKNOWN_MS } from '../../../peer/copies/keeping.ts';
+import { flac, ogg } from '../../fixtures/audio.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
+import { quickly } from '../../fixtures/command.ts';
+import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
+import { cueSheet } from '../../fixtures/cue.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
+
+const song = (title: string, frequency: number): Buffer => flac({ frequency, tags: tags(title) });
+
+const FILES = {
+  'Für später/b-side.FLAC': song('Heron', 300),
+  'Für später/b-side.lrc': '[00:01.00]Grey on grey\n',
+  'Für später/Folder.JPG': 'a picture',
+  'car/1.flac': song('Punt', 310),
+  'gym/same.flac': song('Punt', 310),
+  'rips/image.flac': flac({ seconds: 3, frequency: 555 }),
+  'rips/my rip.cue': `REM COMMENT "mine"\n${cueSheet('image.flac', ['Quay', 'Buoy'])}`,
+  'voice.ogg': await ogg({ tags: tags('Voice') }),
+};
+
+async function fill(folder: string, files: Record<string, string | Buffer>): Promise<void> {
+  for (const [path, bytes] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), bytes);
+  }
+}
+
+const beside = ({ music }: Pick<Computer, 'music'>, name: string): string => join(dirname(music), name);
+
+/** Waits until a restore from a folder of copies gives exactly these files. */
+async function holds(t: Test, disk: string, expected: Record<string, string>): Promise<void> {
+  const { music: to } = await home(t);
+  const restored = async (): Promise<Record<string, string>> => {
+    await rm(to, { recursive: true });
+    await mkdir(to);
+    await quickly('restore', '--from', disk, '--to', to);
+    return hashesIn(to);
+  };
+  t.strictSame(...(await eventually(restored, expected)));
+}
+
+async function withDisk(t: Test) {
+  const folders = await home(t);
+  await fill(folders.music, FILES);
+  const laptop = await computer(t, 'laptop', folders);
+  const disk = beside(laptop, 'usb');
+  await laptop.run('storage', '--full-copy', '--folder', disk);
+  const files = await hashesIn(laptop.music);
+  await holds(t, disk, files);
+  return { laptop, disk, files };
+}
+
+t.test('the disk alone restores the only computer, and a new installation leaves it as it is', async (t) => {
+  const { laptop, disk, files } = await withDisk(t);
+  await laptop.peer.stop();
+  for (const folder of [laptop.data, laptop.music]) await rm(folder, { recursive: true });
+  const old = join(disk, 'spotify-peer copies (laptop)');
+  const before = await hashesIn(old);
+  t.match(await readFile(join(old, 'README.txt'), 'utf8'), /not encrypted.*restore --from/s);
+  t.match(await laptop.run('restore', '--from', disk), { code: 0, stdout: /gym\/same.flac.*5 songs .* from laptop/s });
+
+  const fresh = await computer(t, 'laptop');
+  t.match(await fresh.run('storage', '--full-copy', '--folder', disk), { code: 0, stdout: /copies \(laptop 2\)/ });
+  await fresh.peer.core.restore.start({ from: disk, to: fresh.music });
+  await eventually(async () => fresh.peer.core.restore.latest?.state, 'done');
+  t.strictSame(await hashesIn(fresh.music), files);
+  await fresh.run('storage', '--no-full-copy', '--no-folder');
+  t.strictSame(await hashesIn(old), before);
+});
+
+t.test('the disk follows moves, new tags and deletions, also those made while it was unplugged', async (t) => {
+  const { laptop, disk, files } = await withDisk(t);
+  const { music } = laptop;
+  await rename(join(music, 'gym'), join(music, 'run'));
+  await fill(music, {
+    'Für später/b-side.FLAC': song('Egret', 300),
+    'voice.ogg': await ogg({ tags: tags('A new title') }),
+  });
+  await holds(t, disk, await hashesIn(music));
+
+  await laptop.peer.stop();
+  await rename(disk, `${disk}-away`);
+  await rm(join(music, 'rips'), { recursive: true });
+  await rename(join(music, 'car'), join(music, 'van'));
+  await (await computer(t, 'laptop', laptop)).peer.stop();
+  await rename(`${disk}-away`, disk);
+  await computer(t, 'laptop', laptop);
+  await holds(t, disk, await hashesIn(music));
+  const to = beside(laptop, 'out');
+  t.match((await laptop.run('restore', '--from', disk)).stdout, /1 deleted song/);
+  await laptop.run('restore', '--from', disk, '--deleted', '--to', to);
+  t.strictSame(await hashesIn(join(to, 'rips')), {
+    'image.flac': files['rips/image.flac'],
+    'my rip.cue': files['rips/my rip.cue'],
+  });
+});
+
+t.test('a lost database evicts nothing from the disk', async (t) => {
+  const { laptop, disk, files } = await withDisk(t);
+  await laptop.peer.stop();
+  for (const folder of [join(laptop.data, 'db'), laptop.music]) await rm(folder, { recursive: true });
+  await mkdir(laptop.music);
+  const clock = new SkippingClock();
+  const again = await computer(t, 'laptop', laptop, { clock });
+  const { copies, cache } = await again.peer.core.session();
+  await copies.keeping.settled();
+  clock.skip(2 * UNKNOWN_MS);
+  await cache.chunks.resize(0);
+  t.equal(cache.chunks.songs, 4);
+  if (t.passing()) await holds(t, disk, files);
+});
+
+t.test("names reach another computer's copies, and put songs back where they were", async (t) => {
+  const folders = await home(t);
+  const second = beside(folders, 'talks');
+  await fill(folders.music, FILES);
+  await fill(second, { 'diary/monday.flac': song('Monday', 320), 'stays.flac': song('Stays', 330) });
+  const attic = await computer(t, 'attic', folders, { folders: [folders.music, second] });
+  const hall = await computer(t, 'hall');
+  const both = async (): Promise<Record<string, string>> => {
+    const { music: copy } = await home(t);
+    for (const name of ['music', 'talks']) await cp(beside(attic, name), join(copy, name), { recursive: true });
+    return hashesIn(copy);
+  };
+  await holds(t, join(hall.data, 'cache'), await both());
+  await rename(join(second, 'diary'), join(second, 'journal'));
+  const before = await both();
+  await holds(t, join(hall.data, 'cache'), before);
+  await hall.run('restore', '--machine', 'attic', '--to', beside(hall, 'out'), '--original-names');
+  t.strictSame(await hashesIn(beside(hall, 'out')), before);
+
+  await rename(join(second, 'journal'), beside(attic, 'bin 1'));
+  await rename(join(attic.music, 'Für später'), beside(attic, 'bin 2'));
+  for (const each of [attic, hall]) await eventually(async () => (await each.api.get('trash')).total, 2);
+  t.notMatch(JSON.stringify([await hall.api.get('trash'), hall.events]), /journal|b-side/);
+  t.match(await hall.run('restore', '--deleted', '--in-place'), { code: 1, stdout: /Not from this computer/ });
+  t.strictSame(await readdir(hall.music), []);
+  t.match(await attic.run('restore', '--deleted', '--in-place'), { code: 0, stdout: /Restored 2 of 2/ });
+  t.strictSame(await both(), before);
+});

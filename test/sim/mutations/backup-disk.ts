@@ -1,0 +1,29 @@
+// Faults that would damage a backup disk, or trust what is on it.
+import type { Mutation } from '../mutation.ts';
+
+export const BACKUP_DISK: readonly Mutation[] = [
+  {
+    name: 'stored-path-escapes',
+    why: 'A path on a backup disk writes outside the target folder.',
+    patches: [{ file: 'storage/cache/file-name.js', find: " && part !== '..'", replace: '' }],
+    trace: { file: 'recovery/disk-restore', claim: 'stored paths stay inside the target folder' },
+  },
+  {
+    name: 'disk-restore-unverified',
+    why: 'Damaged audio on a backup disk is reported as restored.',
+    patches: [
+      {
+        file: 'storage/cache/stored-copies.js',
+        find: 'payloadIdOf(Buffer.concat(hashes)) !== payload',
+        replace: 'false',
+      },
+    ],
+    trace: { file: 'recovery/disk-restore', claim: 'a damaged copy is reported, and the others are restored' },
+  },
+  {
+    name: 'backup-evicted-without-database',
+    why: 'After the database is lost, the songs on the backup disk are evicted.',
+    patches: [{ file: 'peer/copies/retention.js', find: 'this.#options.isBackup(payload)', replace: 'false' }],
+    trace: { file: 'recovery/music-on-disk', claim: 'a lost database evicts nothing from the disk' },
+  },
+];

@@ -242,10 +242,10 @@ t.test("a cancelled restore leaves no partial file, and another computer's tags 
   const theirs = flac({ tags: { title: 'Theirs', artist: 'A', album: 'B' } });
   await writeFile(join(first.music, 'song.flac'), flac({ tags: { title: 'Ours', artist: 'A', album: 'B' } }));
   await writeFile(join(second.music, 'song.flac'), theirs);
-  const nas = await computer(t, 'nas', first);
+  const nas = await computer(t, 'nas', first, { cacheBytes: 0 });
   // Until its scan has found its own file, hall could be asked to copy the one on nas, tags included.
   const hall = await computer(t, 'hall', second, { background: new BackgroundControl().hold('copies') });
-  await protectedSongs(hall, 1);
+  await eventually(async () => (await hall.api.get('safe')).songs, { 2: 1 });
   await nas.peer.stop();
   const to = beside(hall, 'out');
 

@@ -15,7 +15,7 @@ interface System {
   readonly sleep: (ms: Millis) => Promise<void>;
 }
 
-const thisSystem: System = { platform: process.platform, rename: renameOnce, sleep };
+const thisSystem: System = { platform: process.platform, rename: (from, to) => renameOnce(from, to), sleep };
 
 export async function rename(from: PathLike, to: PathLike, system: System = thisSystem): Promise<void> {
   for (const delayMs of system.platform === 'win32' ? RETRY_DELAYS_MS : []) {

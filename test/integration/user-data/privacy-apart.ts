@@ -1,0 +1,56 @@
+// Privacy settings that two computers change while the other is switched off.
+import t from 'tap';
+import { winnersByKey } from '../../../peer/core/networks/people/stored-people.ts';
+import { newest } from '../../../peer/user-data/base/merge.ts';
+import { elementsOf } from '../../../peer/user-data/base/privacy-choice.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { closedPeer } from '../../fixtures/closed-house.ts';
+import { type Computer, computer } from '../../fixtures/computer.ts';
+import { eventually } from '../../fixtures/listener.ts';
+
+const [ANNA, BEN] = [profileNamed('Anna'), profileNamed('Ben')];
+const PRIVATE = ['anna private true', 'ben collaborative false'];
+
+const settingsOn = ({ peer }: Computer) =>
+  peer.core.people(({ playlists, privacy }) =>
+    playlists.all().map(({ profile, visibility }) => `${profile} ${visibility} ${privacy.isListeningPrivate(profile)}`),
+  );
+
+const choose = ({ peer }: Computer, visibility: 'private' | 'visible') =>
+  peer.core.people(async ({ playlists, privacy }) => {
+    for (const { id } of playlists.all(ANNA.profile)) await playlists.changeDetails(id, { visibility });
+    await privacy.setListeningPrivate(ANNA, visibility === 'private');
+  });
+
+/** What releases up to 0.4.0 read. */
+async function lastWritten({ peer }: Computer, prefix: string) {
+  const [winners = []] = (await winnersByKey((await peer.core.session()).store, prefix)).values();
+  return newest(winners, elementsOf)?.record[0];
+}
+
+t.test('a restriction beats a busier computer, moves to another household, and can be lifted there', async (t) => {
+  let [busy, quiet] = [await computer(t, 'busy'), await computer(t, 'quiet')];
+  const create = (who: typeof ANNA) => busy.peer.core.people(({ playlists }) => playlists.create(who, { name: 'Mix' }));
+  await create(ANNA);
+  await create(BEN);
+  await eventually(async () => (await settingsOn(quiet)).length, 2);
+  await quiet.peer.stop();
+  for (let i = 0; i < 20; i++) await choose(busy, 'visible');
+  await busy.peer.stop();
+  quiet = await computer(t, 'quiet', quiet);
+  await choose(quiet, 'private');
+  busy = await computer(t, 'busy', busy);
+  t.same(...(await eventually(() => settingsOn(busy), PRIVATE)));
+  t.same(...(await eventually(() => lastWritten(busy, 'visibility/'), 'private')));
+  t.same(...(await eventually(() => lastWritten(busy, 'privacy/'), true)));
+  t.strictSame(await settingsOn(quiet), PRIVATE);
+
+  await quiet.peer.stop();
+  await busy.peer.core.network.close({ newKey: false });
+  const partner = await closedPeer(t, { Nora: 'owner' });
+  const code = (await partner.core.network.show()).code as string;
+  t.match(await busy.run('network', 'join', code, '--bring', '--yes'), { code: 0 });
+  t.strictSame(await settingsOn(busy), PRIVATE);
+  await choose(busy, 'visible');
+  t.strictSame(await settingsOn(busy), ['anna visible false', PRIVATE[1]]);
+});

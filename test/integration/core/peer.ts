@@ -533,7 +533,7 @@ t.test('with each change of networks what is too much of the caches of others go
   const a = await start(t, one, { cacheBytes: 1_000_000 });
   const folder = join(one.data, 'cache');
   const [left] = await readdir(folder) as [string];
-  for (const network of [left, 'f'.repeat(64)]) {
+  for (const network of [left, 'ffffffff']) {
     const files = new OpenFiles();
     const cache = await ChunkCache.open(join(folder, network), { bytesMax: 10e6, files });
     // Part of a song, because a whole one might be its last copy.
@@ -543,7 +543,7 @@ t.test('with each change of networks what is too much of the caches of others go
   }
   await a.core.network.join(networkCodeOf(closeNetwork('another')));
   const songs = async (network: string): Promise<number> => (await readdir(join(folder, network))).filter((name) => name.endsWith('.chunks')).length;
-  t.same([await songs('f'.repeat(64)), await songs(left)], [0, 1]);
+  t.same([await songs('ffffffff'), await songs(left)], [0, 1]);
 });
 
 t.test('a disk that is full all through a change that fails leaves a network and its cache in one place, for this run and the next', async (t) => {

@@ -1,6 +1,6 @@
 // Deleted songs and the songs of a lost computer are restored from their copies, on real peers.
 import { once } from 'node:events';
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
@@ -148,7 +148,7 @@ t.test('a lost computer is restored by name after a restart, and nothing is over
   const ids = (await songsOf(nas.peer)).map(({ id }) => id).sort();
   // Two of the songs are also on the compilation, with other tags, which the copy gets a moment later.
   const copiedFiles = async (): Promise<number> =>
-    Object.keys(await hashesIn(join(hall.data, 'cache'))).filter((name) => name.endsWith('.edges')).length;
+    (await readdir(join(hall.data, 'cache'), { recursive: true })).filter((name) => name.endsWith('.edges')).length;
   await eventually(copiedFiles, 9);
 
   await hall.peer.stop();

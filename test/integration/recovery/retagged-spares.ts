@@ -84,7 +84,7 @@ t.test('a spare plays after its computer crashed while waiting for the new tags'
   const crashed = await home(t);
   const copyAndCountSaved = async (): Promise<number> => {
     await rm(crashed.data, { recursive: true, force: true });
-    await cp(nas.data, crashed.data, { recursive: true, filter: (path) => !/(?:LOCK|\.sock|\.tmp)$/.test(path) });
+    await cp(nas.data, crashed.data, { recursive: true, filter: (path) => !/(?:LOCK|\.sock|\.tmp|\.new)$/.test(path) });
     const database = await openDatabase(crashed.data);
     return (
       await section(database, 'withdrawn')

@@ -106,7 +106,7 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
     const kept = () => until('it is kept, all of it', PATIENCE_MS, () => holders('cached'), (peersOf) => peersOf.includes(listenerPeer.id));
     await kept();
     const rot = (): number => {
-      const large = filesIn(join(dataOf(listener), 'cache')).filter((path) => statSync(path).size > SOUND_BYTES / 2);
+      const large = filesIn(join(dataOf(listener), 'cache')).filter((path) => path.endsWith('.chunks') && statSync(path).size > SOUND_BYTES / 2);
       // behind what says where things lie
       for (const path of large) alter(path, Math.floor(SOUND_BYTES / 4));
       return large.length;

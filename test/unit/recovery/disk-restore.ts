@@ -9,7 +9,7 @@ import { scanFile } from '../../../storage/scanner/scan-file.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
 import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
-const RELEASED = join(import.meta.dirname, '../../../../test/fixtures/released-data/0.4.0/disk');
+const RELEASED = 'test/fixtures/released-data/0.4.0/disk';
 const CACHE = 'spotify-peer copies (attic)/475f398f';
 
 async function setUp(t: Test) {

@@ -1,13 +1,17 @@
 // Everything that can happen in a story. CONTRIBUTING.md says how to add an action.
 import type { Action } from './action.ts';
+import { BACKUP_DISK_ACTIONS } from './actions/backup-disks.ts';
 import { COMPUTER_ACTIONS } from './actions/computers.ts';
 import { DEPARTURE_ACTIONS } from './actions/departures.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
+import { SHARED_FOLDER_ACTIONS } from './actions/shared-folders.ts';
+import { SPARE_ACTIONS } from './actions/spares.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
 import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { ALARM_ACTIONS } from './people/actions/alarms.ts';
+import { APART_ACTIONS } from './people/actions/apart.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
 import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
 import { IMPORT_ACTIONS } from './people/actions/imports.ts';
@@ -26,6 +30,23 @@ export const SONG_ACTIONS: Actions = {
   ...UPLOAD_ACTIONS,
 };
 
+/** The actions about songs that also make sense for a music folder that other computers share. */
+const ON_ANY_FOLDER = [
+  ['restart', 'switchOff', 'switchOn', 'passDays', 'passMonth', 'leave', 'loseComputer', 'forget'],
+  ['addAlbum', 'uploadAlbum', 'deleteSong', 'moveFile', 'retag', 'damageCopy', 'play', 'playEverything'],
+  ['verify', 'restoreDeleted', 'restoreComputer', 'emptyTrash'],
+].flat();
+
+export const DISK_ACTIONS: Actions = {
+  ...Object.fromEntries(ON_ANY_FOLDER.map((name) => [name, SONG_ACTIONS[name] as Action])),
+  // These are rare, so that many houses keep their one computer, and have room for spares.
+  addComputer: { ...COMPUTER_ACTIONS.addComputer, weight: 1 },
+  runShortOfSpace: { ...COMPUTER_ACTIONS.runShortOfSpace, weight: 0.5 },
+  ...BACKUP_DISK_ACTIONS,
+  ...SHARED_FOLDER_ACTIONS,
+  ...SPARE_ACTIONS,
+};
+
 const { restart, restartAll, switchOff, switchOn, passMonth } = COMPUTER_ACTIONS;
 
 export const PEOPLE_ACTIONS: Actions = {
@@ -42,4 +63,6 @@ export const PEOPLE_ACTIONS: Actions = {
   ...ALARM_ACTIONS,
 };
 
-export const ACTIONS: Actions = { ...SONG_ACTIONS, ...PEOPLE_ACTIONS };
+export const PRIVACY_ACTIONS: Actions = { ...PEOPLE_ACTIONS, ...APART_ACTIONS };
+
+export const ACTIONS: Actions = { ...DISK_ACTIONS, ...SONG_ACTIONS, ...PRIVACY_ACTIONS };

@@ -3,15 +3,8 @@ import type { PlaylistId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { World } from './action.ts';
 import type { House } from './house.ts';
-import {
-  type Breach,
-  BreachError,
-  disagreements,
-  lostBytes,
-  missingItems,
-  overstatedProtection,
-  type View,
-} from './rules.ts';
+import { overstatedProtection } from './protection.ts';
+import { type Breach, BreachError, disagreements, lostBytes, missingItems, type View } from './rules.ts';
 
 export const PROFILE = 'Anna';
 /** Copying may be impossible for many good reasons, so a story goes on without it after this long. */
@@ -101,14 +94,26 @@ async function viewOf({ house }: World, computer: string): Promise<View> {
     stations: (await client.api('GET /api/stations')).map(({ name }) => name),
     trash: trash.songs.map(({ id }) => id),
     deletedPlaylists: deleted.map(({ name }) => name),
-    protectedSongs: safe.protected ?? 0,
+    protectedSongs: safe.protection?.songs ?? 0,
+    protectedOnline: safe.protected ?? 0,
   };
+}
+
+export const protectedCount = async ({ house }: World, computer: string): Promise<number> =>
+  (await house.client(computer).api('GET /api/safe')).protection?.songs ?? 0;
+
+/** The one rule that also holds for a computer that hasn't heard of the latest changes. @throws BreachError */
+export function checkProtection(world: World, computer: string): Promise<void> {
+  const { house, model } = world;
+  return house.time.until(async () =>
+    overstatedProtection(model, computer, await viewOf(world, computer), house.holdings()),
+  );
 }
 
 /** @param isHurried whether the next step comes before songs have been copied. @throws BreachError */
 export async function checkAfterStep(world: World, { isHurried }: { readonly isHurried: boolean }): Promise<void> {
   const { house, model } = world;
-  model.noticeFiles(house.holdings(model));
+  model.noticeFiles(house.holdings());
   await synced(world);
   if (!isHurried) await copied(world);
   await house.time.until(async () => {
@@ -121,7 +126,7 @@ export async function checkAfterStep(world: World, { isHurried }: { readonly isH
       if (song) song.id ??= id;
     }
     await house.time.pause();
-    const holdings = house.holdings(model);
+    const holdings = house.holdings();
     const [loss] = lostBytes(model, holdings);
     if (loss) throw new BreachError(loss);
     model.holdings = holdings;

@@ -14,7 +14,6 @@ const FIRST_WRITTEN_AT = Date.UTC(2020, 0) / 1_000;
 export interface Found {
   readonly song: string;
   readonly isIntact: boolean;
-  readonly hasEarlierTags?: boolean;
   readonly path: string;
 }
 
@@ -89,9 +88,7 @@ export class Disks {
       const isTags = (other: string): boolean =>
         other.startsWith(path.slice(0, -'chunks'.length)) && other.endsWith('.edges');
       if (!song || !paths.some(isTags)) return [];
-      const latestTags = (song.files.at(-1) as Buffer).subarray(0, -SOUND_BYTES);
-      const hasEarlierTags = !paths.filter(isTags).some((edges) => read(edges)?.includes(latestTags));
-      return { song: song.title, path, isIntact: bytes.includes(song.sound), hasEarlierTags };
+      return { song: song.title, path, isIntact: bytes.includes(song.sound) };
     });
   }
 

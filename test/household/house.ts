@@ -11,7 +11,8 @@ import { hashOf } from '../../peer/core/networks/migration.ts';
 import type { Peer } from '../../peer/peer.ts';
 import { type Home, startPeer } from '../fixtures/whole-peer.ts';
 import { Disks, filesBelow } from './disks.ts';
-import type { Holding, Model } from './model.ts';
+import type { Computer, Holding, Model } from './model.ts';
+import { Places } from './places.ts';
 import type { HouseTime } from './time.ts';
 import { createTemporaryFolder } from '../fixtures/temporary-folder.ts';
 
@@ -21,14 +22,18 @@ export const NETWORKS = 3;
 export class House {
   readonly folder = createTemporaryFolder('household-');
   readonly disks = new Disks();
+  readonly places: Places;
   readonly time: HouseTime;
   readonly clockErrorsMs = new Map<string, Millis>();
+  readonly #model: Model;
   readonly #networks: readonly Network[];
   readonly #running = new Map<string, { readonly peer: Peer; readonly client: Client }>();
   readonly #ids = new Map<string, PeerId>();
   readonly #log: (line: string) => void;
 
-  constructor(time: HouseTime, log: (line: string) => void) {
+  constructor(model: Model, time: HouseTime, log: (line: string) => void) {
+    this.#model = model;
+    this.places = new Places(this.folder, model);
     this.time = time;
     this.#log = log;
     const name = `household-${randomBytes(6).toString('hex')}`;
@@ -37,7 +42,7 @@ export class House {
 
   homeOf(computer: string): Home & { readonly unplugged: string } {
     const at = (name: string): string => join(this.folder, computer, name);
-    return { music: at('music'), data: at('data'), unplugged: at('unplugged') };
+    return { music: this.places.musicOf(computer), data: at('data'), unplugged: at('unplugged') };
   }
 
   peer(computer: string): Peer {
@@ -78,6 +83,7 @@ export class House {
       graceMs: 100,
       clock: this.time.clockWith(() => this.clockErrorsMs.get(computer) ?? 0),
       background: this.time,
+      diskOf: this.places.diskOf,
       isOnBattery: async () => false,
       log: (event, facts) => this.#log(`${computer}: ${event} ${JSON.stringify(facts)}`),
     });
@@ -93,6 +99,7 @@ export class House {
     const peer = this.peer(computer);
     this.#running.delete(computer);
     await peer.stop();
+    this.#model.lastSaw(computer, this.#holdingsOf(this.#model.computer(computer)));
   }
 
   /** A peer in this process can't be killed, so its data folder is put back to how it was before it stopped. */
@@ -105,25 +112,39 @@ export class House {
     renameSync(image, data);
   }
 
+  /** Call this after changing a computer's music folder. */
   async rescan(computer: string): Promise<void> {
+    await this.updateSharers(computer);
     await this.client(computer).api('POST /api/folders/rescan');
   }
 
+  async updateSharers(computer: string): Promise<void> {
+    this.places.mirror(computer);
+    for (const { name, state } of this.#model.sharersOf(computer))
+      if (state === 'on') await this.client(name).api('POST /api/folders/rescan');
+  }
+
   /** Reads the disks of all computers that still exist. */
-  holdings(model: Model): Holding[] {
-    return [...model.computers.values()].flatMap(({ name: computer, state, network: current }): Holding[] => {
-      if (state === 'gone') return [];
-      const { music, unplugged, data } = this.homeOf(computer);
-      const originals = [music, unplugged].flatMap((folder) => this.disks.originalsIn(folder));
-      return [
-        ...originals.map((found) => ({ ...found, computer, network: current, kind: 'original' as const })),
-        ...this.#networks.flatMap((key, network) =>
-          this.disks
-            .copiesIn(join(data, 'cache', hashOf(key)))
-            .map((found) => ({ ...found, computer, network, kind: 'copy' as const })),
-        ),
-      ];
-    });
+  holdings(): Holding[] {
+    return [...this.#model.computers.values()].flatMap((one) => (one.state === 'gone' ? [] : this.#holdingsOf(one)));
+  }
+
+  #holdingsOf({ name: computer, network }: Computer): Holding[] {
+    const { music, unplugged, data } = this.homeOf(computer);
+    const backup = this.places.backupOf(computer);
+    const originals = [music, unplugged].flatMap((folder) => this.disks.originalsIn(folder));
+    const copiesIn = (folder: string) =>
+      this.disks.copiesIn(folder).map((found) => ({
+        ...found,
+        kind: 'copy' as const,
+        network: this.#networks.findIndex((key) => found.path.includes(hashOf(key))),
+      }));
+    return [
+      ...originals.map((found) => ({ ...found, network, kind: 'original' as const })),
+      ...copiesIn(join(data, 'cache')),
+      ...copiesIn(backup.plugged).map((copy) => ({ ...copy, isOnBackupDisk: true })),
+      ...copiesIn(backup.unplugged).map((copy) => ({ ...copy, isOnBackupDisk: true, isUnplugged: true })),
+    ].map((found) => ({ ...found, computer, disk: this.places.diskAt(found.path) }));
   }
 
   async close(): Promise<void> {

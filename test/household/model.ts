@@ -16,6 +16,12 @@ export interface Computer {
   network: number;
   state: 'on' | 'off' | 'gone';
   disk: 'plugged' | 'unplugged';
+  /** The computer whose music folder this one mounts or mirrors, or else its own name. */
+  readonly folderOf: string;
+  readonly isOnNas: boolean;
+  backupDisk: 'none' | 'plugged' | 'unplugged';
+  backupPlace: 'a USB disk' | 'its own disk' | 'the NAS';
+  backupDiskSeenOnDay: number;
   isClockWrong: boolean;
   isShortOfSpace: boolean;
   /** The songs whose files went with the computer, or with its previous music disk. */
@@ -30,8 +36,11 @@ export interface Holding {
   /** For a copy, this may be a network that its computer has left. */
   readonly network: number;
   readonly isIntact: boolean;
-  /** Whether this is a copy that hasn't been updated since the song was retagged. */
-  readonly hasEarlierTags?: boolean;
+  /** The physical disk, which has the same name for every computer that mounts it. */
+  readonly disk: string;
+  readonly isOnBackupDisk?: boolean;
+  /** Whether that backup disk is unplugged. */
+  readonly isUnplugged?: boolean;
   readonly path: string;
 }
 
@@ -52,6 +61,8 @@ export interface Network {
   readonly deletedSongs: Map<string, Deletion & { mayGo: boolean }>;
   /** The computers that have left or were forgotten. */
   readonly departed: Set<string>;
+  /** What each computer had when it last stopped, or moved to another network. */
+  readonly lastSeen: Map<string, { readonly day: number; readonly holdings: readonly Holding[] }>;
 }
 
 export const TRASH_DAYS = 30;
@@ -64,6 +75,7 @@ export const emptyNetwork = (): Network => ({
   deletedPlaylists: new Map(),
   deletedSongs: new Map(),
   departed: new Set(),
+  lastSeen: new Map(),
 });
 
 const keyOf = ({ computer, song, kind, network }: Holding): string =>
@@ -71,6 +83,8 @@ const keyOf = ({ computer, song, kind, network }: Holding): string =>
 
 export class Model {
   day = 0;
+  /** Once a clock has been wrong, the computers can't tell how long ago they saw each other. */
+  wasClockWrong = false;
   readonly songs = new Map<string, Song>();
   readonly computers = new Map<string, Computer>();
   readonly networks: Network[] = [];
@@ -119,9 +133,23 @@ export class Model {
     return this.othersOf(name).filter(({ state }) => state === 'on');
   }
 
-  addComputer(name: string, network: number): void {
+  /** The other computers that mount or mirror the same music folder. */
+  sharersOf(name: string): Computer[] {
+    return this.othersOf(name).filter(({ folderOf }) => folderOf === this.computer(name).folderOf);
+  }
+
+  addComputer(name: string, network: number, { folderOf = name, isOnNas = false } = {}): void {
+    const backup = { backupDisk: 'none', backupPlace: 'a USB disk', backupDiskSeenOnDay: 0 } as const;
     const fresh = { disk: 'plugged', isClockWrong: false, isShortOfSpace: false, lostSongs: [] } as const;
-    this.computers.set(name, { name, network, state: 'on', ...fresh });
+    this.computers.set(name, { name, network, state: 'on', folderOf, isOnNas, ...backup, ...fresh });
+  }
+
+  /** Call this just before a computer goes out of its network's sight. */
+  lastSaw(name: string, now: readonly Holding[]): void {
+    const holdings = now.filter(
+      (each) => each.computer === name && this.isReachable(each, name) && this.seemsIntact(each),
+    );
+    this.networkOf(name).lastSeen.set(name, { day: this.day, holdings });
   }
 
   originalsOn(computer: string): Holding[] {
@@ -132,7 +160,7 @@ export class Model {
   isReachable(holding: Holding, viewer: string): boolean {
     const { state, network, disk } = this.computer(holding.computer);
     const isShared = network === holding.network && network === this.computer(viewer).network;
-    return state === 'on' && isShared && (holding.kind === 'copy' || disk === 'plugged');
+    return state === 'on' && isShared && (holding.kind === 'copy' ? !holding.isUnplugged : disk === 'plugged');
   }
 
   /** Whether a computer can get a song's bytes from its own disks or from another computer. */
@@ -162,7 +190,8 @@ export class Model {
 
   /** Deleting a file deletes its song, unless another computer of the network has a file of it too. */
   deleteFile(computer: string, song: string): void {
-    this.destroy((holding) => holding.computer === computer && holding.song === song && holding.kind === 'original');
+    const names = [computer, ...this.sharersOf(computer).map(({ name }) => name)];
+    this.destroy((each) => names.includes(each.computer) && each.song === song && each.kind === 'original');
     const hasFile = ({ name }: Computer): boolean => this.originalsOn(name).some((other) => other.song === song);
     if (this.othersOf(computer).some(hasFile)) return;
     this.networkOf(computer).deletedSongs.set(song, { ...this.deletionOn(computer), mayGo: false });
@@ -181,6 +210,10 @@ export class Model {
   /** Whether a holding was damaged after it was last verified. */
   isDamageUnnoticed(holding: Holding): boolean {
     return !holding.isIntact && this.#unnoticedDamage.has(keyOf(holding));
+  }
+
+  seemsIntact(holding: Holding): boolean {
+    return holding.isIntact || this.isDamageUnnoticed(holding);
   }
 
   /** Moves a computer. Its copies stay behind, and it may drop those whose original is safe in the old network. */

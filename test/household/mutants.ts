@@ -57,6 +57,30 @@ const SONG_MUTANTS: readonly Mutant[] = [
   fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong', 'correctClock']),
 ];
 
+const PROTECTION_RULE = 'peer/copies/protection/rule.js';
+
+const DISK_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'nas-counts-twice',
+    why: 'Two computers that mount one NAS folder count as two places.',
+    revealedBy: ['setUpWithNas', 'addAlbum', 'addAlbum', 'shareFolder'],
+    patches: [
+      {
+        file: PROTECTION_RULE,
+        find: 'return spares.some(',
+        replace: 'return owners.filter(view.counts).length > 1 || spares.some(',
+      },
+    ],
+  },
+  {
+    name: 'mirrors-get-no-spare',
+    why: 'A song in two mirrored folders gets no spare, so deleting it loses it.',
+    revealedBy: ['shareFolder', 'waitForSpares', 'deleteInTurns'],
+    patches: [{ file: PROTECTION_RULE, find: '!copiers.includes(peer)', replace: 'false' }],
+  },
+  fault('one-disk-counts-twice', ['addBackupFolder', 'waitForSpares']),
+];
+
 const PEOPLE_MUTANTS: readonly Mutant[] = [
   {
     name: 'bring-unites-namesakes',
@@ -99,5 +123,7 @@ const PEOPLE_MUTANTS: readonly Mutant[] = [
 
 export const MUTANTS = [
   ...SONG_MUTANTS.map((mutant) => ({ ...mutant, topic: 'songs' as const })),
+  ...DISK_MUTANTS.map((mutant) => ({ ...mutant, topic: 'disks' as const })),
+  { ...fault('busier-computer-loosens-privacy', ['hidePlaylistApart']), topic: 'privacy' as const },
   ...PEOPLE_MUTANTS.map((mutant) => ({ ...mutant, topic: 'people' as const })),
 ];

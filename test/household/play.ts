@@ -26,7 +26,8 @@ export interface PlayOptions {
 
 export async function play(story: readonly Step[], options: PlayOptions = {}): Promise<Outcome> {
   const { patienceMs = SOON_MS, log = () => undefined } = options;
-  const world = { house: new House(new HouseTime(patienceMs), log), model: new Model() };
+  const model = new Model();
+  const world = { house: new House(model, new HouseTime(patienceMs), log), model };
   const told: { index: number; text: string }[] = [];
   try {
     for (const [index, step] of story.entries()) {

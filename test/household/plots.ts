@@ -1,6 +1,6 @@
-// The two kinds of story. Stories about songs have one listener, and stories about people have music that never changes,
-// which keeps each kind quick and lets its actions meet often.
-import { type Actions, PEOPLE_ACTIONS, SONG_ACTIONS } from './actions.ts';
+// The kinds of story. Those about songs and disks have one listener, and those about people and privacy have music that
+// never changes, which keeps each kind quick and lets its actions meet often.
+import { type Actions, DISK_ACTIONS, PEOPLE_ACTIONS, PRIVACY_ACTIONS, SONG_ACTIONS } from './actions.ts';
 import type { Breach } from './rules.ts';
 
 export interface Plot {
@@ -19,7 +19,13 @@ const PRIVATE = ['addHousehold', 'closeNetwork', 'addAccounts'];
 const PRIVATE_WITH_LAPTOP = ['addHousehold', 'addFamilyComputer', 'closeNetwork', 'addAccounts'];
 const SECRETS = ['saveBackup', 'hidePlaylist', 'hidePlaylist', 'switchListening'];
 
-export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
+const ALBUMS = ['addAlbum', 'addAlbum'];
+
+/** Seeds take these in turn. */
+const TOPICS = ['disks', 'people', 'songs', 'people', 'disks', 'people', 'songs', 'privacy'] as const;
+type Topic = (typeof TOPICS)[number];
+
+export const PLOTS: Readonly<Record<Topic, Plot>> = {
   songs: {
     actions: SONG_ACTIONS,
     beginnings: [1, 2, 2, 2, 3, 3].map((length) => [
@@ -48,6 +54,46 @@ export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
     ],
     rules: ['loss', 'protection'],
   },
+  disks: {
+    actions: DISK_ACTIONS,
+    beginnings: [
+      ['addComputer', ...ALBUMS, 'addBackupDisk', 'waitForSpares'],
+      [
+        'addComputer',
+        ...ALBUMS,
+        'addBackupDisk',
+        'waitForSpares',
+        'rebuildFromDisk',
+        'addBackupFolder',
+        'waitForSpares',
+      ],
+      ['setUpWithNas', ...ALBUMS, 'shareFolder', 'waitForSpares'],
+      ['setUpWithNas', ...ALBUMS, 'addBackupFolder', 'waitForSpares', 'shareFolder'],
+      ['addComputer', ...ALBUMS, 'shareFolder', 'waitForSpares', 'deleteInTurns'],
+      ['addComputer', 'addComputer', ...ALBUMS, 'copyByHand', 'addInTurns'],
+    ],
+    randomSteps: 28,
+    hurryChance: 0.15,
+    ending: [
+      'switchOn',
+      'plugBackupDiskIn',
+      'restoreDeleted',
+      'uploadAlbum',
+      'waitForSpares',
+      'restoreFromDisk',
+      'rebuildFromDisk',
+      'playEverything',
+    ],
+    rules: ['loss', 'protection'],
+  },
+  privacy: {
+    actions: PRIVACY_ACTIONS,
+    beginnings: [[...PRIVATE_WITH_LAPTOP, 'saveBackup', 'hidePlaylistApart', 'hideListeningApart']],
+    randomSteps: 18,
+    hurryChance: 0,
+    ending: ['switchOn', 'goBack', 'loadBackup', 'restartAll'],
+    rules: ['privacy'],
+  },
   people: {
     actions: PEOPLE_ACTIONS,
     beginnings: [
@@ -64,4 +110,4 @@ export const PLOTS: Readonly<Record<'songs' | 'people', Plot>> = {
   },
 };
 
-export const topicOf = (seed: number): keyof typeof PLOTS => (seed % 2 === 0 ? 'songs' : 'people');
+export const topicOf = (seed: number): Topic => TOPICS[seed % TOPICS.length] as Topic;

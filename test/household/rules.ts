@@ -12,6 +12,8 @@ export interface View {
   readonly trash: readonly string[];
   readonly deletedPlaylists: readonly string[];
   readonly protectedSongs: number;
+  /** Those that are protected by two computers that are online. */
+  readonly protectedOnline: number;
 }
 
 export interface Breach {
@@ -31,21 +33,6 @@ export class BreachError extends Error {
 
 /** The last copy of a deleted song that nobody likes or lists makes way for other songs after this long. */
 const LAST_COPY_DAYS = 7;
-
-/** `safe` may only count the songs that two running computers can read. drill.ts also fetches their bytes. */
-export function overstatedProtection(model: Model, viewer: string, view: View, holdings: readonly Holding[]): Breach[] {
-  const counts = (holding: Holding): boolean =>
-    model.isReachable(holding, viewer) && (holding.isIntact || model.isDamageUnnoticed(holding));
-  const titles = new Map([...model.songs.values()].map(({ id, title }) => [id, title]));
-  const backed = view.songs.filter(({ id }) => {
-    const holders = holdings.filter((holding) => holding.song === titles.get(id) && counts(holding));
-    // A damaged file without any good copy may have become a song of its own, which the model doesn't follow.
-    return !titles.has(id) || new Set(holders.map(({ computer }) => computer)).size >= 2;
-  }).length;
-  if (view.protectedSongs <= backed) return [];
-  const text = `On ${viewer}, safe counts ${view.protectedSongs} protected, but ${backed} have two readable disks.`;
-  return [{ rule: 'protection', text }];
-}
 
 /** A computer shows every song, like and playlist that nobody removed, and offers to undo recent deletions. */
 export function missingItems(model: Model, viewer: string, view: View, holdings: readonly Holding[]): Breach[] {

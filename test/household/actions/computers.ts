@@ -32,7 +32,7 @@ export async function switchOn(world: World, computer: string): Promise<void> {
   await met(world, { isRealTime: true });
 }
 
-const passDays = async ({ house, model }: World, days: number): Promise<void> => {
+export const passDays = async ({ house, model }: World, days: number): Promise<void> => {
   model.day += days;
   await house.time.skip(days * DAY_MS);
   // The hourly scan runs in real time, so it has to be started by hand.
@@ -142,6 +142,7 @@ export const COMPUTER_ACTIONS = {
     async run({ house, model }, { computer, error }) {
       house.clockErrorsMs.set(computer, CLOCK_ERRORS_MS[error] as number);
       model.computer(computer).isClockWrong = true;
+      model.wasClockWrong = true;
     },
   }),
 

@@ -16,7 +16,7 @@ const FAREWELLS = {
   restartAndWipe: 'it restarts, and its music is deleted before it is switched off for good',
 };
 
-function discard(model: Model, computer: string): void {
+export function discard(model: Model, computer: string): void {
   const lostSongs = [...model.computer(computer).lostSongs, ...model.originalsOn(computer).map(({ song }) => song)];
   Object.assign(model.computer(computer), { state: 'gone', lostSongs });
   model.destroy((holding) => holding.computer === computer);
@@ -47,9 +47,9 @@ export const DEPARTURE_ACTIONS = {
     weight: 2,
     followUps: ['changeNetwork', 'changeNetwork', 'restoreCopies', 'runShortOfSpace'],
     choices: (model) =>
-      withEach(dispensable(model), 'farewell', () =>
-        // A restart cancels `leave`, so computers that are short of space may then drop their copies.
-        model.online.some(({ isShortOfSpace }) => isShortOfSpace) ? ['off', 'wipe'] : ['off', 'wipe', 'restartAndWipe'],
+      withEach(dispensable(model), 'farewell', ({ computer }) =>
+        // Wiping a shared folder would delete the music of the computers that stay.
+        model.sharersOf(computer).length > 0 ? ['off'] : ['off', 'wipe', 'restartAndWipe'],
       ),
     tell: ({ computer, farewell }) => `${computer} runs leave. If that says it is safe, ${FAREWELLS[farewell]}.`,
     async run(world, { computer, farewell }) {
@@ -69,7 +69,8 @@ export const DEPARTURE_ACTIONS = {
         await house.stop(computer);
         await switchOn(world, computer);
         await synced(world);
-      } else model.networkOf(computer).departed.add(computer);
+      }
+      model.networkOf(computer).departed.add(computer);
       if (farewell !== 'off' && model.computer(computer).disk === 'plugged') {
         const { music } = house.homeOf(computer);
         for (const name of readdirSync(music)) rmSync(join(music, name), { recursive: true });
@@ -141,10 +142,11 @@ export const DEPARTURE_ACTIONS = {
       const from = model.networkOf(computer);
       const isOrphan = (song: string): boolean => [...model.song(song).owners].every((one) => from.departed.has(one));
       const orphans = house
-        .holdings(model)
+        .holdings()
         .filter((each) => each.computer === computer && each.isIntact && model.isReachable(each, computer))
         .flatMap(({ song }) => (isOrphan(song) && !from.deletedSongs.has(song) ? song : []));
       const network = model.computer(computer).network + 1;
+      model.lastSaw(computer, house.holdings());
       model.move(computer, network);
       const mayHaveNamesake = model.onlineOthersOf(computer).length > 0;
       const body = { code: house.joinCode(network), bring: bring && !mayHaveNamesake };

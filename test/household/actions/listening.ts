@@ -11,12 +11,6 @@ const PLAYLISTS = ['Breakfast', 'Cooking', 'Driving', 'Evening', 'Garden', 'Part
 const playable = (model: Model): { computer: string; song: string }[] =>
   withEach(computersThat(model), 'song', ({ computer }) => model.playableOn(computer));
 
-/** A copy that has missed a retagging can be restored, but isn't played. The README lists this as a limit. */
-function mustPlay(model: Model, computer: string, songs: readonly string[]): string[] {
-  const current = model.holdings.filter(({ hasEarlierTags }) => !hasEarlierTags);
-  return songs.filter((song) => model.canGet(computer, song, current));
-}
-
 const idsOf = (model: Model, songs: readonly string[]): SongId[] => songs.map((song) => model.song(song).id as SongId);
 
 const doesNotPlay =
@@ -32,7 +26,7 @@ export const LISTENING_ACTIONS = {
     choices: playable,
     tell: ({ computer, song }) => `"${song}" is played on ${computer}.`,
     run: (world, { computer, song }) =>
-      fetchAll(world, { songs: mustPlay(world.model, computer, [song]), computers: [computer] }, doesNotPlay(computer)),
+      fetchAll(world, { songs: [song], computers: [computer] }, doesNotPlay(computer)),
   }),
 
   playEverything: action({
@@ -42,7 +36,7 @@ export const LISTENING_ACTIONS = {
     async run(world) {
       const { model } = world;
       for (const { name } of model.onePerNetwork) {
-        const songs = mustPlay(model, name, model.playableOn(name));
+        const songs = model.playableOn(name);
         await fetchAll(world, { songs, computers: [name] }, doesNotPlay(name));
       }
     },

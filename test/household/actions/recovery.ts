@@ -19,7 +19,7 @@ const RETRY_MS = 10_000;
 
 type Job = 'restore' | 'verify';
 
-async function finished({ house }: World, computer: string, job: Job): Promise<void> {
+export async function finished({ house }: World, computer: string, job: Job): Promise<void> {
   const check = async (): Promise<Breach[]> => {
     const progress = await house.client(computer).api(`GET /api/${job}`);
     return progress?.state === 'running' ? stuck(`${job} doesn't finish on ${computer}.`) : [];

@@ -5,27 +5,30 @@ import { Readable } from 'node:stream';
 import { action, withEach, type World } from '../action.ts';
 import { COPYING_MS, met, PROFILE, stuck } from '../checks.ts';
 import { fetchAll, takeAway } from '../drill.ts';
+import { survives } from '../protection.ts';
 import { BreachError } from '../rules.ts';
 import { withMusicDisk } from './files.ts';
 
 const ALBUMS = ['Orchard', 'Pebble', 'Quarry'];
 
-/** Checks the advice to delete: each song is intact on two computers, and survives the inbox computer's crash. */
+/** Checks the advice to delete: each song is intact on two disks, and survives the inbox computer's crash. */
 async function checkAdvice(world: World, computer: string, songs: readonly string[]): Promise<void> {
   const { house, model } = world;
   const breach = (song: string) =>
     ({
       rule: 'protection',
-      text: `"${song}" was deleted on the phone as advised, but isn't on two computers.`,
+      text: `"${song}" was deleted on the phone as advised, but has no spare on a second disk.`,
     }) as const;
   await house.time.pause();
-  const holdings = house.holdings(model).filter((each) => each.isIntact && model.isReachable(each, computer));
-  for (const song of songs) {
-    const holders = new Set(holdings.flatMap((each) => (each.song === song ? each.computer : [])));
-    if (holders.size < 2) throw new BreachError(breach(song));
-  }
+  const holdings = house.holdings().filter((each) => each.isIntact && model.isReachable(each, computer));
+  for (const song of songs) if (!survives(song, holdings)) throw new BreachError(breach(song));
+  const elsewhere = songs.filter((song) => holdings.some((each) => each.song === song && each.computer !== computer));
   await takeAway(world, computer, 'kill');
-  await fetchAll(world, { songs, computers: model.onlineOthersOf(computer).map(({ name }) => name) }, breach);
+  await fetchAll(
+    world,
+    { songs: elsewhere, computers: model.onlineOthersOf(computer).map(({ name }) => name) },
+    breach,
+  );
   model.computer(computer).state = 'on';
   await house.start(computer);
   await met(world, { isRealTime: true });
@@ -79,6 +82,7 @@ export const UPLOAD_ACTIONS = {
           ? []
           : stuck(error?.message ?? `The upload is ${state}, with ${added} songs.`);
       });
+      await house.updateSharers(computer);
       if (!(await house.time.within(COPYING_MS, async () => (await refresh()).mayDelete !== 'nothing')))
         return 'She is told to keep her copy.';
 

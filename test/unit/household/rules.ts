@@ -1,11 +1,12 @@
 // The household simulation's model and rules: what they report, and what they excuse.
 import t from 'tap';
 import { type Holding, Model } from '../../household/model.ts';
-import { disagreements, lostBytes, missingItems, overstatedProtection, type View } from '../../household/rules.ts';
+import { overstatedProtection } from '../../household/protection.ts';
+import { disagreements, lostBytes, missingItems, type View } from '../../household/rules.ts';
 
 const common = { song: 'Rain', network: 0, isIntact: true, path: '' };
-const original: Holding = { ...common, computer: 'attic', kind: 'original' };
-const copy: Holding = { ...common, computer: 'hall', kind: 'copy' };
+const original: Holding = { ...common, computer: 'attic', disk: 'attic', kind: 'original' };
+const copy: Holding = { ...common, computer: 'hall', disk: 'hall', kind: 'copy' };
 const EMPTY: View = {
   songs: [],
   likes: [],
@@ -14,6 +15,7 @@ const EMPTY: View = {
   trash: [],
   deletedPlaylists: [],
   protectedSongs: 0,
+  protectedOnline: 0,
 };
 const PROTECTED: View = { ...EMPTY, songs: [{ id: 'rain', title: 'Rain', artist: 'Noise' }], protectedSongs: 1 };
 
@@ -29,16 +31,48 @@ function household(): Model {
 const missing = (model: Model, view: View): string[] =>
   missingItems(model, 'hall', view, model.holdings).map(({ text }) => text);
 
-t.test('a song is protected only while two running computers can read it', async (t) => {
-  const breaches = (model: Model): number => overstatedProtection(model, 'hall', PROTECTED, model.holdings).length;
+const overstated = (model: Model, holdings = model.holdings, view = PROTECTED): number =>
+  overstatedProtection(model, 'hall', view, holdings).length;
+
+t.test('protection takes a spare and two disks, however many computers there are', async (t) => {
+  const model = household();
+  t.equal(overstated(model, [original, { ...copy, kind: 'original' }]), 1, 'mirrored folders');
+  t.equal(
+    overstated(
+      model,
+      [original, copy].map((each) => ({ ...each, disk: 'nas' })),
+    ),
+    1,
+    'both on a NAS',
+  );
+  const alone = [original, { ...copy, computer: 'attic', disk: 'usb' }];
+  t.equal(overstated(model, alone), 0, 'a backup disk');
+  t.equal(overstated(model, alone, { ...PROTECTED, protectedOnline: 1 }), 1, "which isn't a second computer");
+});
+
+t.test('a computer that is off and an unplugged backup disk count for 30 days', async (t) => {
+  const [off, drawer] = [household(), household()];
+  off.lastSaw('attic', off.holdings);
+  off.computer('attic').state = 'off';
+  drawer.holdings = [original, { ...copy, isUnplugged: true }];
+  for (const model of [off, drawer]) {
+    model.day = 29;
+    t.equal(overstated(model), 0);
+    t.equal(overstated(model, model.holdings, { ...PROTECTED, protectedOnline: 1 }), 1, 'but not as online');
+    model.day = 31;
+    t.equal(overstated(model), 1);
+  }
+});
+
+t.test("a file that a running computer can't read is no protection", async (t) => {
   const [unplugged, rotten] = [household(), household()];
-  t.equal(breaches(unplugged), 0);
+  t.equal(overstated(unplugged), 0);
   unplugged.computer('attic').disk = 'unplugged';
-  t.equal(breaches(unplugged), 1);
+  t.equal(overstated(unplugged), 1);
   rotten.damage(copy);
-  t.equal(breaches(rotten), 0, 'damage is an excuse until it is verified');
+  t.equal(overstated(rotten), 0, 'damage is an excuse until it is verified');
   rotten.verified([copy]);
-  t.equal(breaches(rotten), 1);
+  t.equal(overstated(rotten), 1);
 });
 
 t.test('a song has to be in the library, or for 30 days in the trash if a person deleted it', async (t) => {

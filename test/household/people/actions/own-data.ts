@@ -13,16 +13,16 @@ export const PLAYLISTS =
 
 type PlaylistChoice = Actor & { readonly playlist: string };
 
-const playlistsOf = (model: Model, actors: readonly Actor[], holds: (item: Item) => boolean): PlaylistChoice[] =>
+export const playlistsOf = (model: Model, actors: readonly Actor[], holds: (item: Item) => boolean): PlaylistChoice[] =>
   withEach(actors, 'playlist', (actor) =>
     [...profileOf(model, actor).items.values()].flatMap((item) =>
       item.kind === 'playlist' && holds(item) ? item.name : [],
     ),
   );
 
-const isKept = ({ state }: Item): boolean => state === 'kept';
+export const isKept = ({ state }: Item): boolean => state === 'kept';
 
-const itemOf = (model: Model, choice: PlaylistChoice): Item =>
+export const itemOf = (model: Model, choice: PlaylistChoice): Item =>
   profileOf(model, choice).items.get(labelOf({ kind: 'playlist', name: choice.playlist })) as Item;
 
 async function openPlaylist(world: World, choice: PlaylistChoice) {
@@ -32,11 +32,21 @@ async function openPlaylist(world: World, choice: PlaylistChoice) {
   return { visitor, params: { id }, item: itemOf(world.model, choice) };
 }
 
-async function setVisibility(world: World, choice: PlaylistChoice, visibility: 'private' | 'visible'): Promise<void> {
+export async function setVisibility(
+  world: World,
+  choice: PlaylistChoice,
+  visibility: 'private' | 'visible',
+): Promise<void> {
   const { visitor, params, item } = await openPlaylist(world, choice);
   await visitor.api('POST /api/playlists/:id/visibility', { params, body: { profile: choice.name, visibility } });
   item.isPrivate = visibility === 'private';
   item.isEdited = true;
+}
+
+export async function setListening(world: World, choice: Actor & { readonly isPrivate: boolean }): Promise<void> {
+  const body = { profile: choice.name, privateListening: choice.isPrivate };
+  await (await actAs(world, choice)).api('POST /api/privacy', { body });
+  profileOf(world.model, choice).isListeningPrivate = choice.isPrivate;
 }
 
 export async function makePlaylist(
@@ -155,10 +165,6 @@ export const OWN_DATA_ACTIONS = {
       accountHolders(model).map((actor) => ({ ...actor, isPrivate: !profileOf(model, actor).isListeningPrivate })),
     tell: (choice) =>
       `${subject(choice)} ${choice.isPrivate ? 'makes their listening private' : 'shares their listening again'}.`,
-    async run(world, choice) {
-      const body = { profile: choice.name, privateListening: choice.isPrivate };
-      await (await actAs(world, choice)).api('POST /api/privacy', { body });
-      profileOf(world.model, choice).isListeningPrivate = choice.isPrivate;
-    },
+    run: setListening,
   }),
 };

@@ -13,7 +13,7 @@ import type { Library } from '../../storage/library/library.ts';
 import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
 import type { Trash } from '../copies/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
-import { DiskRestore, planDiskRestore } from './disk/disk-restore.ts';
+import { DiskRestore, planDiskRestore } from './disk-restore.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { RestoreJob, type RestoreJobOptions } from './restore-job.ts';
 import {

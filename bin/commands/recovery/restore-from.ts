@@ -2,8 +2,8 @@
 import { resolve } from 'node:path';
 import { displayPath } from '../../../lib/path-bytes.ts';
 import { destinationsIn } from '../../../peer/recovery/destinations.ts';
-import { DiskContents, pathFromTagsOf } from '../../../peer/recovery/disk/contents.ts';
-import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk/disk-restore.ts';
+import { DiskContents, pathFromTagsOf } from '../../../peer/recovery/disk-contents.ts';
+import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk-restore.ts';
 import { chooseHouse, type DiskHouse, housesOn } from '../../../peer/recovery/disk/houses.ts';
 import { FAILED } from '../../exit.ts';
 import { followJob } from '../../follow-job.ts';

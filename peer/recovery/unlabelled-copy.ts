@@ -1,17 +1,17 @@
 // Works out what a label would have said from the copy itself. Releases before 0.5 wrote no labels.
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { PeerError } from '../../../lib/errors.ts';
-import { coverId } from '../../../lib/music/sidecars.ts';
-import { EDGES_AT, edgesFromHeader } from '../../../storage/cache/edges.ts';
-import { readEntry } from '../../../storage/cache/entry.ts';
-import { chunksName, edgesName } from '../../../storage/cache/folder.ts';
-import { readStoredCompanion, type StoredLayout } from '../../../storage/cache/stored-copies.ts';
-import { type ByteSource, FileSource } from '../../../storage/scanner/byte-source.ts';
-import { readNamingTags } from '../../../storage/scanner/scan-file.ts';
-import type { CopiedFile } from '../../copies/names/messages.ts';
-import { pathText, songPathOf } from '../file-names.ts';
-import type { SidecarFacts } from '../sidecars.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { coverId } from '../../lib/music/sidecars.ts';
+import { EDGES_AT, edgesFromHeader } from '../../storage/cache/edges.ts';
+import { readEntry } from '../../storage/cache/entry.ts';
+import { chunksName, edgesName } from '../../storage/cache/folder.ts';
+import { readStoredCompanion, type StoredLayout } from '../../storage/cache/stored-copies.ts';
+import { type ByteSource, FileSource } from '../../storage/scanner/byte-source.ts';
+import { readNamingTags } from '../../storage/scanner/scan-file.ts';
+import type { CopiedFile } from '../copies/names/messages.ts';
+import { pathText, songPathOf } from './file-names.ts';
+import type { SidecarFacts } from './sidecars.ts';
 
 async function withSource<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {
   const handle = await open(path);

@@ -2,18 +2,18 @@
 import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { dirname, isAbsolute, resolve } from 'node:path';
-import type { RestoreJson, RestoreProblemJson } from '../../../lib/api/recovery.ts';
-import { codeOf, PeerError } from '../../../lib/errors.ts';
-import { expandHome } from '../../../lib/home-path.ts';
-import { displayPath } from '../../../lib/path-bytes.ts';
-import { readStoredCompanion, readStoredFile } from '../../../storage/cache/stored-copies.ts';
-import { type Destination, destinationsIn, NamedWriter } from '../destinations.ts';
-import { sidecarFactsOf } from '../sidecars.ts';
-import { failureText, type Place } from '../target-folder.ts';
-import { isSharedIn, isWithin, writableFolder } from '../writable-folder.ts';
-import { DiskContents, type DiskSong, pathFromTagsOf } from './contents.ts';
-import { chooseHouse, type DiskHouse } from './houses.ts';
-import { sidecarsAmong } from './unlabelled.ts';
+import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { expandHome } from '../../lib/home-path.ts';
+import { displayPath } from '../../lib/path-bytes.ts';
+import { readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
+import { type Destination, destinationsIn, NamedWriter } from './destinations.ts';
+import { sidecarFactsOf } from './sidecars.ts';
+import { failureText, type Place } from './target-folder.ts';
+import { isSharedIn, isWithin, writableFolder } from './writable-folder.ts';
+import { DiskContents, type DiskSong, pathFromTagsOf } from './disk-contents.ts';
+import { chooseHouse, type DiskHouse } from './disk/houses.ts';
+import { sidecarsAmong } from './unlabelled-copy.ts';
 
 export interface DiskRequest {
   readonly from: string;

@@ -1,14 +1,14 @@
 // Lists the songs of one house on a backup disk. Only ids are kept in memory, and labels are read as they are needed.
 import { opendir } from 'node:fs/promises';
-import type { FileId, PayloadId } from '../../../lib/ids.ts';
-import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
-import type { FileName } from '../../../storage/cache/file-name.ts';
-import { descriptionsIn, type LabelledFile, readLabel } from '../../../storage/cache/labels.ts';
-import type { StoredLayout } from '../../../storage/cache/stored-copies.ts';
-import type { CopiedFile } from '../../copies/names/messages.ts';
-import { pathText, songPathOf } from '../file-names.ts';
-import type { DiskHouse } from './houses.ts';
-import { layoutOf, pathFromTags } from './unlabelled.ts';
+import type { FileId, PayloadId } from '../../lib/ids.ts';
+import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
+import type { FileName } from '../../storage/cache/file-name.ts';
+import { descriptionsIn, type LabelledFile, readLabel } from '../../storage/cache/labels.ts';
+import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
+import type { CopiedFile } from '../copies/names/messages.ts';
+import { pathText, songPathOf } from './file-names.ts';
+import type { DiskHouse } from './disk/houses.ts';
+import { layoutOf, pathFromTags } from './unlabelled-copy.ts';
 
 const STORED_FILE = /^[0-9a-f]{32}\.(?:label|[0-9a-f]{32}\.(?:edges|uses))$/;
 

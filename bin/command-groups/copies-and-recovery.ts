@@ -153,8 +153,9 @@ export function declareCopiesAndRecovery(program: Command): void {
   program
     .command('empty-trash')
     .description('Permanently delete the copies of recently deleted songs from all computers')
+    .argument('[words...]', 'Only the songs whose title, artist, album or format match')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('empty-trash'))
-    .action(async (options) => (await import('../commands/recovery/restore.ts')).emptyTrash(all(options)));
+    .addHelpText('after', examples('empty-trash', 'empty-trash voice memos'))
+    .action(async (words, options) => (await import('../commands/recovery/trash.ts')).emptyTrash(words, all(options)));
 }

@@ -50,7 +50,7 @@ export async function remove(typed: string, options: FolderOptions): Promise<voi
   if (options.json) return print(JSON.stringify(folders));
   print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
   print(`Its songs stay listed as recently deleted, and other computers keep their copies for up to 30 days.`);
-  print(`To delete the copies of all recently deleted songs now, run: ${program} empty-trash`);
+  print(`To delete those copies now, search for their title, artist or album with: ${program} empty-trash WORDS`);
 }
 
 export async function rescan(options: FolderOptions): Promise<void> {

@@ -16,9 +16,14 @@ export const REST_IN_TRASH =
   "Now that this computer's music folder has music again, any songs that it still lacks count as deleted. " +
   `To get them within 30 days, run: ${program} restore --deleted`;
 
-export const massDeletionText = ({ songs, atMs }: { readonly songs: number; readonly atMs: number }): string =>
-  `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago. ` +
-  `If that was a mistake, run: ${program} restore --deleted`;
+export function massDeletionText(deletion: NonNullable<NonNullable<StatusJson['trash']>['massDeletion']>): string {
+  const { songs, atMs, withoutCopy = 0 } = deletion;
+  const news = `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago.`;
+  const look = "look in your system's Trash or Recycle Bin";
+  if (withoutCopy === songs) return `${news} If that was a mistake, ${look}, because no copies were found.`;
+  const rest = withoutCopy > 0 ? `${look} for the ${plural(withoutCopy, 'song')} without a copy, and ` : '';
+  return `${news} If that was a mistake, ${rest}run: ${program} restore --deleted`;
+}
 
 export const wipedTagsText = (songs: number): string =>
   `The tags of ${plural(songs, 'song')} were wiped. If that was a mistake, run: ${program} restore --deleted`;

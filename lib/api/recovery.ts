@@ -1,7 +1,13 @@
 // Recovering from accidents: recently deleted songs, restoring and verifying files, and backups of user data.
 import { forEachReason, RESTORE_SKIPS } from '../restore-skips.ts';
 import { forEachCount } from '../user-data-kinds.ts';
-import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX, VERIFY_PROBLEMS_MAX, VERIFY_SONGS_MAX } from '../limits.ts';
+import {
+  BACKUP_INLINE_BYTES_MAX,
+  QUERY_CHARACTERS_MAX,
+  RESTORE_SONGS_MAX,
+  VERIFY_PROBLEMS_MAX,
+  VERIFY_SONGS_MAX,
+} from '../limits.ts';
 import {
   acknowledged,
   count,
@@ -149,13 +155,32 @@ export const recoveryRoutes = {
   'GET /api/trash': {
     summary: 'List the songs whose last original file was deleted, or lost its tags, in the last 30 days',
     audience: 'member',
-    query: input({}, paging),
+    query: input(
+      {},
+      {
+        ...paging,
+        q: string({
+          maxLength: QUERY_CHARACTERS_MAX,
+          description: 'Words to search for in the title, artist, album or format',
+        }),
+      },
+    ),
     response: TrashSchema,
   },
   'POST /api/trash/empty': {
     summary: 'Permanently delete the copies of all recently deleted songs, on every computer',
     audience: 'owner',
     response: WrittenSchema,
+  },
+  'POST /api/trash/remove': {
+    summary:
+      'Permanently delete the copies of some recently deleted songs, on every computer with release 0.4 or later',
+    audience: 'owner',
+    body: input({
+      songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Songs that are not in the trash are ignored' }),
+    }),
+    bodyBytesMax: 40 * RESTORE_SONGS_MAX,
+    response: object({ acknowledged, removed: count }),
   },
   'GET /api/verify': {
     summary: "Show the progress of the latest request to verify this computer's files; null if there was none",

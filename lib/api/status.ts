@@ -324,7 +324,7 @@ const StatusSchema = object(
         onlyHere: { ...count, description: 'Those of them whose only copy is on this computer' },
         wipedTags: { ...count, description: 'Those of them that are still in the library, and only lost their tags' },
         massDeletion: {
-          ...nullable(object({ songs: count, atMs: count })),
+          ...nullable(object({ songs: count, atMs: count }, { withoutCopy: count })),
           description: 'The last time in the past week that many songs left the library at once',
         },
       },

@@ -111,15 +111,21 @@ export class Emptyings {
     }
   }
 
-  /** The changes that empty these deletions. They also name what was emptied by time, because the last of them may
-   *  replace the record of that. */
+  /** The changes that empty only these deletions. They have no time, which would make release 0.3 empty everything. */
   changesFor(listed: readonly Deletion[]): Change[] {
-    const deletions = [...listed, ...this.#emptiedByTime.values()].filter((one) => !this.#named.has(deletionName(one)));
+    const deletions = listed.filter((one) => !this.#named.has(deletionName(one)));
     const changes: Change[] = [];
     for (let i = 0; i < deletions.length; i += DELETIONS_PER_REGISTER) {
       const pairs = deletions.slice(i, i + DELETIONS_PER_REGISTER).map((one) => [idToBytes(one.song), one.goneAtMs]);
       changes.push({ key: NAMED_PREFIX + randomId<SongId>(), value: encode([pairs]) });
     }
+    return changes;
+  }
+
+  /** The changes that empty the whole trash. They also name what was emptied by time, because the last of them may
+   *  replace the record of that. */
+  changesForAll(listed: readonly Deletion[]): Change[] {
+    const changes = this.changesFor([...listed, ...this.#emptiedByTime.values()]);
     return [...changes, { key: TRASH_SETTING, value: encode([Math.ceil(this.#options.clock.wall()), true]) }];
   }
 }

@@ -34,6 +34,8 @@ export interface DeletedSong {
 /** Many songs that left the library at about the same time. */
 export interface MassDeletion {
   readonly songs: number;
+  /** Those of them that no computer has a copy of. */
+  readonly withoutCopy: number;
   /** When the last of them was deleted. */
   readonly atMs: WallClock;
 }
@@ -79,21 +81,26 @@ function describe(library: Library, id: SongId, files: readonly HeldFile[], dele
 
 /** @param songs the latest deletion first */
 export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): MassDeletion | undefined {
-  let group: MassDeletion = { songs: 0, atMs: 0 };
+  let group: MassDeletion = { songs: 0, withoutCopy: 0, atMs: 0 };
   let previousMs = Infinity;
-  for (const { vanished, deletedAtMs, isLeftOut } of songs) {
+  for (const { vanished, deletedAtMs, isLeftOut, copiers } of songs) {
     if (now - deletedAtMs > MASS_DELETION_SHOWN_MS) break;
     if (vanished === 0 || isLeftOut) continue;
     const isSeparate = previousMs - deletedAtMs > MASS_DELETION_GAP_MS;
     if (isSeparate && group.songs >= MASS_DELETION_SONGS) break;
-    group = isSeparate ? { songs: vanished, atMs: deletedAtMs } : { ...group, songs: group.songs + vanished };
+    if (isSeparate) group = { songs: 0, withoutCopy: 0, atMs: deletedAtMs };
+    const withoutCopy = group.withoutCopy + (copiers.length === 0 ? vanished : 0);
+    group = { ...group, songs: group.songs + vanished, withoutCopy };
     previousMs = deletedAtMs;
   }
   return group.songs >= MASS_DELETION_SONGS ? group : undefined;
 }
 
 /** The songs that were recently left out of their music folders. @param songs the latest deletion first */
-export function leftOutIn(songs: readonly DeletedSong[], now: WallClock): MassDeletion | undefined {
+export function leftOutIn(
+  songs: readonly DeletedSong[],
+  now: WallClock,
+): Omit<MassDeletion, 'withoutCopy'> | undefined {
   const recent = songs.filter(
     (song) => song.isLeftOut && song.vanished > 0 && now - song.deletedAtMs <= MASS_DELETION_SHOWN_MS,
   );
@@ -187,11 +194,31 @@ export class Trash {
 
   /** Makes every computer delete its copies of the songs that are listed here. Offline ones do so when they return. */
   async empty(): Promise<Acknowledgement> {
-    const { catalog, write } = this.#options;
+    const records = await this.#listedRecords();
+    return this.#write(this.#emptyings.changesForAll(records));
+  }
+
+  /** Like `empty`, for those of these songs that are listed. Release 0.3 keeps its copies until they expire. */
+  async remove(
+    songs: readonly SongId[],
+  ): Promise<{ readonly acknowledged: Acknowledgement; readonly removed: number }> {
+    const chosen = new Set(songs);
+    const records = (await this.#listedRecords()).filter(({ song }) => chosen.has(song));
+    const changes = this.#emptyings.changesFor(records);
+    const acknowledged = changes.length > 0 ? await this.#write(changes) : 'replicated';
+    return { acknowledged, removed: new Set(records.map(({ song }) => song)).size };
+  }
+
+  async #listedRecords(): Promise<DeletedFile[]> {
+    const { catalog } = this.#options;
     await catalog.complete();
     await this.settled();
     const library = catalog.current;
-    const changes = this.#emptyings.changesFor(library ? this.songs.flatMap(({ id }) => recordsOf(library, id)) : []);
+    return library ? this.songs.flatMap(({ id }) => recordsOf(library, id)) : [];
+  }
+
+  async #write(changes: Change[]): Promise<Acknowledgement> {
+    const { write } = this.#options;
     while (changes.length > REGISTERS_PER_WRITE) await write(changes.splice(0, REGISTERS_PER_WRITE));
     const acknowledged = await write(changes);
     await this.settled();

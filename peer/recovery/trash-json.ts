@@ -3,10 +3,12 @@ import type { DeletedSongJson, TrashJson } from '../../lib/api/recovery.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { DeletedSong } from '../copies/trash.ts';
+import { searchTrash } from './trash-search.ts';
 
 interface Context {
   readonly library: Library;
   readonly isOnline: (peer: PeerId) => boolean;
+  readonly search?: string | undefined;
   readonly page: (songs: readonly DeletedSong[]) => readonly DeletedSong[];
 }
 
@@ -44,8 +46,18 @@ function byAlbum(songs: readonly DeletedSong[], library: Library): DeletedSong[]
   return [...albums.values()].flatMap((tracks) => tracks.sort((a, b) => a.place - b.place).map(({ song }) => song));
 }
 
-export const toTrashJson = (songs: readonly DeletedSong[], context: Context): TrashJson => ({
-  total: songs.length,
-  withCopy: songs.filter(({ copiers }) => copiers.length > 0).length,
-  songs: context.page(byAlbum(songs, context.library)).map((song) => toJson(song, context)),
-});
+function matchesIn(songs: readonly DeletedSong[], context: Context): readonly DeletedSong[] {
+  if (context.search === undefined) return songs;
+  const described = songs.map((song) => toJson(song, context));
+  const found = new Set(searchTrash(described, context.search).map(({ id }) => id));
+  return songs.filter(({ id }) => found.has(id));
+}
+
+export function toTrashJson(all: readonly DeletedSong[], context: Context): TrashJson {
+  const songs = matchesIn(all, context);
+  return {
+    total: songs.length,
+    withCopy: songs.filter(({ copiers }) => copiers.length > 0).length,
+    songs: context.page(byAlbum(songs, context.library)).map((song) => toJson(song, context)),
+  };
+}

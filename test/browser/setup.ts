@@ -4,3 +4,4 @@ import './app-parts/left-out-folders.ts';
 import './app-parts/importing.ts';
 import './app-parts/personal-backups.ts';
 import './app-parts/recovery.ts';
+import './app-parts/empty-trash.ts';

@@ -1,12 +1,10 @@
-// Restores deleted songs or a lost computer's songs from their copies, and empties the trash.
+// Restores deleted songs or a lost computer's songs from their copies.
 import { resolve } from 'node:path';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
 import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
-import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { Client } from '../../client.ts';
-import { confirm } from '../../confirm.ts';
 import { FAILED } from '../../exit.ts';
 import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
@@ -19,9 +17,9 @@ import {
 } from '../../output/recovery.ts';
 import { lookOf } from '../../output/table.ts';
 import { plural, printable, quoted } from '../../output/text.ts';
-import { tellWritten } from '../../output/user-data.ts';
 import { program } from '../../program.ts';
 import { findComputer } from '../../resolve/peer.ts';
+import { deletedSongs } from './trash.ts';
 
 export interface RestoreOptions extends DataOptions {
   readonly deleted?: boolean;
@@ -112,27 +110,6 @@ export async function restore(words: readonly string[], options: RestoreOptions)
   if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
 }
 
-/** @throws PeerError NOT_FOUND if there are words and no song matches them */
-async function deletedSongs(client: Client, words: readonly string[]): Promise<readonly DeletedSongJson[]> {
-  const all: DeletedSongJson[] = [];
-  for (let isMore = true; isMore;) {
-    const { songs, total } = await client.api('GET /api/trash', { query: { offset: all.length } });
-    all.push(...songs);
-    isMore = songs.length > 0 && all.length < total;
-  }
-  const findable = all.map((song) => ({
-    song,
-    name: '',
-    words: findableWords(song.title, song.artist, song.album, song.format),
-  }));
-  const found = matching(findable, words.join(' '), 0).map(({ song }) => song);
-  if (words.length === 0 || found.length > 0) return found;
-  throw new PeerError(
-    'NOT_FOUND',
-    printable(`no recently deleted song matches '${words.join(' ')}'; see: ${program} restore --deleted`),
-  );
-}
-
 function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[], { json }: RestoreOptions): void {
   if (json) return print(JSON.stringify(songs));
   if (songs.length === 0) return print('There are no recently deleted songs.');
@@ -142,15 +119,4 @@ function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[]
   print(
     canRestore ? `\nTo restore the songs that have a copy, run: ${command}` : '\nNo copy of these songs was found.',
   );
-}
-
-export async function emptyTrash(
-  options: DataOptions & { readonly yes?: boolean; readonly json?: boolean },
-): Promise<void> {
-  const client = await Client.local(dataFolder(options));
-  const { total } = await client.api('GET /api/trash', { query: { limit: 1 } });
-  if (total > 0)
-    await confirm(`Permanently delete the copies of ${plural(total, 'song')} from all computers?`, options);
-  const emptied = await client.api('POST /api/trash/empty');
-  tellWritten(options, emptied, total > 0 ? `Removed ${plural(total, 'song')} from the trash` : 'The trash is empty');
 }

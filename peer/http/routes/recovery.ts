@@ -14,10 +14,17 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
     await catalog.settled();
     await trash.settled();
     const library = await catalog.library();
-    return toTrashJson(trash.songs, { library, isOnline: members.isOnline, page: (songs) => pageOf(songs, query) });
+    return toTrashJson(trash.songs, {
+      library,
+      isOnline: members.isOnline,
+      search: query.q,
+      page: (songs) => pageOf(songs, query),
+    });
   },
 
   'POST /api/trash/empty': async ({ core }) => written((await core.session()).trash.empty()),
+
+  'POST /api/trash/remove': async ({ body, core }) => (await core.session()).trash.remove(body.songs),
 
   'GET /api/verify': ({ core }) => core.verification.latest,
 

@@ -274,6 +274,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/verify/cancel');
   await api('POST /api/verify/accept', { body: { songs: [song] } });
   await api('POST /api/verify/cancel');
+  await api('POST /api/trash/remove', { body: { songs: [song] } });
   await api('POST /api/trash/empty');
   const backup = await buffer(await peer.core.backups.create());
   await api('POST /api/backup/restore', { body: { file: backup.toString('base64') } });

@@ -74,6 +74,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/storage': ['owner'],
   'POST /api/storage': ['owner', DRY],
   'POST /api/trash/empty': ['owner', DRY],
+  'POST /api/trash/remove': ['owner', DRY],
   'GET /api/trash': ['member'],
   'GET /api/playlists/deleted': ['member'],
   'POST /api/playlists/:id/restore': ['member', ofSecret()],

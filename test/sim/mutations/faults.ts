@@ -2,6 +2,7 @@
 // makes them quick enough for every change: `npm run mutants -- --faults`.
 import type { Mutation } from '../mutation.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
+import { TRASH_FAULTS } from './trash.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
 
@@ -521,6 +522,7 @@ const BYSTANDERS: readonly Mutation[] = [
 
 export const FAULTS: readonly Mutation[] = [
   ...RECOVERY,
+  ...TRASH_FAULTS,
   ...PROTECTION,
   ...BACKUP_DISK,
   ...PRIVACY,

@@ -9,6 +9,8 @@ import './forms.css';
 interface Question {
   readonly title: string;
   readonly text: string;
+  /** The things that are affected. */
+  readonly items?: readonly string[];
   /** The label of the confirm button. */
   readonly action: string;
   /** Whether nothing is lost by it, so that the button needn't be red. */
@@ -16,7 +18,7 @@ interface Question {
   readonly act: () => Promise<unknown>;
 }
 
-function AskSheet({ title, text, action, isHarmless, act }: Question): VNode {
+function AskSheet({ title, text, items, action, isHarmless, act }: Question): VNode {
   const { isBusy, attempt, fault } = useAttempt();
   const agree = async (): Promise<void> => {
     if (await attempt(act)) closeSheet();
@@ -24,6 +26,15 @@ function AskSheet({ title, text, action, isHarmless, act }: Question): VNode {
   return (
     <Sheet title={title} onClose={closeSheet}>
       <p>{text}</p>
+      {items && (
+        <ul class="confirm-items small soft" tabIndex={0}>
+          {items.map((item, i) => (
+            <li key={i} dir="auto">
+              {item}
+            </li>
+          ))}
+        </ul>
+      )}
       {fault}
       <div class="line wrap">
         <Button class={isHarmless ? 'main' : 'bad'} aria-disabled={isBusy} onClick={() => void agree()}>

@@ -57,6 +57,7 @@ export const movedBanner = {
 export const storageBanner = {
   deleted: (songs: number, when: string): string => `${common.songs(songs)} disappeared from your library on ${when}.`,
   deletedMore: 'Their files were deleted or moved out of the music folders.',
+  noCopies: 'No copies were found, so look in your system’s Trash or Recycle Bin.',
   copyOnly: (songs: number): string => `There’s no readable original for ${common.songs(songs)}, only copies.`,
   damaged: (computer: string): string => `Some music files on ${computer} are damaged.`,
   wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,

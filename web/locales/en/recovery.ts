@@ -33,6 +33,12 @@ export const recovery = {
   restore: 'Restore',
   restoreAll: 'Restore all',
   empty: 'Empty trash',
+  search: 'Search deleted songs',
+  noMatches: 'No deleted songs match your search.',
+  delete: 'Delete',
+  deleteNamed: (name: string): string => `Delete ${name} permanently`,
+  deleteMatches: 'Delete matching songs',
+  deleteTitle: 'Delete permanently?',
   emptyTitle: 'Empty the trash?',
   emptyMore: (songs: number): string =>
     `The copies of ${common.songs(songs)} will be permanently deleted from all your computers. This can’t be undone.`,

@@ -56,6 +56,7 @@ export const movedBanner: Texts['movedBanner'] = {
 export const storageBanner: Texts['storageBanner'] = {
   deleted: (songs, when) => `El ${when} desaparecieron ${common.songs(songs)} de tu biblioteca.`,
   deletedMore: 'Sus archivos se eliminaron o se sacaron de las carpetas de música.',
+  noCopies: 'No se han encontrado copias; busca en la papelera del sistema.',
   copyOnly: (songs) => `No hay original legible de ${common.songs(songs)}, solo copias.`,
   damaged: (computer) => `Hay archivos de música dañados en ${computer}.`,
   wipedTags: (songs) => `Se han borrado las etiquetas de ${common.songs(songs)}.`,

@@ -34,6 +34,12 @@ export const recovery: Texts['recovery'] = {
   restore: 'Restaurar',
   restoreAll: 'Restaurar todo',
   empty: 'Vaciar papelera',
+  search: 'Buscar canciones eliminadas',
+  noMatches: 'Ninguna canción eliminada coincide con tu búsqueda.',
+  delete: 'Eliminar',
+  deleteNamed: (name) => `Eliminar ${name} definitivamente`,
+  deleteMatches: 'Eliminar los resultados',
+  deleteTitle: '¿Eliminar definitivamente?',
   emptyTitle: '¿Vaciar la papelera?',
   emptyMore: (songs) =>
     `Las copias de ${common.songs(songs)} se eliminarán definitivamente de todos tus ordenadores. No se puede deshacer.`,

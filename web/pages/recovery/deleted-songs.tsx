@@ -1,7 +1,7 @@
 // The trash, grouped by album.
 import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
-import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
@@ -9,10 +9,13 @@ import { LoadError } from '../../components/empty-state.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
-import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { FilterField } from '../../components/filter-field.tsx';
 import { Section } from '../../components/forms/section.tsx';
+import { askToDelete, EmptyTrashButton } from './empty-trash.tsx';
 import { askWhereToRestore } from './restore.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
+
+const TOPICS = ['catalog', 'cache', 'members'] as const;
 
 type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
 
@@ -56,19 +59,21 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
           {words.restore}
         </Button>
       )}
+      {session.value?.owner && (
+        <Button aria-label={words.deleteNamed(name)} onClick={() => askToDelete(songs)}>
+          {words.delete}
+        </Button>
+      )}
     </li>
   );
 }
 
 export function DeletedSongs(): VNode {
-  const { value: trash, error } = useQuery('GET /api/trash', {}, ['catalog', 'cache', 'members']).value;
-  const empty = (songs: number): void =>
-    askToConfirm({
-      title: words.emptyTitle,
-      text: words.emptyMore(songs),
-      action: words.empty,
-      act: () => api('POST /api/trash/empty'),
-    });
+  const [typed, setTyped] = useState('');
+  const search = typed.trim();
+  const { value: trash, error } = useQuery('GET /api/trash', {}, TOPICS).value;
+  const found = useQuery('GET /api/trash', search === '' ? null : { query: { q: search } }, TOPICS).value;
+  const shown = search === '' ? trash : found.value;
   return (
     <Section id="deleted" title={words.deleted} about={words.deletedMore}>
       {trash === undefined && error !== undefined && <LoadError error={error} />}
@@ -76,20 +81,25 @@ export function DeletedSongs(): VNode {
       {trash !== undefined && trash.total > 0 && (
         <>
           <LoginGate needs="machine" to="restore" isExpanded />
+          <FilterField label={words.search} value={typed} onInput={setTyped} />
           <div class="line wrap">
-            {session.value?.machine && trash.withCopy > 0 && (
+            {session.value?.machine && search === '' && trash.withCopy > 0 && (
               <Button class="main" onClick={() => askWhereToRestore(common.songs(trash.withCopy), {})}>
                 {words.restoreAll}
               </Button>
             )}
-            {session.value?.owner && <Button onClick={() => empty(trash.total)}>{words.empty}</Button>}
+            {session.value?.owner && shown?.total !== 0 && <EmptyTrashButton search={search} />}
           </div>
+          {found.error !== undefined && <LoadError error={found.error} />}
+          {shown?.total === 0 && <p>{words.noMatches}</p>}
           <ul>
-            {byAlbum(trash.songs).map((songs) => (
+            {byAlbum(shown?.songs ?? []).map((songs) => (
               <DeletedAlbum key={songs[0].id} songs={songs} />
             ))}
           </ul>
-          {trash.total > trash.songs.length && <p class="soft">{words.more(trash.total - trash.songs.length)}</p>}
+          {shown && shown.total > shown.songs.length && (
+            <p class="soft">{words.more(shown.total - shown.songs.length)}</p>
+          )}
         </>
       )}
       <p class="soft small">

@@ -58,7 +58,7 @@ export function StorageBanner(): VNode | null {
       {deletion && deletion.atMs > dismissedAtMs.value && (
         <div class="network-banner" role="status">
           <strong>{words.deleted(deletion.songs, date(deletion.atMs))}</strong> {words.deletedMore}{' '}
-          <a href="/recovery">{words.review}</a>{' '}
+          {deletion.withoutCopy === deletion.songs ? words.noCopies : <a href="/recovery">{words.review}</a>}{' '}
           <button type="button" onClick={() => dismiss(deletion.atMs)}>
             {words.dismiss}
           </button>

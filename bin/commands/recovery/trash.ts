@@ -1,0 +1,43 @@
+// Finds recently deleted songs, and deletes their copies permanently.
+import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
+import { emptyListedTrash, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { searchTrash } from '../../../peer/recovery/trash-search.ts';
+import { Client } from '../../client.ts';
+import { confirm } from '../../confirm.ts';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { deletedSongsText } from '../../output/recovery.ts';
+import { lookOf } from '../../output/table.ts';
+import { plural, printable } from '../../output/text.ts';
+import { tellWritten } from '../../output/user-data.ts';
+import { program } from '../../program.ts';
+
+/** Searches here, because after an upgrade the running peer may still be a release that can't search its trash.
+ *  @throws PeerError NOT_FOUND if there are words and no song matches them */
+export async function deletedSongs(client: Client, words: readonly string[]): Promise<readonly DeletedSongJson[]> {
+  const all = await readTrash(client);
+  if (words.length === 0) return all;
+  const found = searchTrash(all, words.join(' '));
+  if (found.length > 0) return found;
+  throw new PeerError(
+    'NOT_FOUND',
+    printable(`no recently deleted song matches '${words.join(' ')}'; see: ${program} restore --deleted`),
+  );
+}
+
+export async function emptyTrash(
+  words: readonly string[],
+  options: DataOptions & { readonly yes?: boolean; readonly json?: boolean },
+): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  const songs = await deletedSongs(client, words);
+  if (songs.length > 0) {
+    const output = options.json ? process.stderr : process.stdout;
+    if (!options.json || (process.stdin.isTTY && !options.yes))
+      output.write(`${deletedSongsText(songs, lookOf(output))}\n\n`);
+    await confirm(`Permanently delete the copies of ${plural(songs.length, 'song')} from all computers?`, options);
+  }
+  const result = await (words.length > 0 ? removeFromTrash : emptyListedTrash)(client, songs);
+  const line = songs.length > 0 ? `Removed ${plural(result.removed, 'song')} from the trash` : 'The trash is empty';
+  tellWritten(options, { ...result, songs }, line);
+}

@@ -1,0 +1,42 @@
+// Reads and empties the trash for the command line and the web app, which both delete only what they have listed.
+import type { SongId } from '../ids.ts';
+import { RESTORE_SONGS_MAX } from '../limits.ts';
+import type { DeletedSongJson } from './recovery.ts';
+import type { InputArguments, JsonRoute, Output } from './request.ts';
+
+interface Client {
+  api<Name extends JsonRoute>(
+    name: Name,
+    ...input: InputArguments<Name, { readonly signal?: AbortSignal }>
+  ): Promise<Output<Name>>;
+}
+
+type Removal = Output<'POST /api/trash/remove'>;
+
+export async function readTrash(client: Client, query: { readonly q?: string } = {}): Promise<DeletedSongJson[]> {
+  const all: DeletedSongJson[] = [];
+  for (let isMore = true; isMore;) {
+    const { songs, total } = await client.api('GET /api/trash', { query: { ...query, offset: all.length } });
+    all.push(...songs);
+    isMore = songs.length > 0 && all.length < total;
+  }
+  return all;
+}
+
+export async function removeFromTrash(client: Client, songs: readonly DeletedSongJson[]): Promise<Removal> {
+  const ids = songs.map(({ id }) => id as SongId);
+  let result: Removal = { acknowledged: 'replicated', removed: 0 };
+  while (ids.length > 0) {
+    const next = await client.api('POST /api/trash/remove', { body: { songs: ids.splice(0, RESTORE_SONGS_MAX) } });
+    result = { ...next, removed: result.removed + next.removed };
+  }
+  return result;
+}
+
+/** Empties the whole trash, except for songs that have entered it since it was listed. */
+export async function emptyListedTrash(client: Client, listed: readonly DeletedSongJson[]): Promise<Removal> {
+  const ids = new Set(listed.map(({ id }) => id));
+  const current = await readTrash(client);
+  if (current.some(({ id }) => !ids.has(id))) return removeFromTrash(client, listed);
+  return { ...(await client.api('POST /api/trash/empty')), removed: current.length };
+}

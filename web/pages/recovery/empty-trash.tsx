@@ -1,0 +1,40 @@
+// Lists the songs whose copies are about to be deleted, and asks for confirmation.
+import type { VNode } from 'preact';
+import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
+import { emptyListedTrash, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
+import { api } from '../../api/client.ts';
+import { Button } from '../../components/controls.tsx';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { recovery as words } from '../../locales/later-texts.ts';
+
+const LISTED_MAX = 1_000;
+
+export function askToDelete(songs: readonly DeletedSongJson[], { isWholeTrash = false } = {}): void {
+  const lines = songs
+    .slice(0, LISTED_MAX)
+    .map(({ title, artist, album }) => [title, artist, album].filter(Boolean).join(' · '));
+  askToConfirm({
+    title: isWholeTrash ? words.emptyTitle : words.deleteTitle,
+    text: words.emptyMore(songs.length),
+    items: songs.length > LISTED_MAX ? [...lines, words.more(songs.length - LISTED_MAX)] : lines,
+    action: isWholeTrash ? words.empty : words.delete,
+    act: () => (isWholeTrash ? emptyListedTrash : removeFromTrash)({ api }, songs),
+  });
+}
+
+/** Deletes the songs that match the search, or all of them if it is empty. */
+export function EmptyTrashButton({ search }: { readonly search: string }): VNode {
+  const { isBusy, attempt, fault } = useAttempt();
+  const isWholeTrash = search === '';
+  const ask = async (): Promise<void> =>
+    askToDelete(await readTrash({ api }, isWholeTrash ? {} : { q: search }), { isWholeTrash });
+  return (
+    <>
+      <Button aria-disabled={isBusy} onClick={() => void attempt(ask)}>
+        {isWholeTrash ? words.empty : words.deleteMatches}
+      </Button>
+      {fault}
+    </>
+  );
+}

@@ -6,6 +6,7 @@ import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import { playersOf } from '../../storage/library/earlier-files.ts';
 import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
 import { isCopiedHere, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
@@ -83,8 +84,10 @@ export class Survey {
         const { songs: all = 0, only = 0 } = held.get(peer) ?? {};
         held.set(peer, { songs: all + count, only: only + (living === Number(machines.lives(peer)) ? count : 0) });
       }
-      if (living === 0) missing += count;
-      else songs.set(living, (songs.get(living) ?? 0) + count);
+      // Copies with earlier tags keep a song available, but don't count towards the wanted number.
+      const available = living || Number(playersOf(holders).some((peer) => machines.lives(peer)));
+      if (available === 0) missing += count;
+      else songs.set(available, (songs.get(available) ?? 0) + count);
       const nearby = nearbyHolders(holders, machines).filter(machines.stays).length;
       if (isCopiedHere(holders, machines) && nearby < reach) toDo += count;
     }

@@ -16,7 +16,7 @@ import {
   type SongOrders,
   type TextOrder,
 } from '../../storage/library/song-orders.ts';
-import { machinesOf } from '../../storage/library/song-view.ts';
+import { playersOf } from '../../storage/library/earlier-files.ts';
 import { SongSelection } from '../../storage/library/song-selection.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -162,7 +162,7 @@ export class SongList {
   /** Tests whether only one online machine holds a song. The state changes whenever the results may change. */
   #loneSongs(library: Library, orders: SongOrders): { readonly isLone: Sources['isLone']; readonly state: string } {
     const { isOnline } = this.#options;
-    const online = new Set(library.holderCounts.flatMap(([holders]) => [...machinesOf(holders)].filter(isOnline)));
+    const online = new Set(library.holderCounts.flatMap(([holders]) => playersOf(holders).filter(isOnline)));
     const isLone = (number: number): boolean => {
       const song = library.song(orders.idOf(number));
       return song !== undefined && library.machinesOf(song).filter(isOnline).length === 1;

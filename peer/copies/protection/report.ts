@@ -2,6 +2,7 @@
 import type { ProtectionJson } from '../../../lib/api/protection.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
+import { playersOf } from '../../../storage/library/earlier-files.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
 import type { BackupDisk } from './backup-disk.ts';
@@ -37,7 +38,7 @@ export function protectionReport(options: ReportOptions): { protected: number; p
     const isSafeOnline = isProtected(holders, online);
     isOnlyComputer &&= counted.every((peer) => peer === self);
     totals.total += songs;
-    if (peers.some(members.isOnline)) totals.playable += songs;
+    if (playersOf(holders).some(members.isOnline)) totals.playable += songs;
     if (isSafeOnline && peers.filter(members.isOnline).length > 1) protectedOnline += songs;
     if (isProtected(holders, recent)) {
       totals.songs += songs;

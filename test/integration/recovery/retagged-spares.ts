@@ -66,6 +66,7 @@ t.test('a spare plays under the new title, and gets the new tags when the origin
   const nas = await computer(t, 'nas', first);
   for (const each of [nas, hall])
     t.strictSame(...(await eventually(() => listed(each), ['Rain 1', 'Snow 1', 'Wind 1'])));
+  t.has((await hall.peer.core.status()).copies, { missing: 0, protection: { playable: 3 } });
   for (const each of [nas, hall]) await checkPlays(t, each, before);
   t.equal((await nas.api.get('trash')).total, 0);
 

@@ -139,7 +139,7 @@ t.test('every method that a peer answers, and no other, is a request of PROTOCOL
 
 t.test('every section of the database is in ARCHITECTURE.md, and no other', async (t) => {
   const documented = rowsOf(section(architecture, 'On disk'), 'Level section').map(([name]) => (name as string).replaceAll('`', ''));
-  const named = sources.flatMap(({ text }) => [...text.matchAll(/\bsection\(\w+, ['`]([^'`]+)['`]\)/g)].map((match) => (match[1] as string).replace(/@\$\{\w+\}$/, '@<network>')));
+  const named = sources.flatMap(({ text }) => [...text.matchAll(/\bsection\([\w.#]+, ['`]([^'`]+)['`]\)/g)].map((match) => (match[1] as string).replace(/@\$\{\w+\}$/, '@<network>')));
   t.ok(named.length > 0);
   t.same([...documented].sort(), [...new Set(named)].sort());
 });

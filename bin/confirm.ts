@@ -2,11 +2,17 @@
 import { createInterface } from 'node:readline/promises';
 import { PeerError } from '../lib/errors.ts';
 
-/** Scripts are never asked. @throws PeerError CANCELLED */
-export async function confirm(question: string, { yes }: { readonly yes?: boolean | undefined }): Promise<void> {
-  if (yes || !process.stdin.isTTY) return;
+/** Scripts are never asked, and never agree. */
+export async function agrees(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY) return false;
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const answer = await terminal.question(`${question} [y/N] `).catch(() => '');
   terminal.close();
-  if (!/^y(es)?$/i.test(answer.trim())) throw new PeerError('CANCELLED', 'nothing was changed');
+  return /^y(es)?$/i.test(answer.trim());
+}
+
+/** Scripts are never asked. @throws PeerError CANCELLED */
+export async function confirm(question: string, { yes }: { readonly yes?: boolean | undefined }): Promise<void> {
+  if (yes || !process.stdin.isTTY) return;
+  if (!(await agrees(question))) throw new PeerError('CANCELLED', 'nothing was changed');
 }

@@ -64,6 +64,8 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--cache <size>', 'Set the limit for copies, such as 50GB')
     .option('--full-copy', 'Keep a full copy of the library on this computer')
     .option('--no-full-copy', 'Stop keeping a full copy')
+    .option('--with-data', "Also save everyone's playlists, likes and history on the backup disk, unencrypted")
+    .option('--no-with-data', 'Stop saving them there')
     .option('--offsite', "Keep a copy of the other home's songs on this computer, as an off-site backup")
     .option('--no-offsite', 'Stop keeping the off-site backup')
     .option('--offsite-limit <rate>', 'Set the rate limit of the off-site backup, such as 5Mbit (default: 2Mbit)')
@@ -77,7 +79,7 @@ export function declareCopiesAndRecovery(program: Command): void {
       'after',
       examples(
         'storage --cache 50GB',
-        'storage --full-copy --folder /mnt/usb',
+        'storage --full-copy --folder /mnt/usb --with-data',
         'storage --offsite --offsite-limit 5Mbit',
       ),
     )
@@ -116,7 +118,11 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--to <dir>', 'Folder to write the songs to, as Artist/Album/NN Title', filePath)
     .option('--original-names', 'With --to, use the stored file and folder names')
     .option('--in-place', 'With --deleted, put the songs back where they were')
+    .option('--with-data', "With --from, also restore the disk's playlists, likes and history")
     .option('--backup <file>', 'Add the playlists, likes and history from this backup', filePath)
+    .option('--list', 'Show the people and playlists in the backup, and restore nothing')
+    .option('--only <name>', "Restore only this person's data from the backup")
+    .option('--playlist <name>', 'Restore only this playlist from the backup')
     .option('--profile <name>', 'Restore a one-person backup to this new or existing profile')
     .option('--yes', 'Do not ask for confirmation')
     .option('--cancel', 'Stop a restore that is running in the background')
@@ -136,6 +142,7 @@ export function declareCopiesAndRecovery(program: Command): void {
         'restore --machine old-laptop --to ~/Music',
         'restore --copy-only --to ~/Music',
         'restore --backup music.jsonl.gz',
+        'restore --backup music.jsonl.gz --only Anna --playlist Jazz',
         'restore --backup anna.jsonl.gz --profile Annie',
       ),
     )

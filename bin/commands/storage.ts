@@ -1,5 +1,6 @@
 // Shows and changes where this computer stores copies, and how much space they may take.
 import { resolve } from 'node:path';
+import type { DataOnDiskJson } from '../../lib/api/backups.ts';
 import type { OffsiteJson, StorageJson } from '../../lib/api/copies.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
@@ -8,12 +9,16 @@ import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseRate, parseSize } from '../options/sizes.ts';
 import { backupDiskLines, onlyThereText } from '../output/protection.ts';
+import { FAILED } from '../exit.ts';
+import { dataOnDiskText } from '../output/backups.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
+import { chooseDataOnDisk } from './recovery/disk-data.ts';
 
 export interface StorageOptions extends DataOptions {
   readonly cache?: string;
   readonly fullCopy?: boolean;
+  readonly withData?: boolean;
   readonly offsite?: boolean;
   readonly offsiteLimit?: string;
   readonly verify?: boolean;
@@ -64,13 +69,14 @@ function offsiteLines(offsite: OffsiteJson): string[] {
   ];
 }
 
-function storageText(storage: StorageJson): string {
+function storageText(storage: StorageJson, data: DataOnDiskJson | undefined): string {
   const { folder, isFolderMissing, cacheBytes, usedBytes, freeBytes, fullCopy } = storage;
   const limit = fullCopy && !isFolderMissing ? '' : ` of ${formatBytes(cacheBytes)}`;
   return [
     `folder     ${printable(folder)}${isFolderMissing ? ' (missing, so the data folder is used for now)' : ''}`,
     `used       ${formatBytes(usedBytes)}${limit}, with ${formatBytes(freeBytes)} free on the disk`,
     `full copy  ${fullCopyText(storage)}`,
+    ...(data ? [`user data  ${dataOnDiskText(data, isFolderMissing)}`] : []),
     ...(storage.offsite ? offsiteLines(storage.offsite) : []),
     ...(storage.verify === undefined ? [] : [`verify     ${storage.verify ? 'once a month' : 'off'}`]),
     ...backupDiskLines(storage.backupDisk),
@@ -82,6 +88,7 @@ export async function storage({
   fullCopy,
   offsite,
   offsiteLimit,
+  withData,
   verify,
   folder,
   json,
@@ -95,6 +102,8 @@ export async function storage({
   const offsiteBytesPerSecond = offsiteLimit === undefined ? undefined : parseRate(offsiteLimit, OFFSITE_RATE);
   const client = await Client.local(dataFolder(options));
   let current = await client.api('GET /api/storage');
+  if (withData && !(folder ?? current.isFolderChosen))
+    throw new PeerError('BAD_USAGE', '--with-data needs a backup disk; add --folder DIR');
   const limitBytes = cache === undefined ? current.cacheBytes : parseSize(cache, current.freeBytes);
   const isLowered =
     (cache !== undefined || fullCopy === false) && !(fullCopy ?? current.fullCopy) && limitBytes < current.usedBytes;
@@ -120,5 +129,8 @@ export async function storage({
       body: { cacheBytes, fullCopy, offsite, offsiteBytesPerSecond, verify },
     });
   }
-  process.stdout.write(`${json ? JSON.stringify(current) : storageText(current)}\n`);
+  const mayAsk = current.fullCopy && (folder ?? fullCopy) !== undefined && !options.yes;
+  const data = current.isFolderChosen ? await chooseDataOnDisk(client, { withData, mayAsk }) : undefined;
+  if (withData && data?.error) process.exitCode = FAILED;
+  process.stdout.write(`${json ? JSON.stringify({ ...current, data }) : storageText(current, data)}\n`);
 }

@@ -19,6 +19,7 @@ import { playRoutes } from './plays.ts';
 import { queueRoutes } from './queues.ts';
 import { ratingRoutes } from './ratings.ts';
 import { recommendationRoutes } from './recommendations.ts';
+import { backupRoutes } from './backups.ts';
 import { recoveryRoutes } from './recovery.ts';
 import { scrobblingRoutes } from './scrobbling.ts';
 import { searchRoutes } from './search.ts';
@@ -56,6 +57,7 @@ export const routes = {
   ...ratingRoutes,
   ...recommendationRoutes,
   ...recoveryRoutes,
+  ...backupRoutes,
   ...rendererRoutes,
   ...searchRoutes,
   ...scrobblingRoutes,

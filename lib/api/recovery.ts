@@ -93,7 +93,7 @@ const RestoreProblemSchema = object({
 });
 export type RestoreProblemJson = Infer<typeof RestoreProblemSchema>;
 
-const RestoreSchema = object({
+export const RestoreSchema = object({
   state: oneOf(['running', 'done', 'cancelled', 'failed']),
   error: { ...nullable(text), description: 'Why it failed' },
   to: text,
@@ -117,7 +117,7 @@ export type RestoreJson = Infer<typeof RestoreSchema>;
 const AddedSchema = object(forEachCount(count));
 export type AddedJson = Infer<typeof AddedSchema>;
 
-const MergedSchema = object({
+export const MergedSchema = object({
   createdAtMs: { ...time, description: 'When the backup was made' },
   added: AddedSchema,
   addedOther: { ...count, description: 'Added records that `added` has no number for, such as profiles and covers' },
@@ -140,13 +140,11 @@ const MergedSchema = object({
 });
 export type MergedJson = Infer<typeof MergedSchema>;
 
-const restoreChoices = input(
-  {},
-  {
-    profile: { ...profile, description: 'Who gets a one-person backup. Required if it could go to a namesake.' },
-    ask: { ...flag, description: 'Change nothing and return a `question` if data could reach the wrong people' },
-  },
-);
+export const restoreChoiceFields = {
+  profile: { ...profile, description: 'Who gets a one-person backup. Required if it could go to a namesake.' },
+  ask: { ...flag, description: 'Change nothing and return a `question` if data could reach the wrong people' },
+};
+const restoreChoices = input({}, restoreChoiceFields);
 
 const BackupsSchema = array(object({ name: text, path: text, createdAtMs: time, bytes: count }));
 export type BackupsJson = Infer<typeof BackupsSchema>;

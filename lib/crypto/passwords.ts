@@ -19,11 +19,16 @@ const hash = promisify<Buffer, Uint8Array, number, typeof COST, Buffer>(scrypt);
 const normalize = (password: string): Buffer => Buffer.from(password.normalize('NFC'));
 
 /** @throws PeerError BAD_USAGE for a password that is too short or too long */
-export async function hashPassword(password: string): Promise<Uint8Array> {
+export function checkPassword(password: string): void {
   if (password.length < PASSWORD_CHARACTERS_MIN)
     throw new PeerError('BAD_USAGE', `a password must have at least ${PASSWORD_CHARACTERS_MIN} characters`);
   if (password.length > CHARACTERS_MAX)
     throw new PeerError('BAD_USAGE', `a password can have at most ${CHARACTERS_MAX} characters`);
+}
+
+/** @throws PeerError BAD_USAGE */
+export async function hashPassword(password: string): Promise<Uint8Array> {
+  checkPassword(password);
   const salt = randomBytes(SALT_BYTES);
   return Buffer.concat([salt, await hash(normalize(password), salt, HASH_BYTES, COST)]);
 }

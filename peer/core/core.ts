@@ -55,6 +55,8 @@ import { countCopyOnly, isLastCopier } from '../copies/copy-only.ts';
 import { Uploads } from '../../storage/uploads.ts';
 import { leftOutIn } from '../copies/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
+import { DiskBackups } from '../recovery/disk-data/disk-backups.ts';
+import { DiskSetup } from '../recovery/disk-data/disk-setup.ts';
 import { repairOriginal } from '../recovery/repair.ts';
 import { Restore } from '../recovery/restore.ts';
 import type { CacheLocation } from './settings/cache-location.ts';
@@ -117,6 +119,8 @@ export class Core {
   readonly restore: Restore;
   readonly verification: Verification;
   readonly backups: Backups;
+  readonly diskBackups: DiskBackups;
+  readonly diskSetup: DiskSetup;
   readonly imports: Imports;
   readonly uploads: MusicUploads;
   readonly storage: StorageSettings;
@@ -213,6 +217,17 @@ export class Core {
       match: (entries) => this.playlistFiles.match(entries),
     });
     shutdown.add(() => this.backups.automatic.stop());
+    this.diskBackups = new DiskBackups({
+      ...machine,
+      location: options.cacheLocation,
+      session,
+      clock,
+      background: music.background,
+      log,
+      onChange: () => this.emit('cache'),
+    });
+    shutdown.add(() => this.diskBackups.stop());
+    this.diskSetup = new DiskSetup(this);
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
     this.imports = new Imports({
       uploads,
@@ -326,6 +341,7 @@ export class Core {
 
   /** Connects the parts that outlive sessions to a new one. */
   subscribeTo(session: Session): void {
+    this.diskBackups.refresh();
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
     session.neighbours.serve(this.stations.handlers());

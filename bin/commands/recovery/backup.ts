@@ -7,16 +7,20 @@ import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { saveFile } from '../../../storage/durable.ts';
 import { backupName } from '../../../peer/recovery/backup/automatic.ts';
+import { previewOf } from '../../../peer/recovery/backup/preview.ts';
 import { checkHeader, type Header } from '../../../peer/recovery/backup/file.ts';
 import type { RestoreChoices } from '../../../peer/recovery/backup/restore-backup.ts';
+import type { Selection } from '../../../peer/recovery/backup/selection.ts';
 import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { previewText } from '../../output/backups.ts';
 import { mergedText, restoreQuestion } from '../../output/recovery.ts';
 import { formatBytes, printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 
-export interface BackupOptions extends DataOptions {
+export interface BackupOptions extends DataOptions, Selection {
+  readonly list?: boolean;
   /** Only ever the option itself: a remembered profile must not shrink a scheduled backup. */
   readonly profile?: string;
   readonly yes?: boolean;
@@ -122,7 +126,16 @@ async function listAutomatic(client: Client, { json }: BackupOptions): Promise<v
   print(`To save a backup now, run: ${program} backup FILE`);
 }
 
+/** After an upgrade, the running peer may still be a release that lacks the route. */
+export const needsNewRoute = <T>(request: Promise<T>): Promise<T> =>
+  request.catch((cause: unknown) => {
+    if (messageOf(cause) !== 'not found') throw cause;
+    throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it', { cause });
+  });
+
 async function upload(client: Client, path: string, query: RestoreChoices): Promise<MergedJson> {
+  if ((query.only ?? query.playlist) !== undefined)
+    return needsNewRoute(client.upload('POST /api/backup/upload/part', { query }, createReadStream(path)));
   try {
     return await client.upload('POST /api/backup/upload', { query }, createReadStream(path));
   } catch (error) {
@@ -133,16 +146,28 @@ async function upload(client: Client, path: string, query: RestoreChoices): Prom
   }
 }
 
+export async function mergeAfterAsking(
+  send: (choices: RestoreChoices) => Promise<MergedJson>,
+  { profile, only, playlist, yes }: BackupOptions,
+): Promise<MergedJson> {
+  const merged = await send({ profile, only, playlist, ask: process.stdin.isTTY && !yes });
+  if (!merged.question) return merged;
+  // Only --profile can say whose backup it is, and the peer's refusal explains that.
+  if (merged.question !== 'profile') await confirm(restoreQuestion(merged), { yes });
+  return send({ profile, only, playlist });
+}
+
 export async function restoreBackup(file: string, options: BackupOptions): Promise<void> {
   const path = resolve(file);
-  const header = await checkRestorable(path);
-  const client = await Client.local(dataFolder(options));
-  const { profile, yes } = options;
-  let merged = await upload(client, path, { profile, ask: header !== undefined && process.stdin.isTTY && !yes });
-  if (merged.question) {
-    // Only --profile can say whose backup it is, and the peer's refusal explains that.
-    if (merged.question !== 'profile') await confirm(restoreQuestion(merged), options);
-    merged = await upload(client, path, { profile });
+  const isPipe = (await checkRestorable(path)) === undefined;
+  if (options.list) {
+    const preview = await previewOf(isPipe ? await readFile(path) : path, options);
+    return print(options.json ? JSON.stringify(preview) : previewText(preview));
   }
+  const client = await Client.local(dataFolder(options));
+  const merged = await mergeAfterAsking((choices) => upload(client, path, choices), {
+    ...options,
+    yes: options.yes || isPipe,
+  });
   print(options.json ? JSON.stringify(merged) : mergedText(merged));
 }

@@ -50,7 +50,8 @@ async function list(disk: string, options: RestoreFromOptions): Promise<void> {
   await printLeftOut(disk, house, all.length - songs.length);
 }
 
-export async function restoreFrom(typed: string, options: RestoreFromOptions): Promise<void> {
+/** @param more further fields for the JSON output */
+export async function restoreFrom(typed: string, options: RestoreFromOptions, more?: object): Promise<void> {
   const { to, house, deleted, json } = options;
   const from = resolve(typed);
   if (to === undefined) return list(from, options);
@@ -63,7 +64,7 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions): P
     isQuiet: json === true,
   });
   // Without a peer the music folders are unknown, so the advice about them is left out.
-  print(json ? JSON.stringify(result) : restoredText({ ...result, shared: true }));
+  print(json ? JSON.stringify({ ...result, ...more }) : restoredText({ ...result, shared: true }));
   if (!json) await printLeftOut(from, plan.house, job.skippedDeleted);
   if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
 }

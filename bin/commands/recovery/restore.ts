@@ -30,6 +30,10 @@ export interface RestoreOptions extends DataOptions {
   readonly inPlace?: boolean;
   readonly originalNames?: boolean;
   readonly backup?: string;
+  readonly list?: boolean;
+  readonly only?: string;
+  readonly playlist?: string;
+  readonly withData?: boolean;
   readonly profile?: string;
   readonly yes?: boolean;
   readonly cancel?: boolean;
@@ -55,6 +59,13 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
     fail('--in-place only works with --deleted, and without --to or --from');
   if (originalNames && !inPlace && to === undefined) fail('--original-names needs a folder; add --to DIR');
   if (words.length > 0 && !deleted) fail('search terms only work with --deleted; put quotes around names with spaces');
+  if (options.list && backup === undefined) fail('--list only works with --backup');
+  if (options.withData && from === undefined) fail('--with-data only works with --from');
+  for (const name of ['only', 'playlist'] as const) {
+    if (options[name]?.trim() === '') fail(`--${name} needs a name`);
+    if (options[name] !== undefined && backup === undefined && !options.withData)
+      fail(`--${name} only works with --backup or --with-data`);
+  }
   if (options.profile !== undefined && backup === undefined) fail('--profile only works with --backup');
   if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
   if (to !== undefined && from === undefined && !deleted && !needsFolder)
@@ -65,7 +76,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
   checkUsage(words, options);
   const { machine, copyOnly, backup, cancel, from, to, inPlace, originalNames, json } = options;
   if (backup !== undefined) return (await import('./backup.ts')).restoreBackup(backup, options);
-  if (from !== undefined) return (await import('./restore-from.ts')).restoreFrom(from, options);
+  if (from !== undefined) return (await import('./disk-data.ts')).restoreDisk(from, options);
   const client = await Client.local(dataFolder(options));
   if (cancel) {
     const wasRunning = (await client.api('GET /api/restore'))?.state === 'running';

@@ -37,6 +37,8 @@ export interface CopySettings {
   readonly folder?: string | undefined;
   /** Whether this computer keeps a copy of every song. */
   readonly full?: boolean | undefined;
+  /** The folder for which someone has agreed to unencrypted backups of user data. */
+  readonly withDataIn?: string | undefined;
   /** Whether this computer keeps a copy of the songs of other LANs, and how fast it may download them. */
   readonly offsite?: boolean | undefined;
   readonly offsiteBytesPerSecond?: number | undefined;
@@ -94,6 +96,7 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['lans', listOf(isLan), 'a list such as [{ "subnet": "192.168.1.0/24", "trust": "confirmed" }]'],
   ['copies', isObject, 'an object'],
   ['copies.folder', isPath, 'a full path such as "/mnt/backup"'],
+  ['copies.withDataIn', isPath, 'a full path such as "/mnt/backup"'],
   ['copies.full', isBoolean, 'true or false'],
   ['copies.verify', isBoolean, 'true or false'],
   ['copies.offsite', isBoolean, 'true or false'],

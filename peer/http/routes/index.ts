@@ -23,6 +23,7 @@ import { playHandlers } from './plays.ts';
 import { queueHandlers } from './queues.ts';
 import { ratingHandlers } from './ratings.ts';
 import { recommendationHandlers } from './recommendations.ts';
+import { backupHandlers } from './backups.ts';
 import { recoveryHandlers } from './recovery.ts';
 import { rendererHandlers } from './renderers.ts';
 import { scrobblingHandlers } from './scrobbling.ts';
@@ -61,6 +62,7 @@ export const handlers: Handlers<Api> = {
   ...ratingHandlers,
   ...recommendationHandlers,
   ...recoveryHandlers,
+  ...backupHandlers,
   ...rendererHandlers,
   ...searchHandlers,
   ...scrobblingHandlers,

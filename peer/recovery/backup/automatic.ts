@@ -14,7 +14,7 @@ const DAILY_KEPT = 3;
 const WEEKLY_KEPT = 4;
 /** The first backup waits until a start and its sync are over. */
 const FIRST_MS: Millis = 300_000;
-const CHECK_MS: Millis = 3_600_000;
+export const CHECK_MS: Millis = 3_600_000;
 
 /** @param person whose data it holds, unless it is everyone's */
 export function backupName(at: WallClock, person?: string): string {
@@ -26,7 +26,10 @@ export const backupsFolder = (dataFolder: string): string => join(dataFolder, 'b
 
 /** The names of the automatic backups in a folder, the latest first. */
 export async function backupsIn(folder: string): Promise<string[]> {
-  const names = await readdir(folder).catch((): string[] => []);
+  return datedAmong(await readdir(folder).catch(() => []));
+}
+
+export function datedAmong(names: readonly string[]): string[] {
   return names
     .filter((name) => NAME.test(name))
     .sort()
@@ -37,6 +40,23 @@ export async function backupsIn(folder: string): Promise<string[]> {
 function keptOf(names: readonly string[]): ReadonlySet<string> {
   const byWeek = new Map(names.map((name) => [Math.floor(Date.parse(NAME.exec(name)?.[1] ?? '') / WEEK_MS), name]));
   return new Set([...names.slice(0, DAILY_KEPT), ...[...byWeek.values()].slice(0, WEEKLY_KEPT)]);
+}
+
+/** Saves a backup, and then thins out the older ones in its folder, except the `needed` one. */
+export async function saveDated(
+  backup: Readable,
+  { folder, name, needed }: { folder: string; name: string; needed?: string | null | undefined },
+): Promise<void> {
+  try {
+    await makeFolder(folder);
+    await saveFile(join(folder, name), backup, { temporary: join(folder, 'unfinished') });
+  } finally {
+    backup.destroy();
+  }
+  const names = await backupsIn(folder);
+  const kept = keptOf(names);
+  for (const old of names)
+    if (old !== name && old !== needed && !kept.has(old)) await rm(join(folder, old), { force: true });
 }
 
 export interface AutomaticBackupsOptions {
@@ -83,17 +103,7 @@ export class AutomaticBackups {
     const { folder, clock, create, needed } = this.#options;
     const name = backupName(clock.wall());
     const backup = (await this.#names()).includes(name) ? undefined : await create();
-    if (!backup) return;
-    try {
-      await makeFolder(folder);
-      await saveFile(join(folder, name), backup, { temporary: join(folder, 'unfinished') });
-    } finally {
-      backup.destroy();
-    }
-    const names = await this.#names();
-    const kept = keptOf(names);
-    for (const old of names)
-      if (old !== name && old !== needed?.() && !kept.has(old)) await rm(join(folder, old), { force: true });
+    if (backup) await saveDated(backup, { folder, name, needed: needed?.() });
   }
 
   async list(): Promise<BackupsJson> {

@@ -2,6 +2,8 @@
 import type { Readable } from 'node:stream';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import type { Background } from '../../../lib/background.ts';
+import { command } from '../../../lib/command.ts';
+import type { Network } from '../../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
@@ -14,11 +16,12 @@ import type { Replica } from '../../replication/replica.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { AutomaticBackups, backupsFolder } from './automatic.ts';
 import { exportUserData, type UserData } from './export.ts';
-import { type BackupFile, encodeBackup } from './file.ts';
+import { type BackupFile, checkHeader, encodeBackup } from './file.ts';
 import type { MergeOptions } from './merge.ts';
 import { restoreBackup, type RestoreChoices } from './restore-backup.ts';
 
-interface BackupSession extends Omit<UserData, 'library'> {
+export interface BackupSession extends Omit<UserData, 'library'> {
+  readonly network: Network;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
   readonly replica: Pick<Replica, 'writeForUser'>;
   readonly household: Pick<Household, 'lacking'>;
@@ -36,10 +39,25 @@ export interface BackupsOptions {
   readonly match: MergeOptions['match'];
 }
 
-async function userDataOf({ catalog, people, store }: BackupSession): Promise<UserData> {
+export async function userDataOf({ catalog, people, store }: BackupSession): Promise<UserData> {
   await catalog.complete();
   await people.settled();
   return { people, store, library: await catalog.library() };
+}
+
+async function targetIn(session: BackupSession): Promise<Omit<MergeOptions, 'match'> & UserData> {
+  return { ...(await userDataOf(session)), write: (changes) => session.replica.writeForUser(changes) };
+}
+
+async function checkStaysPrivate(file: BackupFile, network: Network): Promise<void> {
+  const { privateHouse } = await checkHeader(file);
+  if (!privateHouse || !network.open) return;
+  const names = privateHouse.accounts.map(({ name }) => name).join(', ');
+  throw new PeerError(
+    'FORBIDDEN',
+    'this backup is from a private network and this one is open, so nothing was restored; ' +
+      `first run \`${command()} network close\`${names && `, then \`${command()} user add\` for ${names}`}`,
+  );
 }
 
 export class Backups {
@@ -73,24 +91,28 @@ export class Backups {
 
   /** The current network's user data, and a way to add to it. */
   async target(): Promise<Omit<MergeOptions, 'match'> & UserData> {
-    const session = await this.#options.session();
-    return { ...(await userDataOf(session)), write: (changes) => session.replica.writeForUser(changes) };
+    return targetIn(await this.#options.session());
   }
 
-  /** @throws PeerError BAD_FILE, BAD_USAGE, DISK_FULL, EXISTS */
-  merge(file: BackupFile, { profile, ask }: RestoreChoices = {}): Promise<MergedJson> {
-    const { session, match } = this.#options;
+  /** @throws PeerError BAD_FILE, BAD_USAGE, DISK_FULL, EXISTS, FORBIDDEN, NOT_FOUND */
+  merge(file: BackupFile, { profile, ask, only, playlist }: RestoreChoices = {}): Promise<MergedJson> {
+    const { match } = this.#options;
     return this.#merges.run(async () => {
-      const { household, members } = await session();
+      const session = await this.#options.session();
+      const { household, members, network } = session;
+      await checkStaysPrivate(file, network);
       const canRename = household.lacking('renames', members.online()).length === 0;
-      return restoreBackup(file, { ...(await this.target()), match, canRename, profile, ask });
+      return restoreBackup(file, { ...(await targetIn(session)), match, canRename, profile, ask, only, playlist });
     });
   }
 
   /** A merge reads its file twice, so an upload is saved first. @throws PeerError BAD_FILE, DISK_FULL, TOO_LARGE */
   mergeUpload(upload: Omit<Upload, 'name'>, choices: RestoreChoices): Promise<MergedJson> {
-    const { uploads } = this.#options;
-    return uploads.receive({ ...upload, name: 'this backup' }, BACKUP_BYTES_MAX, (path) => this.merge(path, choices));
+    return this.receive(upload, (path) => this.merge(path, choices));
+  }
+
+  receive<T>(upload: Omit<Upload, 'name'>, read: (path: string) => Promise<T>): Promise<T> {
+    return this.#options.uploads.receive({ ...upload, name: 'this backup' }, BACKUP_BYTES_MAX, read);
   }
 
   /** Like `create`. A failure can only cut a download off, so its reason is logged. */

@@ -4,8 +4,13 @@ import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
-import { type BackupFile, decodeBackup } from './file.ts';
+import { type BackupFile, decodeBackup, type PrivateHouse } from './file.ts';
 import { backupOf, hasOwner, type KindRecord, ownerOf, type SongRecord } from './records.ts';
+
+interface SavedPlaylist extends Pick<PlaylistRecord, 'id' | 'name' | 'createdAtMs'> {
+  readonly songs: number;
+  readonly isPrivate: boolean;
+}
 
 export interface SavedPerson {
   readonly profile: Profile;
@@ -13,12 +18,16 @@ export interface SavedPerson {
   laterNames: readonly string[];
   fingerprint?: string | undefined;
   hasPrivateData: boolean;
-  readonly playlists: Pick<PlaylistRecord, 'id' | 'name' | 'createdAtMs'>[];
+  readonly playlists: SavedPlaylist[];
+  readonly counts: Partial<Record<KindRecord['type'], number>>;
+  /** The number of their records and playlist entries. */
+  items: number;
 }
 
 export interface Contents {
   readonly createdAtMs: WallClock;
   readonly isPersonal: boolean;
+  readonly privateHouse: PrivateHouse | undefined;
   readonly persons: readonly SavedPerson[];
   /** The songs whose ids the library doesn't have. */
   readonly missing: readonly SongRecord[];
@@ -35,11 +44,21 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
     laterNames: [],
     hasPrivateData: false,
     playlists: [],
+    counts: {},
+    items: 0,
   };
   persons.set(profile, person);
   person.hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
+  person.counts[record.type] = (person.counts[record.type] ?? 0) + 1;
+  person.items += 1 + (record.type === 'playlist' ? record.items.length : 0);
   if (record.type === 'playlist')
-    person.playlists.push({ id: record.id, name: record.name, createdAtMs: record.createdAtMs });
+    person.playlists.push({
+      id: record.id,
+      name: record.name,
+      createdAtMs: record.createdAtMs,
+      songs: record.items.length,
+      isPrivate: record.visibility === 'private',
+    });
   if (record.type !== 'profile') return;
   person.firstName = record.name;
   person.laterNames = record.laterNames ?? [];
@@ -47,17 +66,18 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
 }
 
 /** @throws PeerError BAD_FILE */
-export async function readContents(file: BackupFile, library: Library): Promise<Contents> {
+export async function readContents(file: BackupFile, library?: Library): Promise<Contents> {
   const missing: SongRecord[] = [];
   const persons = new Map<Profile, SavedPerson>();
   let [createdAtMs, isPersonal] = [0, false];
+  let privateHouse: PrivateHouse | undefined;
   for await (const record of decodeBackup(file)) {
-    if (record.type === 'header') ({ createdAtMs, isPersonal } = record);
+    if (record.type === 'header') ({ createdAtMs, isPersonal, privateHouse } = record);
     else if (record.type === 'song') {
-      if (!library.entry(record.id)) missing.push(record);
+      if (library && !library.entry(record.id)) missing.push(record);
     } else if (record.type !== 'cover' && record.type !== 'unknown') addTo(persons, record);
   }
   if (isPersonal && persons.size > 1)
     throw new PeerError('BAD_FILE', "this one-person backup has several people's data, so nothing was restored");
-  return { createdAtMs, isPersonal, persons: [...persons.values()], missing };
+  return { createdAtMs, isPersonal, privateHouse, persons: [...persons.values()], missing };
 }

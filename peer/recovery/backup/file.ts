@@ -9,6 +9,8 @@ import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { JsonLimits, type JsonLine, jsonLines } from '../../../lib/json-limits.ts';
 import { BACKUP_BYTES_MAX, BACKUP_LINE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
+import { parse } from '../../user-data/base/backup.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { type BackupRecord, parseRecord } from './records.ts';
 
 const FORMAT = 'spotify-peer-backup';
@@ -20,7 +22,17 @@ const GZIP_START = 0x1f;
 /** A backup's path, or its contents. */
 export type BackupFile = string | Buffer;
 
-export type Header = { readonly type: 'header'; readonly createdAtMs: WallClock; readonly isPersonal: boolean };
+/** What a backup disk records about a private network, so that it can be set up again. */
+export interface PrivateHouse {
+  readonly accounts: readonly { readonly name: string; readonly rank: 'member' | 'owner' }[];
+}
+
+export type Header = {
+  readonly type: 'header';
+  readonly createdAtMs: WallClock;
+  readonly isPersonal: boolean;
+  readonly privateHouse?: PrivateHouse;
+};
 
 /** Stands for a record whose type a later version has added. */
 type Unknown = { readonly type: 'unknown' };
@@ -49,7 +61,7 @@ function lineOf(record: BackupRecord): string {
 export function encodeBackup(
   records: AsyncIterable<BackupRecord>,
   createdAtMs: WallClock,
-  { isPersonal = false } = {},
+  { isPersonal, privateHouse }: { isPersonal?: boolean; privateHouse?: PrivateHouse | undefined } = {},
 ): Readable {
   let bytes = 0;
   const counted = (text: string): Buffer => {
@@ -58,7 +70,13 @@ export function encodeBackup(
     return piece;
   };
   async function* pieces(): AsyncGenerator<Buffer> {
-    const header = { format: FORMAT, version: VERSION, createdAtMs, ...(isPersonal && { personal: true }) };
+    const header = {
+      format: FORMAT,
+      version: VERSION,
+      createdAtMs,
+      ...(isPersonal && { personal: true }),
+      privateHouse,
+    };
     let text = `${JSON.stringify(header)}\n`;
     let count = 0;
     for await (const record of records) {
@@ -119,11 +137,30 @@ function parseJson(line: string): Readonly<Record<string, unknown>> | undefined 
   }
 }
 
+function parsePrivateHouse(value: unknown): PrivateHouse {
+  try {
+    const accounts = parse.list(parse.object(value)['accounts']).map(parse.object);
+    return {
+      accounts: accounts.map(({ name, rank }) => ({
+        name: profileNamed(parse.tag(name)).name,
+        rank: rank === 'owner' ? rank : 'member',
+      })),
+    };
+  } catch (cause) {
+    throw refused("this backup's list of accounts is invalid", cause);
+  }
+}
+
 function parseHeader(line: string): Header {
-  const { format, version, createdAtMs, personal } = parseJson(line) ?? {};
+  const { format, version, createdAtMs, personal, privateHouse } = parseJson(line) ?? {};
   if (format !== FORMAT || !Number.isSafeInteger(createdAtMs)) throw refused('this file is not a spotify-peer backup');
   if (version !== VERSION) throw refused('this backup needs a newer version of spotify-peer');
-  return { type: 'header', createdAtMs: Math.max(0, createdAtMs as number), isPersonal: Boolean(personal) };
+  return {
+    type: 'header',
+    createdAtMs: Math.max(0, createdAtMs as number),
+    isPersonal: Boolean(personal),
+    ...(privateHouse !== undefined && { privateHouse: parsePrivateHouse(privateHouse) }),
+  };
 }
 
 /** Yields the header, then the records. Only the end shows that a file is complete, so read it once before acting on it.

@@ -121,7 +121,10 @@ export async function findRecipients({ persons }: Contents, data: UserData): Pro
 /** Gives a one-person backup to the profile that someone has named. @throws PeerError BAD_USAGE */
 export function chosenRecipient({ persons, isPersonal }: Contents, name: string, { profiles }: People): Recipients {
   if (!isPersonal)
-    throw new PeerError('BAD_USAGE', "this backup has everyone's data, so it can't be restored to one profile");
+    throw new PeerError(
+      'BAD_USAGE',
+      "this backup has everyone's data, so it can't be restored to one profile; choose a person with --only NAME",
+    );
   const who = profiles.named(name);
   if (who.profile === PARTY.profile)
     throw new PeerError('BAD_USAGE', `the name ${who.name} is reserved; choose another`);

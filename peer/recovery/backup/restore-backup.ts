@@ -15,11 +15,13 @@ import {
   findRecipients,
   isAmbiguous,
   reassigned,
+  type Recipient,
   type Recipients,
 } from './recipients.ts';
-import type { SongRecord } from './records.ts';
+import { type BackupRecord, ownerOf, type SongRecord } from './records.ts';
+import { type Selection, selectPart } from './selection.ts';
 
-export interface RestoreChoices {
+export interface RestoreChoices extends Selection {
   /** The recipient of a one-person backup. */
   readonly profile?: string | undefined;
   /** Return a question, and write nothing, if data may go to a namesake or become public. */
@@ -43,22 +45,39 @@ async function findSongs(
   return { unknown, idOf: (song) => ids.get(song) ?? song };
 }
 
-async function mergeRecords(file: BackupFile, merge: Merge, recipients: Recipients): Promise<void> {
+async function mergeRecords(
+  file: BackupFile,
+  merge: Merge,
+  recipients: Recipients,
+  isWanted: (record: BackupRecord) => boolean,
+): Promise<void> {
   for await (const record of decodeBackup(file)) {
     if (record.type === 'header' || record.type === 'song') continue;
     if (record.type === 'unknown') merge.skipped.unsupported += 1;
-    else await merge.add(record.type === 'cover' ? record : reassigned(record, recipients));
+    else if (isWanted(record)) await merge.add(record.type === 'cover' ? record : reassigned(record, recipients));
   }
   await merge.finish();
 }
 
-/** @throws PeerError BAD_FILE, BAD_USAGE or EXISTS before anything is written; DISK_FULL */
+/** @throws PeerError BAD_FILE, BAD_USAGE, EXISTS or NOT_FOUND before anything is written; DISK_FULL */
 export async function restoreBackup(file: BackupFile, options: RestoreOptions): Promise<MergedJson> {
   const { people, library, profile, ask } = options;
-  const contents = await readContents(file, library);
-  const recipients =
-    profile === undefined ? await findRecipients(contents, options) : chosenRecipient(contents, profile, people);
-  const ambiguous = contents.isPersonal && [...recipients.values()].find((one) => isAmbiguous(one, people));
+  const whole = await readContents(file, library);
+  const part = await selectPart(file, whole, options);
+  const contents = part?.contents ?? whole;
+  // A part goes to the same profile as it would in a restore of everything.
+  const everyone =
+    profile === undefined ? await findRecipients(whole, options) : chosenRecipient(contents, profile, people);
+  const recipients: Recipients = new Map(
+    contents.persons.map((person) => [person.profile, { ...(everyone.get(person.profile) as Recipient), person }]),
+  );
+  const isWanted = (record: BackupRecord): boolean => {
+    if (part && !part.includes(record)) return false;
+    if (options.playlist === undefined || record.type !== 'profile') return true;
+    // A playlist needs its owner to exist, but must not bring back the settings of one who does.
+    return !people.profiles.isUsed((everyone.get(ownerOf(record)) as Recipient).profile);
+  };
+  const ambiguous = whole.isPersonal && [...recipients.values()].find((one) => isAmbiguous(one, people));
   if (ambiguous && !ask) {
     throw new PeerError(
       'EXISTS',
@@ -73,7 +92,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
 
   const songs = await findSongs(question ? [] : contents.missing, options);
   const merge = new Merge({ ...options, ...songs });
-  if (!question) await mergeRecords(file, merge, recipients);
+  if (!question) await mergeRecords(file, merge, everyone, isWanted);
   const { added, addedOther, skipped, acknowledged } = merge;
   const isComplete = !question && songs.unknown.size === 0 && Object.values(skipped).every((count) => count === 0);
   return {

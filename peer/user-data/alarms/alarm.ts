@@ -11,7 +11,7 @@ import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { type Backup, type Fields, parse } from '../base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister } from '../base/kind.ts';
-import { newest, setOrDelete } from '../base/merge.ts';
+import { isDeleted, newest, setOrDelete } from '../base/merge.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
 import { encodeRing, fieldsOf, mergeRings, type Ring, within } from './ring.ts';
 import { dueTimes, offsetAt } from './schedule.ts';
@@ -64,7 +64,11 @@ const alarmChange = (alarm: Alarm): Change => ({
 export const withPlaylistId = (music: string, newId: (id: PlaylistId) => PlaylistId | undefined): string =>
   music.replace(/(?<=^playlist:).+/, (id) => newId(id as PlaylistId) ?? id);
 
-const empty = () => ({ alarms: new Map<string, Alarm>(), rings: new Map<string, Ring & AlarmKey>() });
+const empty = () => ({
+  alarms: new Map<string, Alarm>(),
+  rings: new Map<string, Ring & AlarmKey>(),
+  removed: new Set<string>(),
+});
 
 export const alarms = defineKind({
   registers: {
@@ -84,6 +88,8 @@ export const alarms = defineKind({
           return { ...key, ...parseSettings(fields), rest: fields.rest };
         });
         setOrDelete(data.alarms, alarmKey(key), latest?.record);
+        if (!latest && isDeleted(winners)) data.removed.add(alarmKey(key));
+        else data.removed.delete(alarmKey(key));
       },
     }),
   },
@@ -96,6 +102,7 @@ export const alarms = defineKind({
       of,
       now: () => writer.wall(),
       get: (key: AlarmKey) => data().alarms.get(alarmKey(key)),
+      wasRemoved: (key: AlarmKey) => data().removed.has(alarmKey(key)),
       rings: () => [...data().rings.values()],
       ringOf: (key: AlarmKey): Ring | undefined => data().rings.get(alarmKey(key)),
       /** @throws PeerError TOO_LARGE */
@@ -149,7 +156,9 @@ export const alarmBackup: Backup<People, Omit<Alarm, 'rest'> & { readonly type: 
       }
       count('alarms');
       const music = withPlaylistId(record.music, (id) => playlistIds.get(id));
+      // An alarm that someone deleted must not wake them.
+      const isOn = !people.alarms.wasRemoved(record) && dueTimes(record, now).next !== undefined;
       // Times that have passed since the backup must neither ring nor count as missed.
-      return [alarmChange({ ...record, music, isOn: dueTimes(record, now).next !== undefined, setAtMs: now })];
+      return [alarmChange({ ...record, music, isOn, setAtMs: now })];
     },
 };

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import { routes } from '../../../lib/api/index.ts';
 import { type AnyInput, type InputArguments, type JsonRoute, type Output, prepare } from '../../../lib/api/request.ts';
 import type { starRoutes } from '../../../lib/api/stars.ts';
@@ -14,6 +14,8 @@ import { ratingHandlers } from '../../../peer/http/routes/ratings.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { lostHouse } from '../../fixtures/lost-house.ts';
+import { computer } from '../../fixtures/computer.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
 import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
 import { stationDirectory } from '../../fixtures/station-server.ts';
@@ -91,6 +93,15 @@ export function mistakes(api: ReturnType<typeof clientOf>): Handlers<typeof star
     // @ts-expect-error a misspelt field in a handler
     'POST /api/stars': ({ body }) => ({ acknowledged: body.stared ? 'replicated' : 'local only' }),
   };
+}
+
+async function useBackupDisk(t: Test): Promise<void> {
+  const { disk: from } = await lostHouse(t, { songs: 1, isPrivate: false });
+  const fresh = await computer(t, 'fresh');
+  const [onDisk] = (await fresh.api.post('backup-disk/list', { from })).backups;
+  await fresh.api.post('backup-disk/restore', { from, backup: onDisk.path });
+  await fresh.api.post('backup-disk/setup', { from, to: fresh.music });
+  await fresh.peer.stop();
 }
 
 t.test('every JSON route answers, as its schema says', async (t) => {
@@ -278,11 +289,16 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/trash/empty');
   const backup = await buffer(await peer.core.backups.create());
   await api('POST /api/backup/restore', { body: { file: backup.toString('base64') } });
-  await fetch(`${peer.httpUrl}/api/backup/upload`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/octet-stream', authorization: `Bearer ${peer.core.token}` },
-    body: backup,
-  });
+  for (const path of ['upload', 'upload/preview', `upload/part?only=${profile}`])
+    await fetch(`${peer.httpUrl}/api/backup/${path}`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/octet-stream', authorization: `Bearer ${peer.core.token}` },
+      body: backup,
+    });
+  await peer.core.backups.automatic.saveToday();
+  const automatic = (await api('GET /api/backups'))[0]?.name as string;
+  await api('POST /api/backups/preview', { body: { automatic } });
+  await api('POST /api/backups/part', { query: { only: profile }, body: { automatic } });
   await api('POST /api/leave', { body: { leaving: false } });
   await api('POST /api/network/set', { body: { copies: 2 } });
   await api('POST /api/login-link');
@@ -354,6 +370,9 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/network/trust');
   await api('POST /api/network/back');
   await api('POST /api/network/join', { body: { code: code ?? '' } });
+
+  await peer.stop();
+  await useBackupDisk(t);
 
   const untried = Object.entries(routes).filter(([name, route]) => 'response' in route && !validatedRoutes.has(name));
   t.same(

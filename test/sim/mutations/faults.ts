@@ -1,6 +1,7 @@
 // One-line faults that would lose, overwrite or expose someone's data. Each names the test that must notice it, which
 // makes them quick enough for every change: `npm run mutants -- --faults`.
 import type { Mutation } from '../mutation.ts';
+import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
 import { TRASH_FAULTS } from './trash.ts';
 import { PEOPLE } from './people.ts';
@@ -530,4 +531,5 @@ export const FAULTS: readonly Mutation[] = [
   ...MERGING,
   ...TRUST,
   ...BYSTANDERS,
+  ...BACKUP_FAULTS,
 ];

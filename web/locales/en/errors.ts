@@ -55,6 +55,10 @@ const byRoute = {
   },
   'POST /api/backup/restore': badBackup,
   'POST /api/backup/upload': badBackup,
+  'POST /api/backup/upload/preview': badBackup,
+  'POST /api/backup/upload/part': badBackup,
+  'POST /api/backups/preview': badBackup,
+  'POST /api/backups/part': badBackup,
 } satisfies ByRoute;
 
 /** Codes that mean something more specific on one route. A language may add routes and codes of its own. */

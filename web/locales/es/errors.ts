@@ -56,6 +56,10 @@ export const routeErrors: Texts['routeErrors'] = {
   },
   'POST /api/backup/restore': badBackup,
   'POST /api/backup/upload': badBackup,
+  'POST /api/backup/upload/preview': badBackup,
+  'POST /api/backup/upload/part': badBackup,
+  'POST /api/backups/preview': badBackup,
+  'POST /api/backups/part': badBackup,
   'POST /api/playlists/import': {
     UNSUPPORTED: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF, WPL o NSP.',
   },

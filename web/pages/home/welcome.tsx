@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
 import { api, urlOf } from '../../api/client.ts';
 import { setProfile, hasName, profile, session } from '../../api/session.ts';
 import { computers, status } from '../../api/status.ts';
@@ -18,8 +19,9 @@ import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
+import { openRestoreDisk } from './restore-disk-sheet.tsx';
 import './welcome.css';
-import { addDevices as devices, inbox, welcome as words } from '../../locales/later-texts.ts';
+import { addDevices as devices, inbox, recovery, welcome as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 /** A dark house. The lit windows are the computers that are on. */
@@ -70,6 +72,19 @@ function PrivateNetwork(): VNode | null {
   );
 }
 
+function RestoreDisk(): VNode {
+  const { route } = useLocation();
+  const showProgress = (): void => {
+    finishFirstRun();
+    route('/recovery');
+  };
+  return (
+    <div class="line">
+      <Button onClick={() => openRestoreDisk(showProgress)}>{recovery.fromDisk.title}</Button>
+    </div>
+  );
+}
+
 function NoSongs(): VNode | null {
   const { value: folders = [] } = useQuery('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value;
   const { ownSongs, scanning } = status.value?.catalog ?? {};
@@ -116,6 +131,7 @@ export function Welcome(): VNode {
             </span>
             <LoginGate needs="machine" to="folders" isExpanded>
               <FolderList />
+              <RestoreDisk />
             </LoginGate>
             <ScanProgress />
             <NoSongs />

@@ -14,7 +14,19 @@ import { date, number, size } from '../../locales/format.ts';
 import { openSheet } from '../../components/sheet.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
-import { RestoreBackupSheet, type SendBackup } from './restore-backup-sheet.tsx';
+import { RestoreBackupSheet, type BackupSource } from './restore-backup-sheet.tsx';
+
+const fromFile = (file: File): BackupSource => ({
+  preview: () => uploadHere('POST /api/backup/upload/preview', {}, file),
+  restore: (query) => uploadHere('POST /api/backup/upload', { query }, file),
+  restorePart: (query) => uploadHere('POST /api/backup/upload/part', { query }, file),
+});
+
+const fromAutomatic = (automatic: string): BackupSource => ({
+  preview: () => apiHere('POST /api/backups/preview', { body: { automatic } }),
+  restore: (query) => apiHere('POST /api/backup/restore', { query, body: { automatic } }),
+  restorePart: (query) => apiHere('POST /api/backups/part', { query, body: { automatic } }),
+});
 
 function Merged({ merged }: { readonly merged: MergedJson }): VNode {
   const { added, addedOther, skipped, hadEverything, unknownSongs, exposed, people, privateAccounts } = merged;
@@ -47,13 +59,13 @@ export function Backups(): VNode {
   const automatic = useQuery('GET /api/backups', {}, []).value.value;
   const merged = useSignal<MergedJson | undefined>(undefined);
   const picker = useRef<HTMLInputElement>(null);
-  const restore = (send: SendBackup): void =>
-    openSheet(<RestoreBackupSheet send={send} onDone={(result) => (merged.value = result)} />);
+  const restore = (source: BackupSource): void =>
+    openSheet(<RestoreBackupSheet source={source} onDone={(result) => (merged.value = result)} />);
   const picked = (input: HTMLInputElement): void => {
     const file = input.files?.[0];
     input.value = '';
     if (file && file.size > BACKUP_BYTES_MAX) showToast(words.tooLarge);
-    else if (file) restore((query) => uploadHere('POST /api/backup/upload', { query }, file));
+    else if (file) restore(fromFile(file));
   };
   return (
     <Section id="backups" title={words.backups} about={words.backupsMore}>
@@ -74,12 +86,7 @@ export function Backups(): VNode {
               <b>{date(createdAtMs)}</b>
               <span class="small soft">{size(bytes)}</span>
             </span>
-            <Button
-              aria-label={words.restoreTitle(date(createdAtMs))}
-              onClick={() =>
-                restore((query) => apiHere('POST /api/backup/restore', { query, body: { automatic: name } }))
-              }
-            >
+            <Button aria-label={words.restoreTitle(date(createdAtMs))} onClick={() => restore(fromAutomatic(name))}>
               {words.restore}
             </Button>
           </li>

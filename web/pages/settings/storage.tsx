@@ -11,6 +11,7 @@ import { size } from '../../locales/format.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from '../../components/forms/limit-form.tsx';
+import { DataOnDisk, offerDataOnDisk } from './data-on-disk.tsx';
 import { Offsite } from './offsite.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
@@ -23,7 +24,11 @@ function LocationSheet(): VNode {
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     const body = { folder: folder.value.trim() || null };
-    if (await attempt(() => apiHere('POST /api/storage/folder', { body }))) closeSheet();
+    await attempt(async () => {
+      const moved = await apiHere('POST /api/storage/folder', { body });
+      closeSheet();
+      await offerDataOnDisk(moved);
+    });
   };
   return (
     <Sheet title={words.locationTitle} onClose={closeSheet}>
@@ -46,11 +51,11 @@ function LocationSheet(): VNode {
 
 /** Asks first if the new limit could evict recently deleted songs. */
 async function save(storage: StorageJson, body: BodyOf<'POST /api/storage'>): Promise<void> {
-  const act = (): Promise<unknown> => apiHere('POST /api/storage', { body });
+  const act = (): Promise<StorageJson> => apiHere('POST /api/storage', { body });
   const isLowered = !(body.fullCopy ?? storage.fullCopy) && (body.cacheBytes ?? storage.cacheBytes) < storage.usedBytes;
   if (isLowered && storage.trashBytes > 0)
     askToConfirm({ title: words.lowerTitle, text: words.lowerMore, action: words.lower, act });
-  else await act();
+  else await offerDataOnDisk(await act());
 }
 
 const Limit = ({ storage }: { readonly storage: StorageJson }): VNode => (
@@ -100,6 +105,7 @@ export function Storage(): VNode | null {
         </span>
         {session.value?.machine && <Button onClick={() => openSheet(<LocationSheet />)}>{words.change}</Button>}
       </div>
+      {storage.isFolderChosen && session.value?.machine && <DataOnDisk />}
       <LoginGate needs="machine" to="moveCopies" />
     </>
   );

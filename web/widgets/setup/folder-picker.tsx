@@ -60,9 +60,11 @@ interface Purpose {
   /** The label of the confirm button. */
   readonly action: string;
   readonly act: (path: string) => Promise<unknown>;
+  /** Runs after `act`, instead of closing the dialog. */
+  readonly onDone?: () => void;
 }
 
-function FolderPicker({ title, action, act }: Purpose): VNode {
+function FolderPicker({ title, action, act, onDone = closeSheet }: Purpose): VNode {
   const listing = useSignal<ListingJson | undefined>(undefined);
   /** A path that has been typed but not opened yet. */
   const typed = useSignal<string | undefined>(undefined);
@@ -84,7 +86,7 @@ function FolderPicker({ title, action, act }: Purpose): VNode {
     if (chosen.containsHome && !isWarning.value) return void (isWarning.value = true);
     isAdding.value = true;
     await act(chosen.path).finally(() => (isAdding.value = false));
-    closeSheet();
+    onDone();
   };
   useEffect(open, []);
 

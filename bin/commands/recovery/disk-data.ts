@@ -1,0 +1,76 @@
+// The user data on a backup disk: agreeing to save it there, and restoring it.
+import { resolve } from 'node:path';
+import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
+import { codeOf, PeerError } from '../../../lib/errors.ts';
+import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
+import { Client } from '../../client.ts';
+import { agrees } from '../../confirm.ts';
+import { dataFolder } from '../../options/data-folder.ts';
+import { diskBackupText } from '../../output/backups.ts';
+import { mergedText } from '../../output/recovery.ts';
+import { printable, quoted } from '../../output/text.ts';
+import { program } from '../../program.ts';
+import { type BackupOptions, mergeAfterAsking, needsNewRoute } from './backup.ts';
+import { restoreFrom, type RestoreFromOptions } from './restore-from.ts';
+
+const QUESTION =
+  "Also save everyone's playlists, likes and history on this disk, including private ones? " +
+  'They are unencrypted, so anyone who has the disk can read them.';
+
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
+const warn = (text: string): void => void process.stderr.write(`${printable(text)}\n`);
+
+/** @returns undefined if the running release is too old, and nothing was asked of it */
+export async function chooseDataOnDisk(
+  client: Client,
+  { withData, mayAsk }: { readonly withData: boolean | undefined; readonly mayAsk: boolean },
+): Promise<DataOnDiskJson | undefined> {
+  if (withData !== undefined) {
+    const changed = await needsNewRoute(client.api('POST /api/storage/data', { body: { withData } }));
+    if (!withData) warn(`Any earlier backups stay in ${changed.folder} until you delete them.`);
+    return changed;
+  }
+  const current = await client
+    .api('GET /api/storage/data')
+    .catch((error: unknown) => (codeOf(error) === 'NOT_FOUND' ? undefined : Promise.reject(error)));
+  const isAgreed = mayAsk && current?.withData === false && (await agrees(QUESTION));
+  return isAgreed ? client.api('POST /api/storage/data', { body: { withData: true } }) : current;
+}
+
+export async function restoreDisk(
+  typed: string,
+  options: BackupOptions & RestoreFromOptions & { readonly withData?: boolean },
+): Promise<void> {
+  const { withData, house, to, json } = options;
+  const from = resolve(typed);
+  if (!withData) await restoreFrom(from, options);
+  if (!withData && json) return;
+  const { backups, unreadable } = await readBackupDisk(from);
+  const backup = backups.find((one) => house === undefined || one.house === house);
+  for (const path of unreadable) warn(`Warning: ${path} is damaged or can't be read.`);
+  if (!withData)
+    return backup && print(`The disk also has ${diskBackupText(backup)}. To restore them, add --with-data`);
+  if (!backup)
+    throw new PeerError(
+      'NOT_FOUND',
+      `found no playlists, likes or history in ${from}; to restore only the music, leave out --with-data`,
+    );
+
+  // The data goes first, so that a refusal comes before a private house's music is shared.
+  const client = await Client.local(dataFolder(options));
+  const body = { from, backup: backup.path };
+  const data = await mergeAfterAsking(
+    (query) => needsNewRoute(client.api('POST /api/backup-disk/restore', { query, body })),
+    options,
+  );
+  if (!json) {
+    print(mergedText(data));
+    for (const other of backups.filter((one) => one !== backup))
+      print(
+        `The disk also has ${diskBackupText(other)}. See: ${program} restore --list --backup ${printable(quoted(other.path))}`,
+      );
+  }
+  if (to !== undefined)
+    return restoreFrom(from, { ...options, ...(backup.hasMusic && { house: backup.house }) }, { data });
+  print(json ? JSON.stringify({ data }) : 'To restore the music too, add --to DIR');
+}

@@ -1,0 +1,129 @@
+// Previewing a backup, restoring part of one, and the user data on a backup disk. These are routes of their own,
+// because an older release would ignore a new field and restore everything.
+import { QUERY_CHARACTERS_MAX } from '../limits.ts';
+import { count, diskPath, id, profile, text, time } from './fields.ts';
+import { MergedSchema, restoreChoiceFields, RestoreSchema } from './recovery.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+
+const PreviewSchema = object({
+  createdAtMs: time,
+  people: array(
+    object({
+      name: text,
+      likes: count,
+      plays: count,
+      alarms: count,
+      playlists: array(object({ id, name: text, songs: count, isPrivate: flag })),
+    }),
+  ),
+});
+export type BackupPreviewJson = Infer<typeof PreviewSchema>;
+
+const DataOnDiskSchema = object({
+  withData: { ...flag, description: 'Whether unencrypted backups of user data are saved on the backup disk' },
+  folder: text,
+  savedAtMs: { ...nullable(time), description: 'Null if there is no backup yet, or the disk is disconnected' },
+  error: { ...nullable(text), description: 'Why the latest attempt failed' },
+});
+export type DataOnDiskJson = Infer<typeof DataOnDiskSchema>;
+
+const DiskBackupSchema = object({
+  path: text,
+  house: text,
+  createdAtMs: time,
+  hasMusic: { ...flag, description: 'Whether the disk also has music of this house' },
+  items: { ...count, description: 'Playlists, their songs, likes, plays and other records' },
+  people: array(text),
+  isPrivate: { ...flag, description: 'Whether it is from a private network, and can only be restored into one' },
+  accounts: array(object({ name: text, rank: oneOf(['member', 'owner']) })),
+});
+export type DiskBackupJson = Infer<typeof DiskBackupSchema>;
+
+const BackupDiskSchema = object({
+  hasMusic: flag,
+  backups: array(DiskBackupSchema, { description: 'The latest of each installation, the best one to restore first' }),
+  unreadable: array(text, { description: 'Backups and folders that are damaged or may not be read' }),
+});
+export type BackupDiskJson = Infer<typeof BackupDiskSchema>;
+
+const name = string({ minLength: 1, maxLength: QUERY_CHARACTERS_MAX });
+const automatic = input({ automatic: { ...name, description: 'The name of an automatic backup' } });
+const backup = { ...diskPath, description: 'The `path` of one of the backups on the disk' };
+const part = input(
+  {},
+  {
+    ...restoreChoiceFields,
+    only: { ...profile, description: "Only this person's data" },
+    playlist: { ...name, description: 'Only the playlist with this name or ID' },
+  },
+);
+
+export const backupRoutes = {
+  'POST /api/backup/upload/preview': {
+    summary: 'List the people and playlists in a backup that is sent as the body',
+    audience: 'machine',
+    upload: true,
+    response: PreviewSchema,
+  },
+  'POST /api/backup/upload/part': {
+    summary: 'Restore one person or playlist from a backup that is sent as the body',
+    audience: 'machine',
+    query: part,
+    upload: true,
+    response: MergedSchema,
+  },
+  'POST /api/backups/preview': {
+    summary: 'List the people and playlists in an automatic backup',
+    audience: 'machine',
+    body: automatic,
+    response: PreviewSchema,
+  },
+  'POST /api/backups/part': {
+    summary: 'Restore one person or playlist from an automatic backup',
+    audience: 'machine',
+    query: part,
+    body: automatic,
+    response: MergedSchema,
+  },
+  'GET /api/storage/data': {
+    summary: 'Show whether the backup disk gets backups of user data',
+    audience: 'machine',
+    response: DataOnDiskSchema,
+  },
+  'POST /api/storage/data': {
+    summary: 'Start or stop saving unencrypted backups of user data on the backup disk',
+    audience: 'machine',
+    body: input({ withData: flag }),
+    response: DataOnDiskSchema,
+  },
+  'POST /api/backup-disk/list': {
+    summary: 'List the backups of user data on a backup disk',
+    audience: 'machine',
+    body: input({ from: diskPath }),
+    response: BackupDiskSchema,
+  },
+  'POST /api/backup-disk/restore': {
+    summary: "Restore user data from a backup disk. An open network refuses a private network's data.",
+    audience: 'machine',
+    query: part,
+    body: input({ from: diskPath, backup }),
+    response: MergedSchema,
+  },
+  'POST /api/backup-disk/setup': {
+    summary:
+      'Restore and share the music on a backup disk. With `backup`, first restore privacy, accounts and user data.',
+    audience: 'machine',
+    body: input(
+      { from: diskPath, to: diskPath },
+      {
+        backup,
+        passwords: array(input({ name, password: string({ maxLength: 1_000 }) }), {
+          maxItems: 1_000,
+          description: 'A new password for each account in the backup',
+        }),
+      },
+    ),
+    response: RestoreSchema,
+  },
+} as const satisfies Routes;

@@ -1,0 +1,40 @@
+// Routes for previewing a backup, restoring part of one, and the user data on a backup disk.
+import type { backupRoutes } from '../../../lib/api/backups.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { previewOf } from '../../recovery/backup/preview.ts';
+import { backupOnDisk, readBackupDisk } from '../../recovery/disk-data/on-disk.ts';
+import type { RestoreChoices } from '../../recovery/backup/restore-backup.ts';
+import type { Handlers, RouteCall } from '../route.ts';
+
+const uploadIn = ({ raw, headers }: RouteCall<unknown>['request']) => ({
+  body: raw,
+  bytes: Number(headers['content-length']),
+});
+
+function requirePart(choices: RestoreChoices): RestoreChoices {
+  if ((choices.only ?? choices.playlist) === undefined) throw new PeerError('BAD_USAGE', 'specify only or playlist');
+  return choices;
+}
+
+export const backupHandlers: Handlers<typeof backupRoutes> = {
+  'POST /api/backup/upload/preview': ({ core, request }) => core.backups.receive(uploadIn(request), previewOf),
+
+  'POST /api/backup/upload/part': ({ core, query, request }) =>
+    core.backups.mergeUpload(uploadIn(request), requirePart(query)),
+
+  'POST /api/backups/preview': async ({ body, core }) => previewOf(await core.backups.automatic.pathOf(body.automatic)),
+
+  'POST /api/backups/part': async ({ body, query, core: { backups } }) =>
+    backups.merge(await backups.automatic.pathOf(body.automatic), requirePart(query)),
+
+  'GET /api/storage/data': ({ core }) => core.diskBackups.describe(),
+
+  'POST /api/storage/data': ({ body, core }) => core.diskBackups.set(body.withData),
+
+  'POST /api/backup-disk/list': ({ body }) => readBackupDisk(body.from),
+
+  'POST /api/backup-disk/restore': async ({ body, query, core }) =>
+    core.backups.merge((await backupOnDisk(body)).path, query),
+
+  'POST /api/backup-disk/setup': ({ body, core }) => core.diskSetup.run(body),
+};

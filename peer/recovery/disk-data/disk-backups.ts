@@ -1,0 +1,153 @@
+// Saves dated backups of the user data on the backup disk, if someone has agreed to that.
+//
+// Backups are only replaced or thinned out within a series, which is a folder. The name of the series is stored in the
+// database, so a new or rebuilt database starts another one and can't touch what its predecessor saved.
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
+import type { Background } from '../../../lib/background.ts';
+import { type Network, networkHash } from '../../../lib/crypto/network-key.ts';
+import { messageOf, PeerError } from '../../../lib/errors.ts';
+import { hex } from '../../../lib/ids.ts';
+import type { Log } from '../../../lib/log.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
+import type { Clock } from '../../../lib/time.ts';
+import { type Database, section, written } from '../../../storage/database.ts';
+import { exists } from '../../../storage/durable.ts';
+import type { DatabaseHealth } from '../database-health.ts';
+import { backupName, backupsFolder, backupsIn, CHECK_MS, saveDated } from '../backup/automatic.ts';
+import { type BackupSession, userDataOf } from '../backup/backups.ts';
+import { exportUserData, type UserData } from '../backup/export.ts';
+import { checkHeader, encodeBackup } from '../backup/file.ts';
+
+const SECTION = 'disk-backups';
+
+export interface DiskBackupsOptions {
+  readonly location: { readonly chosenFolder: string; readonly isChosen: boolean; readonly isMissing: boolean };
+  readonly settings: {
+    readonly copies: { readonly withDataIn?: string | undefined };
+    saveCopies(changed: { withDataIn: string | undefined }): Promise<void>;
+  };
+  readonly database: Database;
+  readonly health: Pick<DatabaseHealth, 'damage' | 'loss'>;
+  readonly session: () => Promise<BackupSession>;
+  readonly clock: Clock;
+  readonly background: Background;
+  readonly log: Log;
+  readonly onChange: () => void;
+}
+
+interface Series {
+  readonly id: string;
+  /** When the database last lost changes before this series began. */
+  readonly lossAtMs?: number | undefined;
+}
+
+export class DiskBackups {
+  readonly #options: DiskBackupsOptions;
+  readonly #queue = new SerialQueue();
+  #cancel: (() => void) | undefined;
+  #writing: Readable | undefined;
+  #isStopped = false;
+  #error: string | null = null;
+
+  constructor(options: DiskBackupsOptions) {
+    this.#options = options;
+  }
+
+  /** Consent is for one folder, because the next disk may be one that other people can read. */
+  get #isOn(): boolean {
+    const { location, settings } = this.#options;
+    return location.isChosen && settings.copies.withDataIn === location.chosenFolder;
+  }
+
+  /** Call this when a session starts, which it also does when the disk returns. */
+  refresh({ replace } = { replace: true }): void {
+    if (!this.#isOn || this.#isStopped) return;
+    void this.#options.background.run('backups', () => this.#save({ replace }));
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#cancel?.();
+    this.#writing?.destroy();
+  }
+
+  /** Turning it on saves a backup at once. Turning it off deletes nothing. @throws PeerError BAD_USAGE */
+  async set(withData: boolean): Promise<DataOnDiskJson> {
+    const { location, settings } = this.#options;
+    if (withData && !location.isChosen) throw new PeerError('BAD_USAGE', 'choose a folder on the backup disk first');
+    await settings.saveCopies({ withDataIn: withData ? location.chosenFolder : undefined });
+    await this.#save({ replace: true });
+    return this.describe();
+  }
+
+  async describe(): Promise<DataOnDiskJson> {
+    const { location, session } = this.#options;
+    const state = { withData: this.#isOn, folder: backupsFolder(location.chosenFolder) };
+    if (!state.withData) return { ...state, savedAtMs: null, error: null };
+    const series = await this.#storedSeries();
+    const folder = series && this.#folderOf(series, (await session()).network);
+    const [latest] = folder ? await backupsIn(folder) : [];
+    const header = folder && latest ? await checkHeader(join(folder, latest)).catch(() => undefined) : undefined;
+    return { ...state, savedAtMs: header?.createdAtMs ?? null, error: this.#error };
+  }
+
+  #folderOf({ id }: Series, network: Network): string {
+    return join(backupsFolder(this.#options.location.chosenFolder), `${hex(networkHash(network))}-${id}`);
+  }
+
+  /** A damaged row counts as none. */
+  async #storedSeries(): Promise<Series | undefined> {
+    const row = await section(this.#options.database, SECTION).get('series');
+    const [, id, lossAtMs] = /^([0-9a-f]{8}) (\d+)$/.exec(Buffer.from(row ?? []).toString()) ?? [];
+    return id === undefined ? undefined : { id, lossAtMs: Number(lossAtMs) };
+  }
+
+  async #currentSeries(): Promise<Series> {
+    const lossAtMs = this.#options.health.loss?.noticedAtMs;
+    const stored = await this.#storedSeries();
+    if (stored && (lossAtMs === undefined || lossAtMs === stored.lossAtMs)) return stored;
+    const series = { id: randomBytes(4).toString('hex'), lossAtMs };
+    const { database } = this.#options;
+    await written(database, () =>
+      section(database, SECTION).put('series', Buffer.from(`${series.id} ${lossAtMs ?? 0}`)),
+    );
+    return series;
+  }
+
+  /** Never rejects: a failure is logged, shown and tried again. */
+  async #save({ replace }: { readonly replace: boolean }): Promise<void> {
+    const { clock, log, onChange } = this.#options;
+    const why = await this.#queue.run(() => this.#write({ replace })).then(() => null, messageOf);
+    if (this.#isStopped) return;
+    if (why !== null && why !== this.#error) log('trouble', { what: 'cannot save a backup on the backup disk', why });
+    this.#error = why;
+    this.#cancel?.();
+    this.#cancel = clock.after(CHECK_MS, () => this.refresh({ replace: why !== null }), { ref: false });
+    onChange();
+  }
+
+  async #write({ replace }: { readonly replace: boolean }): Promise<void> {
+    const { location, health, clock } = this.#options;
+    if (!this.#isOn || this.#isStopped) return;
+    const session = await this.#options.session();
+    const data = await userDataOf(session);
+    if (health.damage !== undefined) throw new PeerError('DATA_FOLDER_UNUSABLE', "this computer's database is damaged");
+    if (data.people.profiles.all().length === 0) return;
+    const folder = this.#folderOf(await this.#currentSeries(), session.network);
+    const name = backupName(clock.wall());
+    if (!replace && (await backupsIn(folder)).includes(name)) return;
+    // A disk that was just pulled must not be recreated in its mount point.
+    if (location.isMissing || !(await exists(location.chosenFolder)) || !this.#isOn || this.#isStopped) return;
+    this.#writing = this.#encode(data, session.network);
+    await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));
+  }
+
+  #encode(data: UserData, { open }: Network): Readable {
+    const accounts = data.people.accounts.all().flatMap(({ name, rank }) => (rank === 'guest' ? [] : { name, rank }));
+    const privateHouse = open ? undefined : { accounts };
+    return encodeBackup(exportUserData(data), Math.round(this.#options.clock.wall()), { privateHouse });
+  }
+}

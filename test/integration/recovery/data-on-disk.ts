@@ -1,0 +1,116 @@
+// Backups of user data on the backup disk: when they are written, and where they may be restored.
+import { readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
+import { linesOf } from '../../fixtures/backups.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
+import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { carryOut } from '../../fixtures/command.ts';
+import { computer, hashesIn } from '../../fixtures/computer.ts';
+import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+const DAY_MS = 86_400_000;
+
+const backupsOn = async (disk: string) => Object.entries(await hashesIn(disk)).filter(([path]) => path.endsWith('.gz'));
+
+async function house(t: Test) {
+  const parts = { clock: new SkippingClock(), background: new BackgroundControl() };
+  // Starting just after midnight keeps the date from changing by itself.
+  await parts.clock.skip(DAY_MS - (parts.clock.wall() % DAY_MS) + 1_000);
+  const laptop = await computer(t, 'laptop', undefined, parts);
+  for (const name of ['Marsh', 'Kites']) await laptop.api.act('playlists', { name });
+  const nextDay = async (): Promise<void> => {
+    await parts.background.idle();
+    await parts.clock.skip(DAY_MS);
+    await parts.background.idle();
+  };
+  return { laptop, parts, nextDay, disk: (await home(t)).music };
+}
+
+t.test('user data is only saved on a disk that someone has agreed to, and then daily', async (t) => {
+  const { laptop, disk, nextDay } = await house(t);
+  t.match(await laptop.run('storage', '--with-data'), { code: 2, stderr: /add --folder/ });
+  const args = ['storage', '--full-copy', '--folder', disk, '--data', laptop.data];
+  t.match(await carryOut({ args: [...args, '--yes'], input: '', isTerminal: true }), { code: 0 });
+  t.match(await carryOut({ args, input: 'n\n', isTerminal: true }), { code: 0, stderr: /unencrypted/ });
+  await nextDay();
+  t.strictSame(await backupsOn(disk), []);
+  await carryOut({ args, input: 'y\n', isTerminal: true });
+  await nextDay();
+  const saved = await backupsOn(disk);
+  t.equal(saved.length, 2);
+
+  const other = (await home(t)).music;
+  t.match(await laptop.run('storage', '--folder', other), { code: 0, stdout: /user data +off/ });
+  await nextDay();
+  t.strictSame([await backupsOn(disk), await backupsOn(other)], [saved, []]);
+});
+
+t.test('a disk that returns gets a backup', async (t) => {
+  const { laptop, disk, parts } = await house(t);
+  await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
+  await laptop.peer.stop();
+  await rename(disk, `${disk}-unplugged`);
+  const { api } = await computer(t, 'laptop', laptop, parts);
+  await api.post('playlists', { profile: 'Ben', name: 'Later' });
+  await parts.background.idle();
+  await t.rejects(hashesIn(disk), { code: 'ENOENT' });
+  await rename(`${disk}-unplugged`, disk);
+  await until(
+    'Ben is on the disk',
+    SOON_MS,
+    () => readBackupDisk(disk),
+    ({ backups }) => backups[0]?.people.length === 2,
+  );
+});
+
+t.test('a new database neither replaces nor outranks the earlier backups', async (t) => {
+  const { laptop, disk, parts, nextDay } = await house(t);
+  await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
+  await nextDay();
+  await laptop.peer.stop();
+  const saved = Object.fromEntries(await backupsOn(disk));
+  await rm(join(laptop.data, 'db'), { recursive: true });
+  const rebuilt = await computer(t, 'laptop', laptop, parts);
+  await rebuilt.api.act('playlists', { name: 'New' });
+  await rebuilt.run('storage', '--with-data');
+  for (let day = 0; day < 4; day++) await nextDay();
+  t.has(await hashesIn(disk), saved);
+
+  await writeFile(join(disk, Object.keys(saved).sort().at(-1) as string), 'damaged');
+  t.match(await rebuilt.run('restore', '--from', disk, '--with-data'), {
+    code: 0,
+    stdout: /2 playlists.*The disk also has/s,
+    stderr: /is damaged/,
+  });
+});
+
+t.test("an open house refuses a private house's data, and a private one takes it", async (t) => {
+  const { disk, files, data, secrets } = await lostHouse(t, { songs: 2, isPrivate: true });
+  const backup = (await readBackupDisk(disk)).backups[0]?.path as string;
+  const lines = linesOf(await readFile(backup));
+  t.notOk(secrets.some((secret) => JSON.stringify(lines).includes(secret)));
+  t.strictSame(Object.keys(lines[0].privateHouse.accounts[0]), ['name', 'rank']);
+
+  const fresh = await computer(t, 'fresh');
+  const args = ['restore', '--from', disk, '--to', fresh.music, '--with-data', '--yes'];
+  t.match(await fresh.run(...args), { code: 1, stderr: /network close.*Anna/ });
+  t.match(await fresh.run('restore', '--backup', backup, '--only', 'Anna', '--yes'), { code: 1 });
+  t.strictSame([await dataOn(fresh), await hashesIn(fresh.music)], [[], {}]);
+
+  await fresh.api.post('network/close', {});
+  const passwords = ['Anna', 'Benji'].map((name) => ({ name, password: PASSWORD }));
+  for (const account of passwords) await fresh.api.post('users/add', account);
+  await t.rejects(
+    fresh.api.post('backup-disk/setup', { from: disk, to: fresh.music, backup, passwords }),
+    /already has accounts/,
+  );
+  t.has(JSON.parse((await fresh.run(...args, '--json')).stdout), { restored: 2, data: { added: { playlists: 2 } } });
+  await fresh.peer.core.folders.rescan();
+  await hasSongs(fresh, 2);
+  t.strictSame([await dataOn(fresh), await hashesIn(fresh.music)], [data, files]);
+});

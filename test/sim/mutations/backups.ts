@@ -1,0 +1,23 @@
+// Faults in partial restores, and in the user data on a backup disk.
+import type { Mutation } from '../mutation.ts';
+
+export const BACKUP_FAULTS: readonly Mutation[] = [
+  {
+    name: 'private-disk-into-open-house',
+    why: "A private house's data is restored where everyone on the LAN can read it.",
+    patches: [{ file: 'peer/recovery/backup/backups.js', find: '!privateHouse || !network.open', replace: 'true' }],
+    trace: { file: 'recovery/data-on-disk', claim: "an open house refuses a private house's data" },
+  },
+  {
+    name: 'new-database-replaces-backups',
+    why: 'A rebuilt database overwrites the backups that could restore it.',
+    patches: [
+      {
+        file: 'peer/recovery/disk-data/disk-backups.js',
+        find: "randomBytes(4).toString('hex')",
+        replace: "'00000000'",
+      },
+    ],
+    trace: { file: 'recovery/data-on-disk', claim: 'a new database neither replaces nor outranks' },
+  },
+];

@@ -13,15 +13,13 @@ import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
-import { type Database, section, written } from '../../../storage/database.ts';
+import { type Database, type Section, section, written } from '../../../storage/database.ts';
 import { exists } from '../../../storage/durable.ts';
 import type { DatabaseHealth } from '../database-health.ts';
 import { backupName, backupsFolder, backupsIn, CHECK_MS, saveDated } from '../backup/automatic.ts';
 import { type BackupSession, userDataOf } from '../backup/backups.ts';
 import { exportUserData, type UserData } from '../backup/export.ts';
 import { checkHeader, encodeBackup } from '../backup/file.ts';
-
-const SECTION = 'disk-backups';
 
 export interface DiskBackupsOptions {
   readonly location: { readonly chosenFolder: string; readonly isChosen: boolean; readonly isMissing: boolean };
@@ -47,6 +45,7 @@ interface Series {
 export class DiskBackups {
   readonly #options: DiskBackupsOptions;
   readonly #queue = new SerialQueue();
+  readonly #rows: Section;
   #cancel: (() => void) | undefined;
   #writing: Readable | undefined;
   #isStopped = false;
@@ -54,6 +53,8 @@ export class DiskBackups {
 
   constructor(options: DiskBackupsOptions) {
     this.#options = options;
+    const { database } = options;
+    this.#rows = section(database, 'disk-backups');
   }
 
   /** Consent is for one folder, because the next disk may be one that other people can read. */
@@ -100,7 +101,7 @@ export class DiskBackups {
 
   /** A damaged row counts as none. */
   async #storedSeries(): Promise<Series | undefined> {
-    const row = await section(this.#options.database, SECTION).get('series');
+    const row = await this.#rows.get('series');
     const [, id, lossAtMs] = /^([0-9a-f]{8}) (\d+)$/.exec(Buffer.from(row ?? []).toString()) ?? [];
     return id === undefined ? undefined : { id, lossAtMs: Number(lossAtMs) };
   }
@@ -111,9 +112,7 @@ export class DiskBackups {
     if (stored && (lossAtMs === undefined || lossAtMs === stored.lossAtMs)) return stored;
     const series = { id: randomBytes(4).toString('hex'), lossAtMs };
     const { database } = this.#options;
-    await written(database, () =>
-      section(database, SECTION).put('series', Buffer.from(`${series.id} ${lossAtMs ?? 0}`)),
-    );
+    await written(database, () => this.#rows.put('series', Buffer.from(`${series.id} ${lossAtMs ?? 0}`)));
     return series;
   }
 

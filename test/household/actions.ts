@@ -17,6 +17,7 @@ import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
 import { IMPORT_ACTIONS } from './people/actions/imports.ts';
 import { MOVE_ACTIONS } from './people/actions/moves.ts';
 import { OWN_DATA_ACTIONS } from './people/actions/own-data.ts';
+import { PARTIAL_RESTORE_ACTIONS } from './people/actions/partial-restore.ts';
 
 export type Actions = Readonly<Record<string, Action>>;
 
@@ -42,6 +43,7 @@ export const DISK_ACTIONS: Actions = {
   // These are rare, so that many houses keep their one computer, and have room for spares.
   addComputer: { ...COMPUTER_ACTIONS.addComputer, weight: 1 },
   runShortOfSpace: { ...COMPUTER_ACTIONS.runShortOfSpace, weight: 0.5 },
+  removeFromTrash: { ...RECOVERY_ACTIONS.removeFromTrash, weight: 3 },
   ...BACKUP_DISK_ACTIONS,
   ...SHARED_FOLDER_ACTIONS,
   ...SPARE_ACTIONS,
@@ -63,6 +65,6 @@ export const PEOPLE_ACTIONS: Actions = {
   ...ALARM_ACTIONS,
 };
 
-export const PRIVACY_ACTIONS: Actions = { ...PEOPLE_ACTIONS, ...APART_ACTIONS };
+export const PRIVACY_ACTIONS: Actions = { ...PEOPLE_ACTIONS, ...APART_ACTIONS, ...PARTIAL_RESTORE_ACTIONS };
 
 export const ACTIONS: Actions = { ...DISK_ACTIONS, ...SONG_ACTIONS, ...PRIVACY_ACTIONS };

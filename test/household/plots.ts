@@ -77,6 +77,9 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ending: [
       'switchOn',
       'plugBackupDiskIn',
+      'deleteSong',
+      'deleteSong',
+      'removeFromTrash',
       'restoreDeleted',
       'uploadAlbum',
       'waitForSpares',
@@ -88,7 +91,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
   },
   privacy: {
     actions: PRIVACY_ACTIONS,
-    beginnings: [[...PRIVATE_WITH_LAPTOP, 'saveBackup', 'hidePlaylistApart', 'hideListeningApart']],
+    beginnings: [[...PRIVATE_WITH_LAPTOP, 'saveBackup', 'hidePlaylistApart', 'hideListeningApart', 'restorePart']],
     randomSteps: 18,
     hurryChance: 0,
     ending: ['switchOn', 'goBack', 'loadBackup', 'restartAll'],

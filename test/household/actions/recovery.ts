@@ -255,6 +255,20 @@ export const RECOVERY_ACTIONS = {
     },
   }),
 
+  removeFromTrash: action({
+    weight: 0,
+    followUps: ['restoreDeleted', 'restart'],
+    choices: (model) => withEach(computersThat(model), 'song', ({ computer }) => deletedSongs(model, computer)),
+    tell: ({ computer, song }) => `On ${computer}, only "${song}" is removed from the trash.`,
+    async run({ house, model }, { computer, song }) {
+      const body = { songs: [model.song(song).id as SongId] };
+      const { removed } = await house.client(computer).api('POST /api/trash/remove', { body });
+      const deletion = model.networkOf(computer).deletedSongs.get(song);
+      if (deletion) deletion.mayGo = removed > 0;
+      return removed > 0 ? undefined : "It isn't there.";
+    },
+  }),
+
   backUp: action({
     weight: 1,
     followUps: ['deletePlaylist', 'unlike', 'changeNetwork'],

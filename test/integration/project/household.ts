@@ -35,3 +35,17 @@ for (const [seed, ...moves] of [
     t.strictSame(missing, [], 'it has the actions that the seed was chosen for');
   });
 }
+
+for (const [seed, last, house] of [
+  [0, 'rebuildFromDisk', 'one computer and a backup disk'],
+  [8, 'waitForSpares', 'two computers on one NAS folder'],
+  [7, 'restorePart', 'privacy changes made apart'],
+] as const) {
+  t.test(`the rules hold at the start of a story with ${house}`, async (t) => {
+    const story = storyOf(seed);
+    const steps = story.findIndex(({ action }) => action === last) + 1;
+    const outcome = await play(story.slice(0, steps));
+    t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+    t.equal(outcome.told.at(-1)?.index, steps - 1, `it gets as far as ${last}`);
+  });
+}

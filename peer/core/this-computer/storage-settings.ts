@@ -1,5 +1,5 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
-import { access, statfs } from 'node:fs/promises';
+import { access, realpath, stat, statfs } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StorageJson } from '../../../lib/api/copies.ts';
@@ -50,24 +50,31 @@ export class StorageSettings {
 
   /** Switches folders when a chosen disk is connected or disconnected. */
   watch(): void {
-    const { location, current, log } = this.#options;
+    const { location, log } = this.#options;
     clearTimeout(this.#timer);
     if (!location.isChosen || this.#isStopped) return;
-    const check = async (): Promise<void> => {
-      const isMissing = await access(location.chosenFolder).then(
-        () => false,
-        () => location.isChosen,
-      );
-      if (isMissing !== location.isMissing) await current.restart();
-    };
     this.#timer = setTimeout(() => {
       this.#queue
-        .run(check)
+        .run(() => this.#followDisk())
         .catch((error: unknown) =>
           log('trouble', { what: 'cannot switch the folder for copies', why: messageOf(error) }),
         )
         .finally(() => this.watch());
     }, CHECK_MS).unref();
+  }
+
+  /** Doesn't wait for the next check, because people retry as soon as they have connected the disk. */
+  async noticeDisk(): Promise<void> {
+    if (this.#options.location.isMissing) await this.#queue.run(() => this.#followDisk());
+  }
+
+  async #followDisk(): Promise<void> {
+    const { location, current } = this.#options;
+    const isMissing = await access(location.chosenFolder).then(
+      () => false,
+      () => location.isChosen,
+    );
+    if (isMissing !== location.isMissing) await current.restart();
   }
 
   stop(): void {
@@ -147,8 +154,13 @@ export class StorageSettings {
   moveTo(typed: string | null): Promise<StorageJson> {
     const { location, current } = this.#options;
     return this.#change(async () => {
+      await this.#followDisk();
       const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
-      if (folder === location.chosenFolder) return;
+      if (folder === location.chosenFolder) {
+        if (!location.isMissing) return;
+        // This is a new disk in the old one's place, and consent was only given for the old one.
+        await this.#options.settings.saveCopies({ withDataIn: undefined });
+      }
       await makeFolder(folder);
       if (folder !== location.folder) {
         if (await isWithin(folder, [location.folder])) return;
@@ -171,12 +183,12 @@ export class StorageSettings {
   async #folderIn(typed: string): Promise<string> {
     const { location, name, settings } = this.#options;
     const isSame = location.isChosen && resolve(expandHome(typed)) === dirname(location.chosenFolder);
-    if (isSame && location.isMissing)
+    if (isSame && location.isMissing && !(await isMountPoint(dirname(location.chosenFolder))))
       throw new PeerError(
         'BAD_USAGE',
         `${location.chosenFolder} is missing; connect its disk, or choose another folder`,
       );
-    if (isSame) return location.chosenFolder;
+    if (isSame && !location.isMissing) return location.chosenFolder;
     const parent = await writableFolder(typed);
     if (await isWithin(parent, [location.folder, location.defaultFolder]))
       throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
@@ -188,6 +200,13 @@ export class StorageSettings {
     this.#options.onChange();
     return this.describe();
   }
+}
+
+/** Whether a disk is mounted on this folder. Otherwise it may be an empty folder on the system disk. */
+async function isMountPoint(folder: string): Promise<boolean> {
+  const path = await realpath(folder).catch(() => undefined);
+  if (path === undefined) return false;
+  return path === dirname(path) || (await stat(path)).dev !== (await stat(dirname(path))).dev;
 }
 
 async function checkFits(what: string, neededBytes: number, folder: string): Promise<void> {

@@ -10,6 +10,7 @@ import { pageOf, written } from '../shared.ts';
 
 export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   'GET /api/trash': async ({ query, core }) => {
+    await core.storage.noticeDisk();
     const { catalog, trash, members } = await core.session();
     await catalog.settled();
     await trash.settled();
@@ -44,7 +45,10 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
 
   'GET /api/restore': ({ core }) => core.restore.latest,
 
-  'POST /api/restore': ({ body, core }) => core.restore.start(body),
+  'POST /api/restore': async ({ body, core }) => {
+    await core.storage.noticeDisk();
+    return core.restore.start(body);
+  },
 
   'POST /api/restore/cancel': ({ core }) => core.restore.cancel(),
 

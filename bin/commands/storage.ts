@@ -13,7 +13,7 @@ import { FAILED } from '../exit.ts';
 import { dataOnDiskText } from '../output/backups.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
-import { chooseDataOnDisk } from './recovery/disk-data.ts';
+import { chooseDataOnDisk, dataOnDisk, warnAboutEarlierBackups } from './recovery/disk-data.ts';
 
 export interface StorageOptions extends DataOptions {
   readonly cache?: string;
@@ -118,10 +118,13 @@ export async function storage({
     await confirm('Switch to another folder without it?', options);
   }
   if (folder !== undefined) {
+    const before = current.isFolderChosen ? await dataOnDisk(client) : undefined;
+    const formerFolder = current.folder;
     if (!json && current.usedBytes > 0) process.stderr.write(`Moving ${formatBytes(current.usedBytes)} of copies…\n`);
     current = await client.api('POST /api/storage/folder', {
       body: { folder: folder === false ? null : resolve(folder) },
     });
+    if (before?.withData && current.folder !== formerFolder) warnAboutEarlierBackups(before);
   }
   if ([cache, fullCopy, offsite, offsiteLimit, verify].some((option) => option !== undefined)) {
     const cacheBytes = cache === undefined ? undefined : parseSize(cache, current.freeBytes);

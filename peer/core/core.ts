@@ -331,6 +331,8 @@ export class Core {
       if (kind === 'userData' && (changes?.some((one) => one.kind === 'alarms' || one.kind === 'accounts') ?? true))
         this.alarms.check();
       if (kind === 'userData' || kind === 'playing') this.scrobbling.wake();
+      if (changes?.some((change) => ['accounts', 'playlists', 'privacy'].includes(change.kind)))
+        this.diskBackups.refresh({ replace: false });
       // A queue shows its station's name, and stops when the station is removed.
       if (changes?.some((change) => change.kind === 'stations')) this.emit('playing');
       if (kind !== 'playing') return;

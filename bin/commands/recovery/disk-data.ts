@@ -27,15 +27,22 @@ export async function chooseDataOnDisk(
 ): Promise<DataOnDiskJson | undefined> {
   if (withData !== undefined) {
     const changed = await needsNewRoute(client.api('POST /api/storage/data', { body: { withData } }));
-    if (!withData) warn(`Any earlier backups stay in ${changed.folder} until you delete them.`);
+    if (!withData) warnAboutEarlierBackups(changed);
     return changed;
   }
-  const current = await client
-    .api('GET /api/storage/data')
-    .catch((error: unknown) => (codeOf(error) === 'NOT_FOUND' ? undefined : Promise.reject(error)));
+  const current = await dataOnDisk(client);
   const isAgreed = mayAsk && current?.withData === false && (await agrees(QUESTION));
   return isAgreed ? client.api('POST /api/storage/data', { body: { withData: true } }) : current;
 }
+
+/** @returns undefined if the running release is too old */
+export const dataOnDisk = (client: Client): Promise<DataOnDiskJson | undefined> =>
+  client
+    .api('GET /api/storage/data')
+    .catch((error: unknown) => (codeOf(error) === 'NOT_FOUND' ? undefined : Promise.reject(error)));
+
+export const warnAboutEarlierBackups = ({ folder }: DataOnDiskJson): void =>
+  warn(`Any earlier backups stay in ${folder} until you delete them.`);
 
 export async function restoreDisk(
   typed: string,

@@ -42,6 +42,12 @@ interface Series {
   readonly lossAtMs?: number | undefined;
 }
 
+const restrictionsOf = ({ playlists, privacy, profiles }: UserData['people']): string[] =>
+  [
+    ...playlists.all().flatMap(({ id, visibility }) => (visibility === 'collaborative' ? [] : `${id} ${visibility}`)),
+    ...profiles.all().flatMap(({ profile }) => (privacy.isListeningPrivate(profile) ? profile : [])),
+  ].sort();
+
 export class DiskBackups {
   readonly #options: DiskBackupsOptions;
   readonly #queue = new SerialQueue();
@@ -49,6 +55,9 @@ export class DiskBackups {
   #cancel: (() => void) | undefined;
   #writing: Readable | undefined;
   #isStopped = false;
+  /** The latest backup's path, accounts and privacy settings. A rebuilt house would undo any later change to those, so
+   *  such a change doesn't wait for the next day. */
+  #saved = '';
   #error: string | null = null;
 
   constructor(options: DiskBackupsOptions) {
@@ -134,19 +143,17 @@ export class DiskBackups {
     const session = await this.#options.session();
     const data = await userDataOf(session);
     if (health.damage !== undefined) throw new PeerError('DATA_FOLDER_UNUSABLE', "this computer's database is damaged");
-    if (data.people.profiles.all().length === 0) return;
+    if (data.people.profiles.all().length + data.people.accounts.all().length === 0) return;
     const folder = this.#folderOf(await this.#currentSeries(), session.network);
     const name = backupName(clock.wall());
-    if (!replace && (await backupsIn(folder)).includes(name)) return;
+    const accounts = data.people.accounts.all().flatMap(({ name, rank }) => (rank === 'guest' ? [] : { name, rank }));
+    const summary = JSON.stringify([folder, name, accounts, restrictionsOf(data.people)]);
+    if (!replace && summary === this.#saved) return;
     // A disk that was just pulled must not be recreated in its mount point.
     if (location.isMissing || !(await exists(location.chosenFolder)) || !this.#isOn || this.#isStopped) return;
-    this.#writing = this.#encode(data, session.network);
+    const privateHouse = session.network.open ? undefined : { accounts };
+    this.#writing = encodeBackup(exportUserData(data), Math.round(clock.wall()), { privateHouse });
     await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));
-  }
-
-  #encode(data: UserData, { open }: Network): Readable {
-    const accounts = data.people.accounts.all().flatMap(({ name, rank }) => (rank === 'guest' ? [] : { name, rank }));
-    const privateHouse = open ? undefined : { accounts };
-    return encodeBackup(exportUserData(data), Math.round(this.#options.clock.wall()), { privateHouse });
+    this.#saved = summary;
   }
 }

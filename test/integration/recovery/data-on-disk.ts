@@ -45,7 +45,11 @@ t.test('user data is only saved on a disk that someone has agreed to, and then d
   t.equal(saved.length, 2);
 
   const other = (await home(t)).music;
-  t.match(await laptop.run('storage', '--folder', other), { code: 0, stdout: /user data +off/ });
+  t.match(await laptop.run('storage', '--folder', other), {
+    code: 0,
+    stdout: /user data +off/,
+    stderr: /earlier backups stay/,
+  });
   await nextDay();
   t.strictSame([await backupsOn(disk), await backupsOn(other)], [saved, []]);
 });
@@ -66,6 +70,21 @@ t.test('a disk that returns gets a backup', async (t) => {
     () => readBackupDisk(disk),
     ({ backups }) => backups[0]?.people.length === 2,
   );
+});
+
+t.test('a new account and a private playlist reach the disk on the same day', async (t) => {
+  const { laptop, disk, parts } = await house(t);
+  await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
+  await laptop.api.post('network/close', {});
+  await parts.background.idle();
+  await laptop.api.post('users/add', { name: 'Anna', password: PASSWORD });
+  const accounts = async () => (await readBackupDisk(disk)).backups.flatMap((backup) => backup.accounts);
+  await until('Anna is on the disk', SOON_MS, accounts, (all) => all.some(({ name }) => name === 'Anna'));
+  await parts.background.idle();
+  await laptop.api.post('playlists', { profile: 'Anna', name: 'Presents', visibility: 'private' });
+  const path = (await readBackupDisk(disk)).backups.find(({ isPrivate }) => isPrivate)?.path as string;
+  const saved = async () => linesOf(await readFile(path)).find(({ name }) => name === 'Presents');
+  t.has((await until('her playlist is on the disk', SOON_MS, saved, Boolean)).value, { visibility: 'private' });
 });
 
 t.test('a new database neither replaces nor outranks the earlier backups', async (t) => {

@@ -37,6 +37,8 @@ appTest('an owner closes the house in the settings, and lets a person and a musi
   await press('Make private');
   await agree('Make private');
   await introduce('Ida');
+  // Requests for Guest's data may still be waiting when Ida logs in, and are rightly refused.
+  watch.expect(/status of 403 .*\?profile=Guest$/);
   await agree('Create account');
   await press('Add person');
   t.equal(peer.core.open, false);

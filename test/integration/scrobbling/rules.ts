@@ -107,7 +107,8 @@ t.test("only the person's own new plays are sent, and the token shows nowhere", 
   await ask('status');
   t.match(JSON.stringify(seen), /link\//);
   t.notMatch(JSON.stringify([seen, linesOf(backup)]), /hush/);
-  t.equal((await tokensIn(where)).length, 1);
+  // The sender may be rewriting the file under a temporary name.
+  await eventually(async () => (await tokensIn(where)).length, 1);
 });
 
 t.test("Last.fm's approval, filters and limits are followed", async (t) => {

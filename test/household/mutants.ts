@@ -78,7 +78,7 @@ const DISK_MUTANTS: readonly Mutant[] = [
     revealedBy: ['shareFolder', 'waitForSpares', 'deleteInTurns'],
     patches: [{ file: PROTECTION_RULE, find: '!copiers.includes(peer)', replace: 'false' }],
   },
-  fault('one-disk-counts-twice', ['rebuildFromDisk', 'addBackupFolder']),
+  fault('one-disk-counts-twice', ['rebuildWithData', 'addBackupFolder']),
 ];
 
 const PEOPLE_MUTANTS: readonly Mutant[] = [

@@ -20,6 +20,7 @@ const PRIVATE_WITH_LAPTOP = ['addHousehold', 'addFamilyComputer', 'closeNetwork'
 const SECRETS = ['saveBackup', 'hidePlaylist', 'hidePlaylist', 'switchListening'];
 
 const ALBUMS = ['addAlbum', 'addAlbum'];
+const USER_DATA = ['like', 'createPlaylist', 'addStation'];
 
 /** Seeds take these in turn. */
 const TOPICS = ['disks', 'people', 'songs', 'people', 'disks', 'people', 'songs', 'privacy'] as const;
@@ -63,7 +64,8 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
         ...ALBUMS,
         'addBackupDisk',
         'waitForSpares',
-        'rebuildFromDisk',
+        ...USER_DATA,
+        'rebuildWithData',
         'addBackupFolder',
         'waitForSpares',
       ],

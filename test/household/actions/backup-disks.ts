@@ -98,6 +98,55 @@ async function restoreDisk(
   throw new BreachError({ rule: 'loss', text: `That doesn't bring back ${quoted(wrong)} intact. It says: ${said}` });
 }
 
+/** From now on, the rules expect the lost computer's likes, playlists and stations on the new one. */
+async function restoreData({ house, model }: World, lost: string, on: string): Promise<void> {
+  const from = house.places.backupOf(lost).plugged;
+  const [latest] = (await house.client(on).api('POST /api/backup-disk/list', { body: { from } })).backups;
+  if (!latest) throw new BreachError({ rule: 'loss', text: 'The backup disk has no user data.' });
+  await house.client(on).api('POST /api/backup-disk/restore', { query: {}, body: { from, backup: latest.path } });
+  const { likes, playlists, stations } = model.networkOf(lost);
+  Object.assign(model.networkOf(on), structuredClone({ likes, playlists, stations }));
+}
+
+const rebuild = ({ weight, withData }: { readonly weight: number; readonly withData: boolean }) =>
+  action({
+    weight,
+    followUps: ['addBackupDisk'],
+    choices: (model) =>
+      withEach(
+        computersThat(
+          model,
+          ({ name, network, backupPlace, backupDisk }) =>
+            (!withData || (backupDisk === 'plugged' && model.networkOf(name).likes.size > 0)) &&
+            network + 1 < NETWORKS &&
+            backupPlace !== 'its own disk' &&
+            backedUp(model, name).length > 0 &&
+            [...model.computers.values()].every((other) => other.name === name || other.network !== network),
+        ),
+        'on',
+        () => unusedComputers(model).map(({ computer }) => computer),
+      ),
+    tell: ({ computer, on }) =>
+      `The only computer, ${computer}, is stolen. ${on} is set up from its backup disk${withData ? ', with user data' : ''}.`,
+    async run(world, { computer, on }) {
+      const { house, model } = world;
+      const copies = backedUp(model, computer);
+      const damaged = model.holdings.filter((each) => model.isDamageUnnoticed(each));
+      const promised = (await protectedCount(world, computer)) - damaged.length;
+      if (withData) await house.client(computer).api('POST /api/storage/data', { body: { withData } });
+      await house.stop(computer);
+      discard(model, computer);
+      const network = model.computer(computer).network + 1;
+      model.addComputer(on, network);
+      await house.install(on, network);
+      if (withData) await restoreData(world, computer, on);
+      const restored = await restoreDisk(world, { computer, on, to: house.homeOf(on).music }, copies);
+      const text = `${promised} songs were called protected, but only ${restored} come back.`;
+      if (restored < promised) throw new BreachError({ rule: 'protection', text });
+      await house.rescan(on);
+    },
+  });
+
 export const BACKUP_DISK_ACTIONS = {
   addBackupDisk: chooseDisk(2, ['a USB disk']),
   addBackupFolder: chooseDisk(1, ['its own disk', 'the NAS']),
@@ -122,37 +171,6 @@ export const BACKUP_DISK_ACTIONS = {
     },
   }),
 
-  rebuildFromDisk: action({
-    weight: 2,
-    followUps: ['addBackupDisk'],
-    choices: (model) =>
-      withEach(
-        computersThat(
-          model,
-          ({ name, network, backupPlace }) =>
-            network + 1 < NETWORKS &&
-            backupPlace !== 'its own disk' &&
-            backedUp(model, name).length > 0 &&
-            [...model.computers.values()].every((other) => other.name === name || other.network !== network),
-        ),
-        'on',
-        () => unusedComputers(model).map(({ computer }) => computer),
-      ),
-    tell: ({ computer, on }) => `The only computer, ${computer}, is stolen. ${on} is set up from its backup disk.`,
-    async run(world, { computer, on }) {
-      const { house, model } = world;
-      const copies = backedUp(model, computer);
-      const damaged = model.holdings.filter((each) => model.isDamageUnnoticed(each));
-      const promised = (await protectedCount(world, computer)) - damaged.length;
-      await house.stop(computer);
-      discard(model, computer);
-      const network = model.computer(computer).network + 1;
-      model.addComputer(on, network);
-      await house.install(on, network);
-      const restored = await restoreDisk(world, { computer, on, to: house.homeOf(on).music }, copies);
-      const text = `${promised} songs were called protected, but only ${restored} come back.`;
-      if (restored < promised) throw new BreachError({ rule: 'protection', text });
-      await house.rescan(on);
-    },
-  }),
+  rebuildFromDisk: rebuild({ weight: 2, withData: false }),
+  rebuildWithData: rebuild({ weight: 0, withData: true }),
 };

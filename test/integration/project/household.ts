@@ -37,7 +37,7 @@ for (const [seed, ...moves] of [
 }
 
 for (const [seed, last, house] of [
-  [0, 'rebuildFromDisk', 'one computer and a backup disk'],
+  [0, 'rebuildWithData', 'one computer and a backup disk'],
   [8, 'waitForSpares', 'two computers on one NAS folder'],
   [7, 'restorePart', 'privacy changes made apart'],
 ] as const) {

@@ -37,6 +37,7 @@ import { type DepartureOptions, type Leaving, lookAtDeparture, roomOf } from './
 import { Director } from './director.ts';
 import { changesFavourites, type Favourites } from './planning/favourites.ts';
 import { Spares } from './spares.ts';
+import { startEvicting } from './start-evicting.ts';
 import type { Places } from './protection/places.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './lans.ts';
@@ -63,6 +64,8 @@ export interface CopiesMachine extends Pick<OfflineOptions, 'fullCopy' | 'offsit
   readonly guard: { onChange(listener: (playing: boolean) => void): () => void };
   /** Are the music folders of this machine still being read? */
   readonly scanning: () => boolean;
+  /** Resolves when their first scan has ended, and its results are in the library. */
+  readonly firstScan: Promise<void>;
   /** Was one of them missing at the last look? Undefined as long as nobody has looked. */
   readonly folderMissing: () => boolean | undefined;
   /** Is one of them missing now? Undefined where that is to be found out first. */
@@ -324,7 +327,16 @@ export class Copies {
     // Nothing is evicted before likes, playlists and the trash are known.
     const loaded = Promise.all([people.settled(), trash.settled()]).then(() => favourites.invalidate());
     const known = Promise.all([this.keeping.settled(), pinsKnown, loaded]);
-    void known.then(() => this.#stopped || cache.judgeWith(this.retention.judge));
+    void known.then(() =>
+      startEvicting({
+        ...this.#options,
+        keeping: this.keeping,
+        judge: this.retention.judge,
+        scanned: () => machine.firstScan.then(() => trash.settled()),
+        isStopped: () => this.#stopped,
+        onMoreRoom: () => this.resized(),
+      }),
+    );
     catalog.loaded.then(() => this.#mending.seek(() => true)).catch(() => undefined);
   }
 

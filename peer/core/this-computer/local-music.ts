@@ -71,6 +71,8 @@ export class OwnMusic implements MachineMusic {
   readonly #checking = new Set<string>();
   #scan: Promise<void> | undefined;
   #scanned = false;
+  #endFirstScan = (): void => undefined;
+  readonly firstScan = new Promise<void>((resolve) => (this.#endFirstScan = resolve));
   readonly #disks: OwnDisks;
 
   constructor(options: OwnMusicOptions) {
@@ -224,6 +226,7 @@ export class OwnMusic implements MachineMusic {
     } catch (error) {
       this.#cannotRead(error);
     }
+    this.#endFirstScan();
   }
 
   async #share(change: ScanChange): Promise<void> {

@@ -197,6 +197,7 @@ async function machine(
       offsiteRate: () => undefined,
       scanning: () => it.scanning,
       folderMissing: () => it.folderMissing,
+      firstScan: Promise.resolve(),
       lookForFolders: async () => it.unplugged || it.folderMissing,
     },
     roles: {

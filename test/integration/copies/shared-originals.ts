@@ -85,6 +85,26 @@ for (const how of ['by a mirror while one is off', 'on each while the other is o
   });
 }
 
+t.test('an overfull cache keeps the spares of songs that went while its computer was off', async (t) => {
+  for (const lost of ['file', 'folder']) {
+    await t.test(`one ${lost}`, async (t) => {
+      const desk = await mirror(t, 'desk', { cacheBytes: 0 });
+      let laptop = await mirror(t, 'laptop');
+      await protectionIs(laptop, { songs: 2 });
+      for (const { peer } of [desk, laptop]) await peer.stop();
+      if (lost === 'file') await rm(join(laptop.music, 'Rain.wav'));
+      else for (const title of ['Rain', 'Snow']) await rm(join(laptop.music, `${title}.wav`));
+      laptop = await computer(t, 'laptop', laptop, { cacheBytes: 0 });
+      await eventually(async () => (await laptop.peer.core.status()).catalog.scanning, false);
+      const { cache, copies } = await laptop.peer.core.session();
+      await copies.keeping.settled();
+      const verdicts = () => cache.chunks.payloads().map((payload) => copies.retention.judge(payload));
+      await eventually(async () => verdicts().includes('spare'), false);
+      t.strictSame(verdicts(), lost === 'file' ? ['last'] : ['last', 'last'], 'only the spares of missing files stay');
+    });
+  }
+});
+
 t.test('such a spare gives way to the first copy of another song, but not to another spare', async (t) => {
   const background = new BackgroundControl();
   const desk = await mirror(t, 'desk', { cacheBytes: 0 });

@@ -16,4 +16,10 @@ export const TRASH_FAULTS: readonly Mutation[] = [
     patches: [{ file: 'peer/recovery/trash-search.js', find: 'wordsOf(typed).words.length === 0', replace: 'false' }],
     trace,
   },
+  {
+    name: 'evicts-before-first-scan',
+    why: 'At the start, a full cache evicts the last copy of a song that was deleted while the computer was off.',
+    patches: [{ file: 'peer/copies/start-evicting.js', find: 'own.length === 0', replace: 'true' }],
+    trace: { file: 'copies/shared-originals', claim: 'an overfull cache keeps the spares' },
+  },
 ];

@@ -1,0 +1,36 @@
+// Decides when the cache may begin to evict songs after a start. A copy of one of this computer's own songs looks
+// expendable, but its file may have been deleted, or its disk unplugged, while the program was stopped.
+import type { PayloadId, PeerId } from '../../lib/ids.ts';
+import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import type { EvictionClassifier } from '../../storage/cache/songs.ts';
+import type { Keeping } from './keeping.ts';
+
+export interface StartEvictingOptions {
+  readonly self: PeerId;
+  readonly cache: Pick<ChunkCache, 'hold' | 'judgeWith' | 'payloads' | 'unusedBytes'>;
+  readonly keeping: Pick<Keeping, 'holdersOf' | 'settled'>;
+  readonly judge: EvictionClassifier;
+  /** Resolves when the library and the trash reflect the first scan of the music folders. */
+  readonly scanned: () => Promise<void>;
+  readonly isStopped: () => boolean;
+  /** Called after a wait, during which this computer has reported less space than it has. */
+  readonly onMoreRoom: () => void;
+}
+
+export async function startEvicting(options: StartEvictingOptions): Promise<void> {
+  const { self, cache, keeping, judge, scanned, isStopped, onMoreRoom } = options;
+  if (isStopped()) return;
+  const isOwn = (payload: PayloadId): boolean => keeping.holdersOf(payload)?.owners.includes(self) ?? false;
+  const own = cache.payloads().filter(isOwn);
+  if (own.length === 0) return cache.judgeWith(judge);
+
+  const last = cache.unusedBytes > 0 ? [] : cache.payloads().filter((payload) => judge(payload) === 'last');
+  await scanned();
+  await keeping.settled();
+  if (isStopped()) return;
+  // Computers that have come online meanwhile may not have scanned yet, so these copies don't go on their word.
+  const releases = [...last, ...own.filter((payload) => !isOwn(payload))].map((payload) => cache.hold(payload));
+  cache.judgeWith(judge);
+  for (const release of releases) release();
+  onMoreRoom();
+}

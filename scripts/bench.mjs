@@ -14,6 +14,8 @@ const all = [
   'meet',
   'reactions',
   'restore',
+  'restore-from',
+  'names-memory',
   'verify',
   'imports',
   'sound',

@@ -3,7 +3,9 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import { readLabel } from '../../../storage/cache/labels.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Handler } from '../../transport/stream/connection.ts';
+import { namesToDisclose } from './disclosure.ts';
 import { Labeller, type LabellerOptions } from './labeller.ts';
 import {
   type CopiedFile,
@@ -18,7 +20,10 @@ import {
 import { NameSender, type NameSenderOptions } from './name-sender.ts';
 import { type MusicFolders, OwnFileNames } from './own-names.ts';
 
-type StoredNamesOptions = Omit<LabellerOptions & NameSenderOptions, 'fileNames'> & { readonly machine: MusicFolders };
+type StoredNamesOptions = Omit<LabellerOptions & NameSenderOptions, 'fileNames'> & {
+  readonly machine: MusicFolders;
+  readonly catalog: Pick<Catalog, 'leaves'>;
+};
 
 export const namesInCache = async (cache: string, { payload, file }: CopiedFile): Promise<readonly FileName[]> =>
   (await readLabel(cache, payload)).find((each) => each.file === file)?.names ?? [];
@@ -55,7 +60,7 @@ export class StoredNames {
   }
 
   handlers(): ReadonlyMap<string, Handler> {
-    const { cache, members, shutdown } = this.#options;
+    const { self, cache, catalog, members, shutdown } = this.#options;
     const keep: Handler = async (params, { peer }) => {
       if (shutdown.hasBegun) throw new PeerError('CLOSED', 'spotify-peer is stopping');
       const files = parseKeepNames(params).map((file) => ({
@@ -69,7 +74,13 @@ export class StoredNames {
     };
     const stored: Handler = async (params, { peer }) => {
       if (members.mayBeApart(peer)) throw new PeerError('FORBIDDEN', 'that computer is not in this network');
-      return { kind: 'value', value: encodeNames(await namesInCache(cache.folder, parseCopiedFile(params))) };
+      const file = parseCopiedFile(params);
+      const isOnline = (owner: PeerId): boolean => owner === self || members.isOnline(owner);
+      const names = await namesInCache(cache.folder, file);
+      return {
+        kind: 'value',
+        value: encodeNames(await namesToDisclose(names, file, { asker: peer, catalog, isOnline })),
+      };
     };
     return new Map([
       [KEEP_NAMES_METHOD, keep],
@@ -77,7 +88,7 @@ export class StoredNames {
     ]);
   }
 
-  /** @returns undefined if none of the computers that have the file answered */
+  /** @returns undefined if none of the computers that have the file answered @throws PeerError FORBIDDEN */
   async find(file: CopiedFile, providers: readonly PeerId[]): Promise<readonly FileName[] | undefined> {
     const { self, cache, members } = this.#options;
     const stored = await namesInCache(cache.folder, file);
@@ -89,6 +100,11 @@ export class StoredNames {
         if (names.length > 0) return names;
         isAnswered = true;
       } catch (error) {
+        if (codeOf(error) === 'EXISTS')
+          throw new PeerError(
+            'FORBIDDEN',
+            'file names are not passed on while their computer is online and has the files; stop spotify-peer there, or leave out --original-names',
+          );
         isAnswered ||= codeOf(error) === 'UNSUPPORTED';
       }
     }

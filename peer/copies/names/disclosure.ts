@@ -1,0 +1,38 @@
+// Decides which of a copy's stored names another computer gets when it asks for them.
+import { PeerError } from '../../../lib/errors.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import type { FileName } from '../../../storage/cache/file-name.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import { isFile } from '../../../storage/library/song-view.ts';
+import type { CopiedFile } from './messages.ts';
+
+interface Context {
+  readonly asker: PeerId;
+  readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
+  readonly isOnline: (peer: PeerId) => boolean;
+}
+
+/** A computer without a copy only gets its own names, and those of originals that may need restoring.
+ *  @throws PeerError EXISTS if every original is in its place, so that a restore doesn't silently use other names */
+export async function namesToDisclose(
+  names: readonly FileName[],
+  { payload, file }: CopiedFile,
+  { asker, catalog, isOnline }: Context,
+): Promise<readonly FileName[]> {
+  if (names.length === 0) return names;
+  await catalog.complete();
+  const { holders } = await catalog.library();
+  if (holders.copiesOf(payload).some(({ peer, files }) => peer === asker && files.includes(file))) return names;
+  const [song] = holders.audiosOf(payload);
+  if (song === undefined) return names.filter(({ computer }) => computer === asker);
+  const originals = (await catalog.holdingsOf(song)).filter(isFile);
+  const inPlace = originals.filter(
+    ({ origin, description }) =>
+      origin !== asker && isOnline(origin) && !catalog.leaves(origin) && !holders.unreadable.has(origin, description),
+  );
+  const disclosed = names.filter(
+    ({ computer }) => !inPlace.some(({ origin, description }) => origin === computer && description.file === file),
+  );
+  if (disclosed.length > 0 || inPlace.length < originals.length) return disclosed;
+  throw new PeerError('EXISTS', 'the original is still in its place');
+}

@@ -28,8 +28,8 @@ export async function forget(words: readonly string[], options: ForgetOptions): 
     caller.api('POST /api/forget', { body: { peer: computer.id, successor: successor?.id } }),
   );
   const restore = `${program} restore --machine ${shortId(computer.id)} --to DIR`;
-  const hint =
-    computer.files > 0 ? `Songs that have a copy still play. To turn them back into files, run: ${restore}\n` : '';
+  const needsRestore = computer.files > 0 && (await client.status()).copyOnly?.songs !== 0;
+  const hint = needsRestore ? `Songs that have a copy still play. To turn them back into files, run: ${restore}\n` : '';
   process.stdout.write(`Removed the songs that only ${name} had. They will reappear if it comes back online.\n${hint}`);
   if (successor) process.stdout.write(await successorLine(client, successor));
   const people = await peopleResetOn(client, computer.id);

@@ -492,6 +492,7 @@ export class Core {
     if (peer === this.id) throw new PeerError('BAD_USAGE', 'a computer cannot forget itself');
     if (!session.members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     await session.replica.write([{ key: forgetKey(peer), value: FORGET_VALUE }]);
+    await session.catalog.settled();
   }
 
   // --- songs

@@ -15,6 +15,8 @@ const STORED_FILE = /^[0-9a-f]{32}\.(?:label|[0-9a-f]{32}\.(?:edges|uses))$/;
 export interface DiskSong extends CopiedFile {
   /** The folders that have it. If it is damaged in one, the next is tried. */
   readonly caches: readonly [string, ...string[]];
+  /** The same for all versions of a song that differ only in their tags. */
+  readonly id: string;
   readonly isDeleted: boolean;
   readonly names: readonly FileName[];
   /** The file and then its cue tracks; empty without a label. */
@@ -106,6 +108,7 @@ async function songsOf(payload: PayloadId, listings: ReadonlyMap<string, readonl
       payload,
       file,
       caches,
+      id: latest?.song ?? payload,
       isDeleted: latest?.state === 'deleted',
       names: labels.find(({ names }) => names.length > 0)?.names ?? [],
       descriptions,

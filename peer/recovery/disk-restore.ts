@@ -58,8 +58,8 @@ async function fromAny<T>([cache, ...others]: readonly string[], read: (cache: s
 export class DiskRestore {
   /** Never rejects. */
   readonly finished: Promise<void>;
-  /** The number of deleted songs that were left out. */
-  skippedDeleted = 0;
+  /** The deleted songs that were left out, and of which there is no current version. */
+  readonly skippedDeleted = new Set<string>();
   readonly #plan: DiskPlan;
   readonly #writer: NamedWriter;
   readonly #stop = new AbortController();
@@ -95,11 +95,12 @@ export class DiskRestore {
       const contents = await DiskContents.of(this.#plan.house);
       await contents.each((song) => {
         const { length } = this.#destinationsOf(song);
-        if (length === 0) this.skippedDeleted += 1;
+        if (length === 0) this.skippedDeleted.add(song.id);
         this.#counts.songs += length;
         this.#counts.bytes += length * song.bytes;
       });
       await contents.each(async (song) => {
+        if (!song.isDeleted) this.skippedDeleted.delete(song.id);
         for (const destination of this.#destinationsOf(song)) await this.#restore(song, destination);
       });
       this.#state = 'done';

@@ -8,7 +8,7 @@ import { agrees } from '../../confirm.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { diskBackupText } from '../../output/backups.ts';
 import { mergedText } from '../../output/recovery.ts';
-import { printable, quoted } from '../../output/text.ts';
+import { plural, printable, quoted } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { type BackupOptions, mergeAfterAsking, needsNewRoute } from './backup.ts';
 import { restoreFrom, type RestoreFromOptions } from './restore-from.ts';
@@ -71,7 +71,8 @@ export async function restoreDisk(
     options,
   );
   if (!json) {
-    print(mergedText(data));
+    // Songs get their data as they return, and the music's own report follows.
+    print(mergedText(backup.hasMusic ? { ...data, unknownSongs: 0 } : data));
     for (const other of backups.filter((one) => one !== backup))
       print(
         `The disk also has ${diskBackupText(other)}. See: ${program} restore --list --backup ${printable(quoted(other.path))}`,
@@ -79,5 +80,11 @@ export async function restoreDisk(
   }
   if (to !== undefined)
     return restoreFrom(from, { ...options, ...(backup.hasMusic && { house: backup.house }) }, { data });
-  print(json ? JSON.stringify({ data }) : 'To restore the music too, add --to DIR');
+  if (json) print(JSON.stringify({ data }));
+  else if (backup.hasMusic && data.unknownSongs > 0)
+    print(
+      `Your library lacks ${plural(data.unknownSongs, 'song')} from the backup. If you haven't restored the music yet, add --to DIR`,
+    );
+  else if (backup.hasMusic && (await client.status()).catalog.songs === 0)
+    print('To restore the music too, add --to DIR');
 }

@@ -36,7 +36,9 @@ async function list(disk: string, options: RestoreFromOptions): Promise<void> {
   const house = await chooseHouse(disk, options.house);
   const all: { path: string; bytes: number; deleted: boolean }[] = [];
   const contents = await DiskContents.of(house);
+  const [current, skipped] = [new Set<string>(), new Set<string>()];
   await contents.each(async (song) => {
+    (song.isDeleted && !options.deleted ? skipped : current).add(song.id);
     for (const { name } of destinationsIn('', song.names)) {
       const path = displayPath(name?.path ?? (await pathFromTagsOf(song)));
       all.push({ path, bytes: song.bytes, deleted: song.isDeleted });
@@ -47,7 +49,7 @@ async function list(disk: string, options: RestoreFromOptions): Promise<void> {
   for (const { path, deleted } of songs) print(`${printable(path)}${deleted ? ' (deleted)' : ''}`);
   const size = formatBytes(songs.reduce((sum, { bytes }) => sum + bytes, 0));
   print(`\n${plural(songs.length, 'song')} (${size}) ${houseText(house)}. To check and restore them, add --to DIR`);
-  await printLeftOut(disk, house, all.length - songs.length);
+  await printLeftOut(disk, house, [...skipped].filter((id) => !current.has(id)).length);
 }
 
 /** @param more further fields for the JSON output */
@@ -65,6 +67,6 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
   });
   // Without a peer the music folders are unknown, so the advice about them is left out.
   print(json ? JSON.stringify({ ...result, ...more }) : restoredText({ ...result, shared: true }));
-  if (!json) await printLeftOut(from, plan.house, job.skippedDeleted);
+  if (!json) await printLeftOut(from, plan.house, job.skippedDeleted.size);
   if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
 }

@@ -6,7 +6,7 @@ import { UNKNOWN_MS } from '../../../peer/copies/keeping.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/cue.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, tags } from '../../fixtures/whole-peer.ts';
@@ -143,4 +143,44 @@ t.test("names reach another computer's copies, and put songs back where they wer
   t.strictSame(await readdir(hall.music), []);
   t.match(await attic.run('restore', '--deleted', '--in-place'), { code: 0, stdout: /Restored 2 of 2/ });
   t.strictSame(await both(), before);
+});
+
+t.test('the earlier version of a song is not counted as a deleted song', async (t) => {
+  const { laptop, disk, files } = await withDisk(t);
+  await fill(laptop.music, { 'Für später/b-side.FLAC': flac({ frequency: 300, tags: {} }) });
+  await rm(join(laptop.music, 'voice.ogg'));
+  await holds(t, disk, await hashesIn(laptop.music));
+  const to = beside(laptop, 'out');
+  for (const more of [[], ['--to', to]])
+    t.match((await laptop.run('restore', '--from', disk, ...more)).stdout, /has 1 deleted song/);
+  await laptop.run('restore', '--from', disk, '--deleted', '--to', to);
+  t.equal((await hashesIn(to))['Für später/b-side (2).FLAC'], files['Für später/b-side.FLAC']);
+});
+
+t.test('a computer without a copy only gets the names of files that are lost', async (t) => {
+  const folders = await home(t);
+  await fill(folders.music, { 'diary/monday.flac': song('Monday', 320), 'old.flac': song('Old', 330) });
+  const files = await hashesIn(folders.music);
+  const attic = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall');
+  await holds(t, join(hall.data, 'cache'), files);
+  const den = await computer(t, 'den');
+  await protectedSongs(den, 2);
+  const restore = (...args: string[]) => den.run('restore', ...args, '--to', den.music, '--original-names');
+  t.match(await restore('--machine', 'attic'), { code: 1, stdout: /file names are not passed on/ });
+  t.strictSame(await hashesIn(den.music), {});
+
+  await rm(join(attic.music, 'old.flac'));
+  for (const each of [hall, den]) await eventually(async () => (await each.api.get('trash')).total, 1);
+  await restore('--deleted');
+  t.strictSame(Object.keys(await hashesIn(den.music)), ['old.flac']);
+
+  await attic.peer.stop();
+  for (const { peer } of [hall, den])
+    await eventually(async () => (await peer.core.session()).members.isOnline(attic.peer.core.id), false);
+  t.match((await den.run('forget', 'attic')).stdout, /restore --machine/);
+  await restore('--machine', 'attic');
+  t.strictSame(await hashesIn(den.music), files);
+  await eventually(async () => (await den.peer.core.status()).copyOnly?.songs, 0);
+  t.match(await den.run('forget', 'attic'), { code: 0, stdout: /back online\.\n$/ });
 });

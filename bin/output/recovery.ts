@@ -135,7 +135,7 @@ export const restoreQuestion = ({ question, privateAccounts }: MergedJson): stri
     : `These accounts will get the private data saved under their names: ${printable(privateAccounts.join(', '))}. Are they the same people?`;
 
 export function mergedText(merged: Merged): string {
-  const { createdAtMs, added, addedOther, hadEverything, unknownSongs, exposed } = merged;
+  const { createdAtMs, added, addedOther, hadEverything, unknownSongs, exposed, incompleteStations = [] } = merged;
   const counts = RESTORE_COUNTS.flatMap(({ name, one, many }) =>
     added[name] > 0 ? plural(added[name], one, many) : [],
   );
@@ -154,6 +154,11 @@ export function mergedText(merged: Merged): string {
     lines.push(
       `${plural(unknownSongs, 'song')} in the backup ${unknownSongs === 1 ? 'is' : 'are'} not in your library. ` +
         'After you add the music, run this command again.',
+    );
+  if (incompleteStations.length > 0)
+    lines.push(
+      `These stations' addresses may have held a token or password, which was left out: ${printable(incompleteStations.join(', '))}`,
+      `To enter one again, run: ${program} station edit NAME --url URL`,
     );
   if (exposed)
     lines.push(

@@ -35,6 +35,7 @@ const DiskBackupSchema = object({
   hasMusic: { ...flag, description: 'Whether the disk also has music of this house' },
   items: { ...count, description: 'Playlists, their songs, likes, plays and other records' },
   people: array(text),
+  incompleteStations: array(text, { description: 'Stations whose addresses were saved without a possible secret' }),
   isPrivate: { ...flag, description: 'Whether it is from a private network, and can only be restored into one' },
   accounts: array(object({ name: text, rank: oneOf(['member', 'owner']) })),
 });

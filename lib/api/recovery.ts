@@ -124,6 +124,7 @@ export const MergedSchema = object({
   skipped: object(forEachReason((reason) => ({ ...count, description: RESTORE_SKIPS[reason] }))),
   hadEverything: { ...flag, description: 'Whether nothing was added, skipped or missing from the library' },
   unknownSongs: { ...count, description: 'Songs in the backup that are not in the library. Their data is kept.' },
+  incompleteStations: array(text, { description: 'Stations whose addresses were saved without a possible secret' }),
   exposed: { ...flag, description: 'Whether it has private data that everyone can see, because there are no accounts' },
   people: array(object({ name: text, profile: text }), {
     description: 'Each name in the backup, and its profile here',

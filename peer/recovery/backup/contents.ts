@@ -4,6 +4,7 @@ import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
+import { isRedacted } from '../../user-data/station-secrets.ts';
 import { type BackupFile, decodeBackup, type PrivateHouse } from './file.ts';
 import { backupOf, hasOwner, type KindRecord, ownerOf, type SongRecord } from './records.ts';
 
@@ -29,6 +30,7 @@ export interface Contents {
   readonly isPersonal: boolean;
   readonly privateHouse: PrivateHouse | undefined;
   readonly persons: readonly SavedPerson[];
+  readonly incompleteStations: readonly string[];
   /** The songs whose ids the library doesn't have. */
   readonly missing: readonly SongRecord[];
 }
@@ -68,6 +70,7 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
 /** @throws PeerError BAD_FILE */
 export async function readContents(file: BackupFile, library?: Library): Promise<Contents> {
   const missing: SongRecord[] = [];
+  const incompleteStations: string[] = [];
   const persons = new Map<Profile, SavedPerson>();
   let [createdAtMs, isPersonal] = [0, false];
   let privateHouse: PrivateHouse | undefined;
@@ -75,9 +78,11 @@ export async function readContents(file: BackupFile, library?: Library): Promise
     if (record.type === 'header') ({ createdAtMs, isPersonal, privateHouse } = record);
     else if (record.type === 'song') {
       if (library && !library.entry(record.id)) missing.push(record);
+    } else if (record.type === 'station') {
+      if (isRedacted(record)) incompleteStations.push(record.name);
     } else if (record.type !== 'cover' && record.type !== 'unknown') addTo(persons, record);
   }
   if (isPersonal && persons.size > 1)
     throw new PeerError('BAD_FILE', "this one-person backup has several people's data, so nothing was restored");
-  return { createdAtMs, isPersonal, privateHouse, persons: [...persons.values()], missing };
+  return { createdAtMs, isPersonal, privateHouse, persons: [...persons.values()], incompleteStations, missing };
 }

@@ -4,6 +4,7 @@ import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { MergeTarget, SongTags } from '../../user-data/base/backup.ts';
+import { isRedacted } from '../../user-data/station-secrets.ts';
 import { currentNameOf, readContents } from './contents.ts';
 import type { UserData } from './export.ts';
 import { type BackupFile, decodeBackup } from './file.ts';
@@ -102,6 +103,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
     skipped,
     hadEverything: isComplete && acknowledged === null,
     unknownSongs: songs.unknown.size,
+    incompleteStations: people.stations.all().flatMap((station) => (isRedacted(station) ? station.name : [])),
     exposed,
     people: Array.from(recipients.values(), (one) => ({
       name: currentNameOf(one.person),

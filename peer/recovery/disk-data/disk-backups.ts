@@ -15,11 +15,13 @@ import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
 import { type Database, type Section, section, written } from '../../../storage/database.ts';
 import { exists } from '../../../storage/durable.ts';
+import { redactStation } from '../../user-data/station-secrets.ts';
 import type { DatabaseHealth } from '../database-health.ts';
 import { backupName, backupsFolder, backupsIn, CHECK_MS, saveDated } from '../backup/automatic.ts';
 import { type BackupSession, userDataOf } from '../backup/backups.ts';
 import { exportUserData, type UserData } from '../backup/export.ts';
 import { checkHeader, encodeBackup } from '../backup/file.ts';
+import type { BackupRecord } from '../backup/records.ts';
 
 export interface DiskBackupsOptions {
   readonly location: { readonly chosenFolder: string; readonly isChosen: boolean; readonly isMissing: boolean };
@@ -47,6 +49,15 @@ const restrictionsOf = ({ playlists, privacy, profiles }: UserData['people']): s
     ...playlists.all().flatMap(({ id, visibility }) => (visibility === 'collaborative' ? [] : `${id} ${visibility}`)),
     ...profiles.all().flatMap(({ profile }) => (privacy.isListeningPrivate(profile) ? profile : [])),
   ].sort();
+
+async function* withoutSecrets(data: UserData): AsyncGenerator<BackupRecord> {
+  const stations = data.people.stations.all();
+  const alarmMusic = new Map(stations.map((one) => [`station:${one.id}`, `station:${redactStation(one).id}`]));
+  for await (const record of exportUserData(data)) {
+    if (record.type === 'alarm') yield { ...record, music: alarmMusic.get(record.music) ?? record.music };
+    else yield record.type === 'station' ? redactStation(record) : record;
+  }
+}
 
 export class DiskBackups {
   readonly #options: DiskBackupsOptions;
@@ -152,7 +163,7 @@ export class DiskBackups {
     // A disk that was just pulled must not be recreated in its mount point.
     if (location.isMissing || !(await exists(location.chosenFolder)) || !this.#isOn || this.#isStopped) return;
     const privateHouse = session.network.open ? undefined : { accounts };
-    this.#writing = encodeBackup(exportUserData(data), Math.round(clock.wall()), { privateHouse });
+    this.#writing = encodeBackup(withoutSecrets(data), Math.round(clock.wall()), { privateHouse });
     await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));
     this.#saved = summary;
   }

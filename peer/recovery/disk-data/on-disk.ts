@@ -27,7 +27,7 @@ export async function readBackupDisk(typed: string): Promise<BackupDiskJson> {
       const path = join(series, name);
       const contents = await readContents(path).catch(() => void unreadable.push(path));
       if (!contents) continue;
-      const { createdAtMs, persons, privateHouse } = contents;
+      const { createdAtMs, persons, privateHouse, incompleteStations } = contents;
       return [
         {
           path,
@@ -38,6 +38,7 @@ export async function readBackupDisk(typed: string): Promise<BackupDiskJson> {
           people: persons.map(currentNameOf),
           isPrivate: privateHouse !== undefined,
           accounts: privateHouse?.accounts ?? [],
+          incompleteStations,
         },
       ];
     }

@@ -13,6 +13,8 @@ import { type Backup, type Fields, parse } from '../base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister } from '../base/kind.ts';
 import { isDeleted, newest, setOrDelete } from '../base/merge.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
+import { redactStation } from '../station-secrets.ts';
+import type { Station, StationActions } from '../station.ts';
 import { encodeRing, fieldsOf, mergeRings, type Ring, within } from './ring.ts';
 import { dueTimes, offsetAt } from './schedule.ts';
 
@@ -125,6 +127,7 @@ export const alarms = defineKind({
 });
 
 interface People {
+  readonly stations: StationActions;
   readonly alarms: ActionsOf<typeof alarms>;
   readonly playlists: { currentId(id: PlaylistId): PlaylistId };
 }
@@ -155,7 +158,11 @@ export const alarmBackup: Backup<People, Omit<Alarm, 'rest'> & { readonly type: 
         return [];
       }
       count('alarms');
-      const music = withPlaylistId(record.music, (id) => playlistIds.get(id));
+      // A station may have another id on a backup disk.
+      const isMeant = ({ id }: Station): boolean => record.music === `station:${id}`;
+      const stations = people.stations.all();
+      const station = stations.find(isMeant) ?? stations.find((one) => isMeant(redactStation(one)));
+      const music = station ? `station:${station.id}` : withPlaylistId(record.music, (id) => playlistIds.get(id));
       // An alarm that someone deleted must not wake them.
       const isOn = !people.alarms.wasRemoved(record) && dueTimes(record, now).next !== undefined;
       // Times that have passed since the backup must neither ring nor count as missed.

@@ -1,7 +1,8 @@
 // Backups of user data on the backup disk: when they are written, and where they may be restored.
-import { readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { DatabaseHealth } from '../../../peer/recovery/database-health.ts';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { linesOf } from '../../fixtures/backups.ts';
@@ -14,6 +15,7 @@ import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const DAY_MS = 86_400_000;
+const REAL_DAMAGE = Object.getOwnPropertyDescriptor(DatabaseHealth.prototype, 'damage') as PropertyDescriptor;
 
 const backupsOn = async (disk: string) => Object.entries(await hashesIn(disk)).filter(([path]) => path.endsWith('.gz'));
 
@@ -132,4 +134,86 @@ t.test("an open house refuses a private house's data, and a private one takes it
   await fresh.peer.core.folders.rescan();
   await hasSongs(fresh, 2);
   t.strictSame([await dataOn(fresh), await hashesIn(fresh.music)], [data, files]);
+});
+
+t.test('a damaged database writes nothing to the disk, and says why', async (t) => {
+  const { laptop, disk, nextDay } = await house(t);
+  await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
+  await nextDay();
+  const saved = await backupsOn(disk);
+  t.equal(saved.length, 2);
+  Object.defineProperty(DatabaseHealth.prototype, 'damage', { get: () => 'a bad block' });
+  t.teardown(() => void Object.defineProperty(DatabaseHealth.prototype, 'damage', REAL_DAMAGE));
+  t.match((await laptop.run('storage', '--with-data')).stdout, /could not be saved.*database is damaged/);
+  for (let day = 0; day < 4; day++) await nextDay();
+  t.strictSame(await backupsOn(disk), saved);
+});
+
+t.test('a database that has lost changes leaves the earlier backups alone', async (t) => {
+  const { laptop, disk, parts, nextDay } = await house(t);
+  await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
+  await laptop.peer.stop();
+  const [db, earlier] = [join(laptop.data, 'db'), join(laptop.data, 'earlier')];
+  await cp(db, earlier, { recursive: true });
+  const later = await computer(t, 'laptop', laptop, parts);
+  await later.api.act('playlists', { name: 'Lost' });
+  await nextDay();
+  await later.peer.stop();
+  const saved = Object.fromEntries(await backupsOn(disk));
+  await cp(join(db, 'last-stop.json'), join(earlier, 'last-stop.json'));
+  await rm(db, { recursive: true });
+  await rename(earlier, db);
+
+  const again = await computer(t, 'laptop', laptop, parts);
+  // This outlasts the week for which a loss is reported.
+  for (let day = 0; day < 9; day++) await nextDay();
+  t.has(await hashesIn(disk), saved);
+  t.equal((await readBackupDisk(disk)).backups.length, 2);
+  t.match((await again.run('restore', '--from', disk, '--with-data')).stdout, /Restored .*1 playlist/);
+});
+
+t.test("a station's token stays off the disk, and a restore names the station", async (t) => {
+  const { laptop, disk } = await house(t);
+  const [open, paid] = ['http://127.0.0.1/free?sid=1', 'http://127.0.0.1/jazz?token=otter-secret'];
+  await laptop.api.post('stations', { name: 'Free', url: open });
+  const { id } = await laptop.api.post('stations', { name: 'Paid', url: paid });
+  await laptop.api.act('alarms', { time: '05:30', timeZone: 'UTC', device: 'a'.repeat(32), music: `station:${id}` });
+  const alarmStations = ({ peer }: typeof laptop) =>
+    peer.core.people(({ alarms, stations }) =>
+      alarms.all().map(({ music }) => stations.all().find((one) => music.endsWith(one.id))?.name),
+    );
+  await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
+  const [backup] = (await readBackupDisk(disk)).backups;
+  t.strictSame(backup?.incompleteStations, ['Paid']);
+  const textOf = async (path = '') => JSON.stringify(linesOf(await readFile(path)));
+  t.notMatch(await textOf(backup?.path), new RegExp(`otter-secret|${id}`));
+  const { automatic } = laptop.peer.core.backups;
+  await automatic.saveToday();
+  t.match(await textOf((await automatic.list())[0]?.path), paid);
+  const args = ['restore', '--from', disk, '--with-data'];
+  t.match((await laptop.run(...args)).stdout, /already has everything/);
+  await laptop.peer.core.people(({ alarms }) => Promise.all(alarms.all().map(alarms.remove)));
+  await laptop.run(...args);
+  t.strictSame(await alarmStations(laptop), ['Paid']);
+  await laptop.peer.stop();
+
+  const fresh = await computer(t, 'fresh');
+  const urls = () => fresh.peer.core.people(({ stations }) => stations.all().map(({ url }) => url));
+  t.match((await fresh.run(...args)).stdout, /left out: Paid\n.*station edit/);
+  t.strictSame(await urls(), [open, 'http://127.0.0.1/jazz?token=REDACTED']);
+  await fresh.run('station', 'edit', 'Paid', '--url', paid);
+  t.notMatch((await fresh.run(...args)).stdout, /Paid/);
+  t.strictSame(await urls(), [open, paid]);
+  t.strictSame(await alarmStations(fresh), ['Paid']);
+});
+
+t.test('a restore only suggests restoring music that is missing', async (t) => {
+  const { disk } = await lostHouse(t, { songs: 2, isPrivate: false });
+  const fresh = await computer(t, 'fresh');
+  const args = ['restore', '--from', disk, '--with-data'];
+  t.match((await fresh.run(...args)).stdout, /lacks 2 songs.*--to DIR/);
+  t.notMatch((await fresh.run(...args, '--to', fresh.music)).stdout, /add the music|--to DIR/);
+  await fresh.peer.core.folders.rescan();
+  await hasSongs(fresh, 2);
+  t.notMatch((await fresh.run(...args)).stdout, /add the music|--to DIR/);
 });

@@ -26,4 +26,32 @@ export const BACKUP_DISK: readonly Mutation[] = [
     patches: [{ file: 'peer/copies/retention.js', find: 'this.#options.isBackup(payload)', replace: 'false' }],
     trace: { file: 'recovery/music-on-disk', claim: 'a lost database evicts nothing from the disk' },
   },
+  {
+    name: 'damaged-database-saved-on-disk',
+    why: 'A damaged database replaces the good backups on the disk.',
+    patches: [
+      { file: 'peer/recovery/disk-data/disk-backups.js', find: 'health.damage !== undefined', replace: 'false' },
+    ],
+    trace: { file: 'recovery/data-on-disk', claim: 'a damaged database writes nothing to the disk, and says why' },
+  },
+  {
+    name: 'lost-changes-replace-disk-backups',
+    why: 'The only backups that have the lost changes are replaced.',
+    patches: [
+      { file: 'peer/recovery/disk-data/disk-backups.js', find: 'lossAtMs === stored.lossAtMs', replace: 'true' },
+    ],
+    trace: {
+      file: 'recovery/data-on-disk',
+      claim: 'a database that has lost changes leaves the earlier backups alone',
+    },
+  },
+  {
+    name: 'names-given-to-anyone',
+    why: "Any computer can read the paths of another computer's files.",
+    patches: [{ file: 'peer/copies/names/disclosure.js', find: 'names.length === 0', replace: 'true' }],
+    trace: {
+      file: 'recovery/music-on-disk',
+      claim: 'a computer without a copy only gets the names of files that are lost',
+    },
+  },
 ];

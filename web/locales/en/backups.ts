@@ -49,6 +49,8 @@ export const backupTexts = {
   privateAccounts: (names: string): string => `Accounts that got private data because their names match: ${names}.`,
   restoredTo: (name: string, profile: string): string => `The data of ${name} is in the profile ${profile}.`,
 
+  incompleteStations: (names: string): string =>
+    `You’ll need to enter these stations’ addresses again, because possible tokens and passwords were left out: ${names}.`,
   nothingAdded: 'Nothing was added from that backup.',
   addedOther: (count: number): string => `Names, covers and other details: ${number(count)}`,
   skipped: 'Not restored:',

@@ -47,6 +47,8 @@ export const backupTexts: typeof english = {
   privateAccounts: (names) => `Cuentas que han recibido datos privados por coincidir el nombre: ${names}.`,
   restoredTo: (name, profile) => `Los datos de ${name} están en el perfil ${profile}.`,
 
+  incompleteStations: (names) =>
+    `Tendrás que volver a introducir las direcciones de estas emisoras, porque se omitieron posibles tokens y contraseñas: ${names}.`,
   nothingAdded: 'No se ha añadido nada de esa copia.',
   addedOther: (count) => `Nombres, portadas y otros detalles: ${number(count)}`,
   skipped: 'No se ha restaurado:',

@@ -61,6 +61,9 @@ function RestoreDiskSheet({ from, disk, musicFolder, onStarted }: Props): VNode 
             {one ? words.withData(one.people.join(', '), date(one.createdAtMs)) : words.onlyMusic}
           </label>
         ))}
+        {backup && backup.incompleteStations.length > 0 && (
+          <p>{recovery.incompleteStations(backup.incompleteStations.join(', '))}</p>
+        )}
         {backup?.isPrivate && (
           <p>
             {words.wasPrivate} {session.value?.open && others() > 0 && network.outside(others())}

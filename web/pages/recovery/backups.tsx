@@ -50,6 +50,7 @@ function Merged({ merged }: { readonly merged: MergedJson }): VNode {
         </p>
       ))}
       {unknownSongs > 0 && <p>{words.unknown(unknownSongs)}</p>}
+      {merged.incompleteStations.length > 0 && <p>{words.incompleteStations(merged.incompleteStations.join(', '))}</p>}
       {exposed && <p class="setting-fault">{words.exposed}</p>}
     </div>
   );

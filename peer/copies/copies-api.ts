@@ -5,13 +5,14 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import { playersOf } from '../../storage/library/earlier-files.ts';
 import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
 import type { BackupDisk } from './protection/backup-disk.ts';
-import { offlineHolders, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
-import { isProtected } from './protection/rule.ts';
+import { offlineAmong, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
+import { isProtected, withoutMountsOf } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
 import { unreadableOf } from './unreadable-json.ts';
 
@@ -70,7 +71,7 @@ export class CopiesApi {
   async #lossOf(peer: PeerId, missing: ReadonlySet<PeerId>): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
     const { copies, catalog, places } = this.#options;
     const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, missing);
-    const keepersOf = (holders: Holders): PeerId[] => offlineHolders(holders, this.#options).filter((other) => other !== peer);
+    const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, holders, places.recent)), this.#options).filter((other) => other !== peer);
     const isLost = (holders: Holders): boolean => vanishes(holders) && keepersOf(holders).length === 0;
     const { total, bytes, songs } = await copies.survey.only(peer, (holders) => !isLost(holders));
     const alone = { ...places.recent, counts: (other: PeerId) => other === peer };

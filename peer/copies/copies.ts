@@ -16,6 +16,7 @@ import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import { playersOf } from '../../storage/library/earlier-files.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { PinStore } from '../../storage/pin-store.ts';
@@ -39,6 +40,7 @@ import { changesFavourites, type Favourites } from './planning/favourites.ts';
 import { Spares } from './spares.ts';
 import { startEvicting } from './start-evicting.ts';
 import type { Places } from './protection/places.ts';
+import { withoutMountsOf } from './protection/rule.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './lans.ts';
 import { GRACE_MS, Machines } from './machines.ts';
@@ -225,6 +227,7 @@ export class Copies {
       machines,
       living: members.online,
       isOnOtherSubnet: (peer) => distantLinks.isFast(peer),
+      countsSparesTwice: (peer) => peer !== self && !options.places.present.layoutOf(peer),
       isOlder: (peer) => !keepsLastCopies(peer),
       wanted,
       plays: favourites,
@@ -681,7 +684,7 @@ export class Copies {
 
   isAvailableWithout(peer: PeerId, song: Holders, missing: ReadonlySet<PeerId>): boolean {
     const has = (other: PeerId): boolean => other !== peer && this.machines.stays(other) && !(missing.has(other) && song.owners.includes(other));
-    return [...machinesOf(song)].some(has);
+    return playersOf(withoutMountsOf(peer, song, this.#options.places.present)).some(has);
   }
 
   /** Machines here, this one among them, that say that a music folder of theirs is missing. */

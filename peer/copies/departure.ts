@@ -4,10 +4,12 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
+import { playersOf } from '../../storage/library/earlier-files.ts';
+import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
-import { keptWithout } from './protection/rule.ts';
+import type { Keeper } from '../verification/departure-check.ts';
+import { keptWithout, type View, withoutMountsOf } from './protection/rule.ts';
 import type { Machines } from './machines.ts';
 import { decodeRoom, type Room, ROOM_METHOD } from './messages.ts';
 import type { Survey, Vanishing } from './survey.ts';
@@ -35,13 +37,14 @@ export interface Leaving {
   /** Does any of them take more? */
   readonly room: boolean;
   /** The computers that have confirmed that they will keep a song with these holders. */
-  readonly keepersOf: (holders: Holders) => readonly PeerId[];
+  readonly keepersOf: (holders: Holders) => readonly Keeper[];
 }
 
 export interface DepartureOptions {
   readonly self: PeerId;
   readonly catalog: Pick<Catalog, 'settled'>;
   readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
+  readonly places: { readonly present: View };
   readonly survey: Pick<Survey, 'only' | 'count'>;
   readonly members: Pick<Members, 'ask' | 'online'>;
   readonly replica: Pick<Replica, 'hashes' | 'isInSync' | 'localOnly'>;
@@ -64,13 +67,17 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
     const here = replica.hashes.get(peer);
     return log !== undefined && here !== undefined && Buffer.compare(log, here) === 0;
   };
+  const lasting = (holders: Holders): Holders => withoutMountsOf(self, holders, options.places.present);
   const keptOf = (holders: Holders): ReturnType<typeof keptWithout> =>
-    keptWithout(self, { ...holders, stays: machines.stays, confirms });
-  const keepersOf = (holders: Holders): PeerId[] =>
-    [...machinesOf(holders)].filter((keeper) => {
-      const isKeeper = (peer: PeerId): boolean => peer === keeper && confirms(peer);
-      return keptWithout(self, { ...holders, stays: machines.stays, confirms: isKeeper }) === 'yes';
+    keptWithout(self, { ...lasting(holders), stays: machines.stays, confirms });
+  const keepersOf = (all: Holders): Keeper[] => {
+    const holders = lasting(all);
+    return playersOf(holders).flatMap((peer) => {
+      const isKeeper = (other: PeerId): boolean => other === peer && confirms(peer);
+      const kept = keptWithout(self, { ...holders, stays: machines.stays, confirms: isKeeper });
+      return kept === 'yes' ? { peer, isOriginal: holders.owners.includes(peer) } : [];
     });
+  };
   const only = await survey.only(self, (holders) => keptOf(holders) !== 'no');
   const unconfirmed = await survey.count((holders) => isStoredOn(holders, self) && keptOf(holders) === 'unconfirmed');
   // Other LANs only take songs from a computer that is alone on its own.

@@ -18,6 +18,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import { Driver } from '../../lib/driver.ts';
+import { usableRoom } from './compat/double-counted-spares.ts';
 import { LackingSongs } from './planning/lacking-songs.ts';
 import { isOurs, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
@@ -42,6 +43,8 @@ export interface DirectorOptions {
   readonly isOnOtherSubnet: (peer: PeerId) => boolean;
   /** Releases before 0.4 take no requests from another subnet. */
   readonly isOlder: (peer: PeerId) => boolean;
+  /** Releases before 0.5 do; see compat/double-counted-spares.ts. */
+  readonly countsSparesTwice: (peer: PeerId) => boolean;
   /** Machines for each song. */
   readonly wanted: () => number;
   /** The weight of each favourite; see favourites.ts. */
@@ -172,15 +175,18 @@ export class Director {
     if (isAlone && this.#stranded.size === 0 && !silent) return idle;
     if (targets.length === 0) return silent ? { left: 'later', walkedMs: 0 } : idle;
     const groups = await this.#songs.groups();
+    const { catalog, machines, wanted, countsSparesTwice } = this.#options;
+    const house = { library: await catalog.library(), counts: machines.counts, wanted: wanted() };
     const startedAt = clock.now();
     if (this.#stop.signal.aborted) return idle;
-    const walk = this.#lacking(groups, targets);
+    const usable = targets.map((target) => (countsSparesTwice(target.peer) ? { ...target, ...usableRoom(target.peer, target, house) } : target));
+    const walk = this.#lacking(groups, usable);
     this.#walking = walk.catch(() => undefined);
     const { candidates, blocked, underWay } = await walk;
     if (this.#stop.signal.aborted) return idle;
     const walkedMs = clock.now() - startedAt;
     if (candidates.length === 0) return { left: underWay ? 'soon' : blocked || silent ? 'later' : 'nothing', walkedMs };
-    const goesOn = await this.#give(pageOf(candidates), targets);
+    const goesOn = await this.#give(pageOf(candidates), usable);
     return { left: goesOn || underWay || silent ? 'soon' : 'later', walkedMs };
   }
 

@@ -27,6 +27,7 @@ export interface OutdatedCopiesOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly catalog: Pick<Catalog, 'audiosOf' | 'current' | 'library' | 'onChange' | 'settled'>;
   readonly cache: Pick<ChunkCache, 'filesOf' | 'listen'>;
+  readonly isUnplugged: (payload: PayloadId) => boolean;
   readonly replica: Pick<Replica, 'listen' | 'write'>;
   readonly database: Database;
   readonly keys: Pick<Keyring, 'current'>;
@@ -87,10 +88,11 @@ export class OutdatedCopies {
     this.#queue.run(task).catch(this.#options.trouble('cannot record the tags of a copy'));
   }
 
-  /** Resumes with the descriptions that were waiting when this computer crashed. */
+  /** Resumes with the descriptions that were waiting when this computer crashed, or for its backup disk. */
   async #load(): Promise<void> {
     const remove: WithdrawnDescription[] = [];
     for (const description of await this.#saved.all()) {
+      if (this.#awaitsDisk(description)) continue;
       const withdrawn = this.#ifCopied(description);
       if (!withdrawn) remove.push(description);
       else if (!this.#withdrawn.has(withdrawn.song)) this.#withdrawn.set(withdrawn.song, withdrawn);
@@ -105,6 +107,12 @@ export class OutdatedCopies {
     this.#enqueue(() => this.#saved.update({ remove }));
   }
 
+  #awaitsDisk({ key, value }: WithdrawnDescription): boolean {
+    const ids = parseHoldingKey(key);
+    const payload = ids && payloadIn(ids, value);
+    return payload !== undefined && this.#options.isUnplugged(payload);
+  }
+
   #ifCopied(description: WithdrawnDescription): Withdrawn | undefined {
     const ids = parseHoldingKey(description.key);
     const payload = ids && payloadIn(ids, description.value);
@@ -114,15 +122,16 @@ export class OutdatedCopies {
 
   #refresh(changes: readonly RegisterChange[]): void {
     const songs: SongId[] = [];
-    const add: Withdrawn[] = [];
+    const add: WithdrawnDescription[] = [];
     for (const { before, after } of changes) {
       const ids = after.value === null ? parseHoldingKey(after.key) : undefined;
       if (!ids || !before?.value) continue;
-      const withdrawn = this.#ifCopied({ key: after.key, value: before.value, owner: after.origin });
+      const description = { key: after.key, value: before.value, owner: after.origin };
+      const withdrawn = this.#ifCopied(description);
       if (withdrawn) {
         this.#withdrawn.set(ids.song, withdrawn);
         add.push(withdrawn);
-      }
+      } else if (this.#awaitsDisk(description)) add.push(description);
       if (this.#withdrawn.has(ids.song)) songs.push(ids.song);
     }
     if (add.length > 0) this.#enqueue(() => this.#saved.update({ add }));

@@ -13,7 +13,7 @@ import type { Keeping } from './keeping.ts';
 import { isForeign } from './lans.ts';
 import type { Machines } from './machines.ts';
 import type { FullCopy } from './offline.ts';
-import { isSpareNeeded, type View } from './protection/rule.ts';
+import { hasOnlyMounts, isSpareNeeded, type View } from './protection/rule.ts';
 import type { Trash } from './trash.ts';
 
 export interface RetentionOptions {
@@ -60,6 +60,7 @@ export class Retention {
     const { keeping, isPinned, favourites } = this.#options;
     if (isPinned(payload)) return 'last';
     const worth = keeping.judge(payload);
+    if (this.#outlastsMounts(payload)) return 'last';
     if (worth === 'wanted') return favourites().has(keeping.songOf(payload)) ? 'wanted' : 'ordinary';
     if (worth === 'free') {
       const surplus = this.#judgeSurplus(payload);
@@ -87,6 +88,12 @@ export class Retention {
   /** Deletes a spare that another computer's copy has replaced, unless it is kept for any other reason. */
   async giveUp(payload: PayloadId): Promise<void> {
     if (['free', 'spare'].includes(this.judge(payload))) await this.#options.cache.delete(payload);
+  }
+
+  #outlastsMounts(payload: PayloadId): boolean {
+    const { self, keeping, present } = this.#options;
+    const holders = keeping.holdersOf(payload);
+    return holders !== undefined && holders.copiers.includes(self) && hasOnlyMounts(holders, present);
   }
 
   #isSpare(payload: PayloadId): boolean {

@@ -13,6 +13,9 @@ const ROOMS_KEPT_MS: Millis = 1_000;
 /** Besides its bytes, a copy needs a manifest, whole disk blocks and perhaps a cover. */
 const OVERHEAD = { share: 0.05, songBytes: 16_384 };
 
+export const withOverhead = (bytes: number, songs: number): number =>
+  bytes * (1 + OVERHEAD.share) + songs * OVERHEAD.songBytes;
+
 export interface SpaceOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly catalog: Pick<Catalog, 'holderCounts'>;
@@ -67,7 +70,7 @@ export class Space {
     if (!shortfall) return undefined;
     const computers = [...shortfall.computers].map(([id, { songs, bytes }]) => {
       const space = this.#rooms.get(id)?.space;
-      const neededBytes = bytes * (1 + OVERHEAD.share) + songs * OVERHEAD.songBytes;
+      const neededBytes = withOverhead(bytes, songs);
       return {
         id,
         bytes,

@@ -15,7 +15,7 @@ import { isCopiedHere, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 import type { Room } from './messages.ts';
 import type { FullCopy } from './offline.ts';
-import { sparesFor, type View } from './protection/rule.ts';
+import { hasOnlyMounts, sparesFor, type View } from './protection/rule.ts';
 
 const QUEUED_MAX = 64;
 /** With a full cache, a pass gives up after this many songs that don't fit. */
@@ -79,12 +79,12 @@ export class Spares {
   }
 
   async #plan(): Promise<void> {
-    const { self, catalog, machines, copying, recent, wanted, staying, roomOf } = this.#options;
+    const { self, catalog, machines, copying, staying, roomOf } = this.#options;
     await this.#yieldToOlderReleases();
     const lacking = [...(catalog.holderCounts ?? [])].filter(
-      ([holders]) => isCopiedHere(holders, machines) && sparesFor(holders, [self], recent).length > 0,
+      ([holders]) => isCopiedHere(holders, machines) && this.#takersOf(holders, [self]).length > 0,
     );
-    if (wanted() < 2 || lacking.length === 0) return;
+    if (lacking.length === 0) return;
     this.#planWithin(RETRY_MS);
     if (copying.jobs.length > QUEUED_MAX / 2) return this.#planWithin(REFILL_MS);
     const rooms = new Map(await Promise.all(staying().map(async (peer) => [peer, await roomOf(peer)] as const)));
@@ -92,6 +92,13 @@ export class Spares {
     if (ours.length === 0 || this.#stop.signal.aborted) return;
     await this.#enqueue(new Set(ours.map(([holders]) => holders)), rooms.get(self)?.surplusBytes ?? 0);
     if (copying.jobs.some(({ why }) => why === 'spare')) this.#planWithin(REFILL_MS);
+  }
+
+  #takersOf(holders: Holders, candidates: readonly PeerId[]): PeerId[] {
+    const { present, recent, wanted } = this.#options;
+    // A computer that serves its folder to the others can't leave without this spare.
+    if (hasOnlyMounts(holders, recent) && !holders.copiers.some(present.counts)) return candidates.toSorted();
+    return wanted() < 2 ? [] : sparesFor(holders, candidates, recent);
   }
 
   async #yieldToOlderReleases(): Promise<void> {
@@ -105,12 +112,12 @@ export class Spares {
   }
 
   #isOurTurn(holders: Holders, songBytes: number, rooms: ReadonlyMap<PeerId, Room | undefined>): boolean {
-    const { self, machines, recent, wanted } = this.#options;
+    const { self, machines, wanted } = this.#options;
     const fits = (bytes = 0): boolean => bytes >= songBytes + OVERHEAD_BYTES;
     const getsOrdinaryCopy =
       nearbyHolders(holders, machines).filter(machines.counts).length < wanted() &&
       [...rooms].some(([peer, room]) => !machinesOf(holders).has(peer) && fits(room?.roomBytes));
-    const candidates = sparesFor(holders, [...rooms.keys()], recent);
+    const candidates = this.#takersOf(holders, [...rooms.keys()]);
     // If nobody has room for an average song, each takes the smaller ones that it can.
     return !getsOrdinaryCopy && (candidates.find((peer) => fits(rooms.get(peer)?.surplusBytes)) ?? self) === self;
   }

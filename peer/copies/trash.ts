@@ -23,6 +23,8 @@ export interface DeletedSong {
   readonly bytes: number;
   /** The computers that have a complete copy. */
   readonly copiers: readonly PeerId[];
+  /** This computer's backup disk has a copy, but is unplugged. */
+  readonly isUnplugged?: boolean;
   /** The number of songs that left the library: 0 if another encoding remains, several for a cue sheet's image. */
   readonly vanished: number;
   /** Its last file was not deleted, but is now left out of its music folder. */
@@ -43,6 +45,7 @@ export interface MassDeletion {
 export interface TrashOptions extends EmptyingsOptions {
   readonly catalog: Pick<Catalog, 'complete' | 'current' | 'holdingsOf' | 'settled'>;
   readonly cache: Pick<ChunkCache, 'delete' | 'has'>;
+  readonly isUnplugged?: (payload: PayloadId) => boolean;
   readonly seen: Pick<SeenDeletions, 'add' | 'timeOf'>;
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
   /** Called when songs have entered the trash, or were emptied from it. */
@@ -83,13 +86,13 @@ function describe(library: Library, id: SongId, files: readonly HeldFile[], dele
 export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): MassDeletion | undefined {
   let group: MassDeletion = { songs: 0, withoutCopy: 0, atMs: 0 };
   let previousMs = Infinity;
-  for (const { vanished, deletedAtMs, isLeftOut, copiers } of songs) {
+  for (const { vanished, deletedAtMs, isLeftOut, copiers, isUnplugged } of songs) {
     if (now - deletedAtMs > MASS_DELETION_SHOWN_MS) break;
     if (vanished === 0 || isLeftOut) continue;
     const isSeparate = previousMs - deletedAtMs > MASS_DELETION_GAP_MS;
     if (isSeparate && group.songs >= MASS_DELETION_SONGS) break;
     if (isSeparate) group = { songs: 0, withoutCopy: 0, atMs: deletedAtMs };
-    const withoutCopy = group.withoutCopy + (copiers.length === 0 ? vanished : 0);
+    const withoutCopy = group.withoutCopy + (copiers.length === 0 && !isUnplugged ? vanished : 0);
     group = { ...group, songs: group.songs + vanished, withoutCopy };
     previousMs = deletedAtMs;
   }
@@ -160,7 +163,8 @@ export class Trash {
         const files = wiped.length > 0 ? wiped : deletionsOf(library, id);
         const times = files.filter((file) => this.isRestorable(file)).map((file) => this.#timeOf(file).atMs);
         if (times.length === 0) return [];
-        const song = describe(library, id, files, Math.max(...times));
+        const isUnplugged = files.some(({ payload }) => this.#options.isUnplugged?.(payload));
+        const song = { ...describe(library, id, files, Math.max(...times)), ...(isUnplugged && { isUnplugged }) };
         if (this.#leftOut.has(id)) return { ...song, isLeftOut: true };
         return wiped.length > 0 ? { ...song, wipedTags: this.#wiped.get(id)?.[0]?.tags } : song;
       })

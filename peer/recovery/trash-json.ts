@@ -12,6 +12,8 @@ interface Context {
   readonly page: (songs: readonly DeletedSong[]) => readonly DeletedSong[];
 }
 
+const hasCopy = ({ copiers, isUnplugged = false }: DeletedSong): boolean => copiers.length > 0 || isUnplugged;
+
 function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJson {
   const { id, deletedAtMs, bytes, copiers, vanished, wipedTags: tags } = song;
   const entry = library.entry(id);
@@ -28,7 +30,7 @@ function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJ
     format: entry?.format.suffix ?? '',
     bytes,
     deletedAtMs,
-    copy: copiers.some(isOnline) ? 'online' : copiers.length > 0 ? 'offline' : 'none',
+    copy: copiers.some(isOnline) ? 'online' : hasCopy(song) ? 'offline' : 'none',
     replaced: vanished === 0 && !tags,
     tagsOnly: tags !== undefined,
   };
@@ -57,7 +59,7 @@ export function toTrashJson(all: readonly DeletedSong[], context: Context): Tras
   const songs = matchesIn(all, context);
   return {
     total: songs.length,
-    withCopy: songs.filter(({ copiers }) => copiers.length > 0).length,
+    withCopy: songs.filter(hasCopy).length,
     songs: context.page(byAlbum(songs, context.library)).map((song) => toJson(song, context)),
   };
 }

@@ -9,6 +9,9 @@ import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { RemoteFile } from './remote-file.ts';
 import type { Answer } from './verify-request.ts';
 
+/** A computer that will keep a song, as an original or as a copy. */
+export type Keeper = Pick<RemoteFile, 'isOriginal' | 'peer'>;
+
 export interface DepartureCheckOptions {
   readonly self: PeerId;
   readonly catalog: Pick<Catalog, 'encodings' | 'holderCounts'>;
@@ -55,7 +58,7 @@ export class DepartureCheck {
    * Counts the songs by their state, and starts verifying those that are waiting.
    * @param keepersOf the computers that have confirmed that they will keep a song
    */
-  async update(keepersOf: (holders: Holders) => readonly PeerId[]): Promise<DepartureProgress> {
+  async update(keepersOf: (holders: Holders) => readonly Keeper[]): Promise<DepartureProgress> {
     const { self, catalog, nameOf } = this.#options;
     const { signal } = this.#abort;
     const isHere = (holders: Holders): boolean => isStoredOn(holders, self);
@@ -65,7 +68,7 @@ export class DepartureCheck {
     for await (const songs of catalog.encodings(isHere)) {
       for (const song of songs) {
         seen += 1;
-        const files = keepersOf(song).flatMap((peer) => filesOn(peer, song));
+        const files = keepersOf(song).flatMap((keeper) => filesOn(keeper, song));
         const answers = files.map((file) => this.#answers.get(keyOf(file)));
         if (files[0] === undefined) continue;
         if (answers.includes('intact')) verified += 1;
@@ -105,10 +108,10 @@ export class DepartureCheck {
   }
 }
 
-/** A computer that has an original may evict its copy at any time, so only its originals count. */
-function filesOn(peer: PeerId, song: HeldSong): RemoteFile[] {
-  const isOriginal = song.owners.includes(peer);
-  return song.files
+/** A computer that keeps an original may evict its copy at any time, so only its originals count. */
+function filesOn({ peer, isOriginal }: Keeper, song: HeldSong): RemoteFile[] {
+  const files = song.outdated?.includes(peer) ? (song.earlier ?? []) : song.files;
+  return files
     .filter(({ owners, providers }) => (isOriginal ? owners : providers).includes(peer))
     .map(({ description }) => ({ peer, description, isOriginal }));
 }

@@ -166,8 +166,8 @@ export function withoutUnreadable<File extends Pick<FileDescription, 'file'>>(
 }
 
 /** Whether a computer has a song, even if only on a disk that it can't read at the moment. */
-export const isStoredOn = ({ owners, copiers, unreadable = [] }: Holders, peer: PeerId): boolean =>
-  owners.includes(peer) || copiers.includes(peer) || unreadable.includes(peer);
+export const isStoredOn = ({ owners, copiers, unreadable = [], outdated = [] }: Holders, peer: PeerId): boolean =>
+  owners.includes(peer) || copiers.includes(peer) || unreadable.includes(peer) || outdated.includes(peer);
 
 /** Machines that hold the song so that all of it plays, each once. */
 export function machinesOf({ owners, copiers }: Holders): ReadonlySet<PeerId> {

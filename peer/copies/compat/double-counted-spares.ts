@@ -2,9 +2,14 @@
 //
 // Those releases count a computer twice if it has both an original and a spare. They then take their own copy for
 // surplus, evict it, and are asked to fetch it again, without end. So an owner gives up its spare in favour of theirs.
+// A full copy can't do that, so the planner also leaves such copies out of the room that those releases offer.
 import type { PeerId } from '../../../lib/ids.ts';
+import { sizeOf } from '../../../lib/music/song.ts';
+import type { Library } from '../../../storage/library/library.ts';
 import type { Holders } from '../../../storage/library/song-view.ts';
+import type { Room } from '../messages.ts';
 import { isProtected, type View } from '../protection/rule.ts';
+import { withOverhead } from '../space.ts';
 
 export function misleadsOlderRelease(
   self: PeerId,
@@ -15,4 +20,35 @@ export function misleadsOlderRelease(
   if (!owners.includes(self) || !copiers.includes(self) || owners.filter(present.counts).length >= wanted) return false;
   const misled = copiers.filter((peer) => peer > self && !owners.includes(peer) && !present.layoutOf(peer));
   return isProtected({ owners, copiers: misled }, present);
+}
+
+interface House {
+  readonly library: Pick<Library, 'entry' | 'holderCounts' | 'holders'>;
+  readonly counts: (peer: PeerId) => boolean;
+  readonly wanted: number;
+}
+
+function isTakenForSurplus(peer: PeerId, { owners, copiers }: Holders, { counts, wanted }: House): boolean {
+  if (owners.includes(peer) || !copiers.includes(peer)) return false;
+  const ahead = [...owners, ...copiers.filter((other) => other < peer)].filter(counts);
+  return ahead.length >= wanted && new Set(ahead).size < wanted;
+}
+
+function trashBytesOn(peer: PeerId, { library }: House): number {
+  const { holders } = library;
+  return [...holders.deletedAudios()]
+    .flatMap((audio) => (library.entry(audio)?.exists ? [] : holders.deletedFilesOf(audio)))
+    .filter(({ payload }) => holders.copiesOf(payload).some((copy) => copy.peer === peer))
+    .reduce((sum, file) => sum + withOverhead(sizeOf(file), 1), 0);
+}
+
+/** The room that an older release can fill without evicting a copy that it would be asked for again. */
+export function usableRoom(peer: PeerId, room: Room, house: House): Room {
+  const misjudgedBytes = house.library.holderCounts
+    .filter(([holders]) => isTakenForSurplus(peer, holders, house))
+    .reduce((sum, [, songs, bytes]) => sum + withOverhead(bytes, songs), 0);
+  if (misjudgedBytes === 0) return room;
+  // These copies would be evicted before the trash, and before the ordinary copies that a favourite may replace.
+  const roomBytes = Math.max(0, Math.floor(room.roomBytes - misjudgedBytes - trashBytesOn(peer, house)));
+  return { ...room, roomBytes, space: room.space && { ...room.space, favouriteBytes: roomBytes } };
 }

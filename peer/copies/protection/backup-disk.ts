@@ -50,6 +50,7 @@ export class BackupDisk {
   #unplugged: { readonly disk: Disk; readonly wasSameDisk: boolean; readonly payloads: Buffer } | undefined;
   /** The songs on the unplugged disk, by their other holders. */
   #songs = new Map<string, number>();
+  #index: ReadonlySet<string> | undefined;
   #onlyThere = 0;
   #isCounted = false;
   #isListSaved = false;
@@ -94,6 +95,15 @@ export class BackupDisk {
     const place = { peer: this.#options.self, disk: this.#unplugged.disk };
     return { place, songs: this.#songs.get(holdersKey(holders)) ?? 0 };
   }
+
+  /** Whether the disk is unplugged, and had a whole copy of this audio. */
+  readonly isUnpluggedWith = (payload: PayloadId): boolean => {
+    const payloads = this.#unplugged?.payloads;
+    if (!payloads) return false;
+    const idAt = (i: number): string => payloads.toString('hex', i * ID_BYTES, (i + 1) * ID_BYTES);
+    this.#index ??= new Set(Array.from({ length: payloads.length / ID_BYTES }, (_, i) => idAt(i)));
+    return this.#index.has(payload);
+  };
 
   /** Compares an unplugged disk with the library, if that has changed. */
   async count(): Promise<void> {

@@ -3,7 +3,7 @@ import type { ProtectionJson } from '../../../lib/api/protection.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import { playersOf } from '../../../storage/library/earlier-files.ts';
-import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
+import { machinesOf } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
 import type { BackupDisk } from './backup-disk.ts';
 import type { Places } from './places.ts';
@@ -18,8 +18,8 @@ export interface ReportOptions {
 }
 
 /** The holders that are switched off, and still count in reports. */
-export const offlineHolders = (holders: Holders, { places, members }: ReportOptions): PeerId[] =>
-  [...machinesOf(holders)].filter((peer) => places.recent.counts(peer) && !members.isOnline(peer));
+export const offlineAmong = (holders: readonly PeerId[], { places, members }: ReportOptions): PeerId[] =>
+  holders.filter((peer) => places.recent.counts(peer) && !members.isOnline(peer));
 
 export const withDates = (peers: Iterable<PeerId>, { places, members }: ReportOptions): ProtectionJson['offline'] =>
   [...new Set(peers)].sort().map((id) => ({ id, name: members.nameOf(id), seenAtMs: places.seenAt(id) }));
@@ -42,7 +42,7 @@ export function protectionReport(options: ReportOptions): { protected: number; p
     if (isSafeOnline && peers.filter(members.isOnline).length > 1) protectedOnline += songs;
     if (isProtected(holders, recent)) {
       totals.songs += songs;
-      if (!isSafeOnline) for (const peer of offlineHolders(holders, options)) offline.add(peer);
+      if (!isSafeOnline) for (const peer of offlineAmong(peers, options)) offline.add(peer);
       continue;
     }
     const unplugged = backupDisk.sparesOf(holders);

@@ -86,15 +86,40 @@ export function isSpareNeeded(self: PeerId, { owners, copiers }: Holders, presen
   return owners.length > 1 || isProtected({ owners, copiers }, { ...present, counts: () => true });
 }
 
+/** Leaves out the originals that may only be mounts of the original on `server`, and so would go with it. */
+export function withoutMountsOf(server: PeerId, holders: Holders, { layoutOf }: Pick<View, 'layoutOf'>): Holders {
+  const layout = holders.owners.includes(server) ? layoutOf(server) : undefined;
+  if (!layout?.music.some(({ isShare }) => !isShare)) return holders;
+  const isMount = ({ isShare, ids }: Disk): boolean => isShare && (ids.length === 0 || overlap(ids, layout.addresses));
+  return {
+    ...holders,
+    owners: holders.owners.filter((peer) => peer === server || !layoutOf(peer)?.music.some(isMount)),
+  };
+}
+
+/** Whether the only originals that count may be mounts of one that doesn't, such as that of a leaving computer. */
+export const hasOnlyMounts = (holders: Holders, view: View): boolean =>
+  holders.owners.length > 1 &&
+  holders.owners.some(view.counts) &&
+  holders.owners.some((peer) => !view.counts(peer) && !withoutMountsOf(peer, holders, view).owners.some(view.counts));
+
 /** Whether a song survives when `self` leaves, which takes only one holder. The first of those that stay never evicts
  *  it, once it has confirmed that it knows about the departure. */
 export function keptWithout(
   self: PeerId,
-  { owners, copiers, stays, confirms }: Holders & Record<'stays' | 'confirms', (peer: PeerId) => boolean>,
+  {
+    owners,
+    copiers,
+    outdated = [],
+    stays,
+    confirms,
+  }: Holders & Record<'stays' | 'confirms', (peer: PeerId) => boolean>,
 ): 'yes' | 'unconfirmed' | 'no' {
   const others = (peers: readonly PeerId[]): PeerId[] => peers.filter((peer) => peer !== self && stays(peer));
   const first = others(owners);
   if (first.length === 0) first.push(...others(copiers).sort().slice(0, 1));
+  // A computer that has the current tags waits until it has passed them on.
+  if (first.length === 0 && !machinesOf({ owners, copiers }).has(self)) first.push(...others(outdated));
   if (first.length === 0) return 'no';
   return first.some(confirms) ? 'yes' : 'unconfirmed';
 }

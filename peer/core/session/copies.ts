@@ -46,8 +46,10 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     warnings.changed();
     emit('cache');
   };
+  const isUnplugged: BackupDisk['isUnpluggedWith'] = (payload) => backupDisk.isUnpluggedWith(payload);
   const trash: Trash = new Trash({
     ...context,
+    isUnplugged,
     cache: { has: (payload) => chunks.has(payload), delete: (payload) => copies.retention.discard(payload) },
     write: (changes) => replica.writeForUser(changes),
     seen: context.seenDeletions,
@@ -57,7 +59,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   replica.listen({ changed: (changes) => trash.refresh(changes), dropped: () => trash.dropped() });
   shutdown.addFirst(catalog.onChange(() => trash.catalogChanged()));
   shutdown.add(() => trash.settled());
-  new OutdatedCopies({ ...context, cache: chunks }).start();
+  new OutdatedCopies({ ...context, cache: chunks, isUnplugged }).start();
 
   const places = new Places(context);
   const backupDisk = new BackupDisk({

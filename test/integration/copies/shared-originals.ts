@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
+import { ownAddresses } from '../../../storage/disks/file-server.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
@@ -121,4 +122,29 @@ t.test('such a spare gives way to the first copy of another song, but not to ano
   await desk.run('folders', 'rescan');
   await protectionIs(laptop, { total: 3, songs: 1, withoutSpare: 2 });
   t.equal((await cacheFiles(laptop, '.chunks')).length, 1);
+});
+
+t.test('a computer whose folder another one mounts can only leave once there is a spare', async (t) => {
+  const desk = await mirror(t, 'desk', { cacheBytes: 0 });
+  const { music } = desk;
+  const diskOf = async (path: string) => ({
+    ids: path === music ? ownAddresses() : ['laptop'],
+    isShare: path === music,
+  });
+  const laptop = await computer(t, 'laptop', { ...(await home(t)), music }, { diskOf, cacheBytes: 0 });
+  const lostWith = async ({ peer }: Computer) => (await desk.api.get(`safe?peer=${peer.core.id}`)).vanishing.total;
+  await protectionIs(desk, { withoutSpare: 2 });
+  await eventually(() => lostWith(desk), 2);
+  t.equal(await lostWith(laptop), 0);
+  const { copiesApi } = await desk.peer.core.session();
+  t.equal((await copiesApi.setLeaving(true)).total, 2);
+
+  await laptop.run('storage', '--cache', '1GB');
+  await eventually(async () => (await copiesApi.leaving()).verification?.verified, 2);
+  const { cache, copies } = await laptop.peer.core.session();
+  await copies.keeping.settled();
+  t.strictSame(
+    cache.chunks.payloads().map((payload) => copies.retention.judge(payload)),
+    ['last', 'last'],
+  );
 });

@@ -3,8 +3,9 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import fc from 'fast-check';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import type { PayloadId } from '../../../lib/ids.ts';
+import { usableRoom } from '../../../peer/copies/compat/double-counted-spares.ts';
 import { roomOf } from '../../../peer/copies/departure.ts';
 import * as judge from '../../../peer/copies/judge.ts';
 import * as retention from '../../../peer/copies/retention.ts';
@@ -62,29 +63,34 @@ t.test('no copy is evicted sooner than by release 0.4.0, and no last copy at all
   t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
 });
 
+async function olderHouse(t: Test) {
+  const start = ({ music, data }: { music: string; data: string }, ...args: string[]) =>
+    startProgram(t, releasedProgram(FOURTH), [
+      music,
+      '--data',
+      data,
+      '--network',
+      networkOf(t),
+      '--group',
+      `${GROUP.host}:${GROUP.port}`,
+      ...args,
+    ]);
+  const identified = async () => {
+    const folders = await home(t);
+    await (await start(folders, '--network', `${networkOf(t)}-alone`)).stop();
+    const settings = await Settings.open(folders.data);
+    await settings.close();
+    return { ...folders, id: settings.identity.peer };
+  };
+  // The older release only counts a spare that ranks ahead of its own.
+  const [a, b] = await Promise.all([identified(), identified()]);
+  const [upgraded, old] = a.id < b.id ? [a, b] : [b, a];
+  return { start, upgraded, old };
+}
+
 for (const planner of ['0.4.0', 'this version']) {
   t.test(`an upgrade adds spares, keeps last copies and comes to rest while ${planner} plans`, { skip }, async (t) => {
-    const start = ({ music, data }: { music: string; data: string }, ...args: string[]) =>
-      startProgram(t, releasedProgram(FOURTH), [
-        music,
-        '--data',
-        data,
-        '--network',
-        networkOf(t),
-        '--group',
-        `${GROUP.host}:${GROUP.port}`,
-        ...args,
-      ]);
-    const identified = async () => {
-      const folders = await home(t);
-      await (await start(folders, '--network', `${networkOf(t)}-alone`)).stop();
-      const settings = await Settings.open(folders.data);
-      await settings.close();
-      return { ...folders, id: settings.identity.peer };
-    };
-    // The older release only counts a spare that ranks ahead of its own.
-    const [a, b] = await Promise.all([identified(), identified()]);
-    const [upgraded, old] = a.id < b.id ? [a, b] : [b, a];
+    const { start, upgraded, old } = await olderHouse(t);
     const titles = ['Rain', 'Snow', 'Hail'];
     for (const title of titles) for (const each of [upgraded, old]) await writeSong(each, title);
 
@@ -118,3 +124,26 @@ for (const planner of ['0.4.0', 'this version']) {
     await t.resolves(until('it keeps both, and offers no room for a third', 4 * SOON_MS, isAtRest, Boolean));
   });
 }
+
+t.test('beside a backup disk, release 0.4.0 is not asked to replace the copies that it has', { skip }, async (t) => {
+  const { start, upgraded, old } = await olderHouse(t);
+  for (const title of ['Rain', 'Snow', 'Hail']) await writeSong(upgraded, title);
+  const desk = await computer(t, 'desk', upgraded);
+  await desk.run('storage', '--full-copy', '--folder', (await home(t)).music);
+  await protectionIs(desk, { songs: 3 });
+  await start(old, '--roles', 'recommendations', '--cache', '1.8MB');
+  const { members, catalog } = await desk.peer.core.session();
+  const offered = async () => ((await desk.api.get('safe')).protected === 2 ? roomOf(old.id, members) : undefined);
+  const { value } = await until(
+    'it offers its copies as room',
+    SOON_MS,
+    offered,
+    (room) => (room?.roomBytes ?? 0) > 2 * SONG_BYTES,
+  );
+  const house = { library: await catalog.library(), counts: () => true, wanted: 2 };
+  t.ok(usableRoom(old.id, value!, house).roomBytes < SONG_BYTES);
+  t.equal(usableRoom(old.id, value!, { ...house, wanted: 1 }), value, 'real surplus is still room');
+  const kept = await cacheFiles(old, '.chunks');
+  await until('it has fetched nothing lately', SOON_MS, offered, (room) => room?.payloads.length === 0);
+  t.strictSame(await cacheFiles(old, '.chunks'), kept);
+});

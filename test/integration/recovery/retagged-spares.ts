@@ -8,6 +8,7 @@ import { flac, ogg } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
+import { protectionIs } from '../../fixtures/protection.ts';
 import { bytesOf, home, original, songsOf, tags } from '../../fixtures/whole-peer.ts';
 
 const FILES = {
@@ -69,6 +70,10 @@ t.test('a spare plays under the new title, and gets the new tags when the origin
   t.has((await hall.peer.core.status()).copies, { missing: 0, protection: { playable: 3 } });
   for (const each of [nas, hall]) await checkPlays(t, each, before);
   t.equal((await nas.api.get('trash')).total, 0);
+  const { copiesApi } = await nas.peer.core.session();
+  t.equal((await copiesApi.safe(laptop.peer.core.id)).vanishing?.total, 0);
+  t.has((await copiesApi.safe(nas.peer.core.id)).vanishing, { total: 3, lost: { total: 0 } });
+  t.equal((await copiesApi.leaving()).total, 3, 'it cannot leave with the only copies that play');
 
   await hall.peer.stop();
   const returned = await computer(t, 'laptop', laptop);
@@ -99,4 +104,27 @@ t.test('a spare plays after its computer crashed while waiting for the new tags'
   const restarted = await computer(t, 'nas', crashed);
   t.strictSame(...(await eventually(() => listed(restarted), ['Rain 1', 'Snow 1', 'Wind 1'])));
   await checkPlays(t, restarted, before);
+});
+
+t.test('a spare on an unplugged disk is listed in the trash, and plays after missing a retagging', async (t) => {
+  const { laptop, nas: first, before, retag } = await house(t);
+  const { music: usb } = await home(t);
+  await first.run('storage', '--full-copy', '--folder', usb);
+  await protectionIs(first, { songs: 3 });
+  await first.peer.stop();
+  await rename(usb, `${usb} unplugged`);
+  let nas = await computer(t, 'nas', first);
+  await retag();
+  await rm(join(laptop.music, 'wind.flac'));
+  await laptop.run('folders', 'rescan');
+  await eventually(() => listed(nas), ['Rain 1', 'Snow 1']);
+  await eventually(async () => (await nas.api.get('trash')).total, 1);
+  t.has(await nas.api.get('trash'), { withCopy: 1, songs: [{ title: 'Wind', copy: 'offline' }] });
+  for (const { peer } of [laptop, nas]) await peer.stop();
+  await (await computer(t, 'nas', first)).peer.stop();
+
+  await rename(`${usb} unplugged`, usb);
+  nas = await computer(t, 'nas', first);
+  await eventually(() => listed(nas), ['Rain 1', 'Snow 1']);
+  await checkPlays(t, nas, before);
 });

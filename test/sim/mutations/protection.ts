@@ -16,4 +16,16 @@ export const PROTECTION: readonly Mutation[] = [
     patches: [{ file: RULE, find: 'peer < self', replace: 'peer !== self' }],
     trace: { file: 'copies/protection', claim: 'a song stays protected if all computers evict their surplus' },
   },
+  {
+    name: 'mount-outlasts-server',
+    why: 'A computer leaves, relying on a mount of its own folder.',
+    patches: [{ file: RULE, find: 'overlap(ids, layout.addresses)', replace: 'false' }],
+    trace: { file: 'copies/protection', claim: 'an original that may be a mount goes with its server' },
+  },
+  {
+    name: 'leaves-with-newer-tags',
+    why: 'A computer leaves before it has passed on its newer tags.',
+    patches: [{ file: RULE, find: '!machinesOf({ owners, copiers }).has(self)', replace: 'true' }],
+    trace: { file: 'copies/protection', claim: 'a spare with earlier tags only lets a computer leave' },
+  },
 ];

@@ -98,6 +98,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
       library: async () => library as never,
     },
     isOnOtherSubnet: (peer) => it.otherSubnet.has(peer),
+    countsSparesTwice: () => false,
     isOlder: () => false,
     machines: {
       awaitsFolders: () => false,

@@ -3,7 +3,15 @@ import fc from 'fast-check';
 import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { decodeLayout, encodeLayout, opaque } from '../../../peer/copies/protection/layout-register.ts';
-import { isProtected, isSpareNeeded, type Layout, sparesFor, type View } from '../../../peer/copies/protection/rule.ts';
+import {
+  isProtected,
+  isSpareNeeded,
+  keptWithout,
+  type Layout,
+  sparesFor,
+  type View,
+  withoutMountsOf,
+} from '../../../peer/copies/protection/rule.ts';
 import { type Disk, UNKNOWN_DISK } from '../../../storage/disks/disk.ts';
 import { anyHouse, PEERS } from '../../fixtures/disk-layouts.ts';
 
@@ -72,4 +80,28 @@ t.test('a song stays protected if all computers evict their surplus at once', as
     return isProtected({ ...holders, copiers }, present) === isProtected(holders, present);
   });
   t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
+});
+
+t.test('an original that may be a mount goes with its server', async (t) => {
+  const [a, b, c, d] = PEERS as [PeerId, PeerId, PeerId, PeerId];
+  const music = { [a]: local('a'), [b]: share('address of a'), [c]: share(), [d]: share('nas') };
+  const layoutOf = (peer: PeerId): Layout => ({
+    music: [music[peer]!],
+    spares: local(peer),
+    addresses: [`address of ${peer}`],
+  });
+  const without = (peer: PeerId) => withoutMountsOf(peer, { owners: PEERS, copiers: [] }, { layoutOf }).owners;
+  t.strictSame([without(a), without(d)], [[a, d], PEERS]);
+});
+
+t.test('a spare with earlier tags only lets a computer leave that has no newer ones', async (t) => {
+  const [a, b, c] = PEERS as [PeerId, PeerId, PeerId];
+  const song = {
+    owners: [a],
+    copiers: [],
+    outdated: [b, c],
+    stays: (peer: PeerId) => peer === c,
+    confirms: () => true,
+  };
+  t.strictSame([keptWithout(a, song), keptWithout(b, song)], ['no', 'yes']);
 });

@@ -1,6 +1,5 @@
 // A peer, whole: everything that it needs is opened here, and closed here in the opposite order. The web address serves
 // the core.
-import { unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
@@ -15,6 +14,8 @@ import { type Clock, systemClock } from '../lib/time.ts';
 import { damageBehind, invalidRow } from '../storage/database-damage.ts';
 import { reopenIfFailed } from '../storage/database.ts';
 import { systemDisks } from '../storage/disks/system.ts';
+import { unlink, writeFile } from '../storage/gate/fs.ts';
+import { exemptFromGates } from '../storage/gate/gates.ts';
 import type { SessionOptions } from './core/session/options.ts';
 import { CacheLocation } from './core/settings/cache-location.ts';
 import { Core } from './core/core.ts';
@@ -69,6 +70,7 @@ export class Peer {
   /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
   static async start(options: PeerOptions): Promise<Peer> {
     const shutdown = new Shutdown();
+    shutdown.add(exemptFromGates(options.data));
     try {
       const peer = new Peer(options, await openMachine(options, shutdown), shutdown);
       await peer.#start();

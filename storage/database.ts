@@ -1,12 +1,12 @@
 // One Level database holds everything a peer keeps but the cached chunks: the replicated operations, what the scanner knows
 // of local files, and the peer's own settings. LevelDB's lock also keeps a second process off the folder.
-import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Level } from 'level';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { command } from '../lib/command.ts';
 import { makeFolder } from './durable.ts';
 import { damageBehind, DatabaseDamage, reportIfDamage } from './database-damage.ts';
+import { readdir } from './gate/fs.ts';
 
 export type Database = Level<string, Uint8Array>;
 

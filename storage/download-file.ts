@@ -5,7 +5,6 @@
 //   run, more    [operation, …]; a `run` record begins a series that is sorted by key, and `more` continues it
 //   checkpoint   [number of operations, heads reached, the sender's heads], each added to the earlier checkpoints
 // Whatever follows the last intact checkpoint is ignored and overwritten.
-import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { checker } from '../lib/check.ts';
@@ -16,6 +15,7 @@ import { OPERATIONS_PER_FRAME, VECTOR_BYTES_MAX } from '../lib/limits.ts';
 import { fromTuple, type Operation, toTuple } from '../lib/protocol/operation.ts';
 import { ahead, EMPTY_VECTOR, joined, type Vector, vectorFromTuples, vectorToTuples } from '../lib/protocol/vector.ts';
 import { makeFolder, syncFolder } from './durable.ts';
+import { type FileHandle, open } from './gate/fs.ts';
 
 const [START, RUN, MORE, CHECKPOINT] = [0, 1, 2, 3];
 const HEADER_BYTES = 8;

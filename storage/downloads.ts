@@ -1,12 +1,12 @@
 // The deltas that are arriving in parts, one file for each origin (download-file.ts). A complete one is merged in key
 // order, because LevelDB rewrites its tables many times over when keys arrive at random.
-import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../lib/errors.ts';
 import type { PeerId } from '../lib/ids.ts';
 import type { Operation } from '../lib/protocol/operation.ts';
 import { covers } from '../lib/protocol/vector.ts';
 import { appendDownload, type Download, inKeyOrder, readDownload, type SavedDownload } from './download-file.ts';
+import { readdir, rm, stat } from './gate/fs.ts';
 import type { Merging } from './operation-batch.ts';
 
 /** Operations that are merged in one batch. An interrupted merge counts its pieces, so this must not change. */

@@ -1,8 +1,8 @@
 // Saves files so that they survive a power cut or a pulled disk. Report success, or delete a source, only after these
 // functions have returned.
-import { link, lstat, mkdir, open, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { codeOf, PeerError } from '../lib/errors.ts';
+import { link, lstat, mkdir, open, rm, writeFile } from './gate/fs.ts';
 import { rename } from './rename.ts';
 
 /** A buffer holds a name that isn't valid UTF-8. */

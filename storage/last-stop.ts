@@ -4,11 +4,11 @@
 // The file lies in the database's folder, where LevelDB ignores it, so it is deleted, moved and restored together with
 // the database. Commit numbers only grow, so it stays true as a lower bound after a kill, or after an older release
 // has run.
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { WallClock } from '../lib/time.ts';
 import { saveFile } from './durable.ts';
 import type { Database } from './database.ts';
+import { readFile } from './gate/fs.ts';
 
 /** The number of the latest commit, by the name of the network's state. */
 export type CommitNumbers = Readonly<Record<string, number>>;

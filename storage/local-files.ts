@@ -2,7 +2,6 @@
 // whose size or time differs from the scan is not read; one that changed without a trace (a disk that rots, a program that
 // sets the time back) is caught by the hash of the chunk or edge. Either way it is reported for another scan, and the next file with the
 // same payload is tried.
-import { open } from 'node:fs/promises';
 import { LRUCache } from 'lru-cache';
 import { chunkLength, HASH_BYTES, isChunk, verifyManifest } from '../lib/music/content.ts';
 import { PeerError } from '../lib/errors.ts';
@@ -10,6 +9,7 @@ import type { FileId, PayloadId } from '../lib/ids.ts';
 import { CHUNK_BYTES, MANIFESTS_CACHED_BYTES } from '../lib/limits.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
 import { EdgePieces } from './edge-pieces.ts';
+import { open } from './gate/fs.ts';
 import { type OpenFiles, readAt } from './open-files.ts';
 
 /** A file of one's own as the last scan saw it. */

@@ -1,10 +1,10 @@
 // Opening a file costs more than reading 64 KiB of it, and a stream reads a song in a hundred steps. So files stay open
 // for a while: the least recently used is closed when there are too many, all others after a pause. A file is never
 // closed under somebody who is reading it.
-import type { FileHandle } from 'node:fs/promises';
 import { codeOf } from '../lib/errors.ts';
 import { OPEN_FILES_MAX } from '../lib/limits.ts';
 import type { Millis } from '../lib/time.ts';
+import type { FileHandle } from './gate/fs.ts';
 
 /** Longer than the pause between a player's requests; shorter than a person waits for "the disk is in use" to go away. */
 const IDLE_MS: Millis = 10_000;

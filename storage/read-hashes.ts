@@ -1,8 +1,8 @@
 // Hashes a part of a file in large sequential reads. The next block is read while the last one is hashed.
 import { createHash } from 'node:crypto';
-import type { FileHandle } from 'node:fs/promises';
 import { CHUNK_BYTES } from '../lib/limits.ts';
 import { sha256 } from '../lib/music/content.ts';
+import type { FileHandle } from './gate/fs.ts';
 
 /** Hashing a block takes a few milliseconds on a slow computer, which delays neither heartbeats nor playback. */
 const BLOCK_BYTES = 8 * CHUNK_BYTES;

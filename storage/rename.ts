@@ -1,9 +1,9 @@
 // Renames a file, waiting out the short locks that virus scanners and search indexers take on Windows.
 import type { PathLike } from 'node:fs';
-import { rename as renameOnce } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { codeOf } from '../lib/errors.ts';
 import type { Millis } from '../lib/time.ts';
+import { rename as renameOnce } from './gate/fs.ts';
 
 /** What Windows reports while another program has either file open. On other systems these errors are permanent. */
 const LOCKED = ['EPERM', 'EACCES', 'EBUSY'];

@@ -1,8 +1,8 @@
 // Puts good bytes in the place of a damaged music file, which stays beside it as `NAME.damaged`. Nothing is touched
 // until all of the good bytes are on the disk.
-import { link, open, realpath, rm, stat } from 'node:fs/promises';
 import { pathOnDisk } from '../lib/path-bytes.ts';
 import { exists, putInPlace } from './durable.ts';
+import { link, open, realpath, rm, stat } from './gate/fs.ts';
 import { rename } from './rename.ts';
 
 const withEnding = (path: Buffer, ending: string): Buffer => Buffer.concat([path, Buffer.from(ending)]);

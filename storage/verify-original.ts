@@ -1,11 +1,11 @@
 // Compares a file in a music folder with the hashes from its scan.
 import type { Stats } from 'node:fs';
-import { open, stat } from 'node:fs/promises';
 import { codeOf } from '../lib/errors.ts';
 import { CHUNK_BYTES } from '../lib/limits.ts';
 import { payloadIdOf } from '../lib/music/content.ts';
 import type { FileDescription } from '../lib/music/song.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
+import { open, stat } from './gate/fs.ts';
 import { hashOfPart, isFileError, manifestOfPart, type Pace } from './read-hashes.ts';
 import { isPlaceholderFile } from './scanner/folders/folder.ts';
 import type { KnownFile } from './scanner/known-file.ts';

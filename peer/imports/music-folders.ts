@@ -1,8 +1,8 @@
 // The playlists and rating tags in this computer's music folders.
-import { readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileStore } from '../../storage/file-store.ts';
+import { readFile, stat } from '../../storage/gate/fs.ts';
 import { RatingReader } from '../../storage/scanner/ratings/rating-reader.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../user-data/playlists/files/read.ts';

@@ -1,10 +1,10 @@
 // Lists the playlist files in this machine's music folders, and matches their entries to songs.
-import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileStore } from '../../storage/file-store.ts';
+import { readdir, readFile, stat } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { knownSongs, type KnownSongsOptions } from '../user-data/playlists/files/known-songs.ts';

@@ -1,12 +1,12 @@
 // Restores the music on a backup disk into a folder. It needs no database, and only reads the disk.
 import { existsSync } from 'node:fs';
-import { realpath } from 'node:fs/promises';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import { displayPath } from '../../lib/path-bytes.ts';
 import { readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
+import { realpath } from '../../storage/gate/fs.ts';
 import { type Destination, destinationsIn, NamedWriter } from './destinations.ts';
 import { sidecarFactsOf } from './sidecars.ts';
 import { failureText, type Place } from './target-folder.ts';

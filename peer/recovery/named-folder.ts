@@ -1,6 +1,5 @@
 // Writes restored files under stored paths, which are untrusted. It follows no link and replaces nothing: a file or
 // folder whose name is taken by something else gets a number.
-import { lstat, mkdir } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { KeyedQueue } from '../../lib/keyed-queue.ts';
@@ -8,6 +7,7 @@ import { sizeOf } from '../../lib/music/song.ts';
 import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { syncFolder } from '../../storage/durable.ts';
+import { lstat, mkdir } from '../../storage/gate/fs.ts';
 import { isWindowsName, safeName } from './file-names.ts';
 import { type Contents, hasContentsOf, type Place, sizeAt, writeNewFile } from './target-folder.ts';
 

@@ -1,6 +1,5 @@
 // The folder that a restore writes into. A file appears under its name only when it is complete, and no existing
 // file is ever replaced. Running a restore again finds its files by their contents.
-import { lstat, open, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
@@ -10,6 +9,7 @@ import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { makeFolder, putInPlace } from '../../storage/durable.ts';
+import { lstat, open, rm } from '../../storage/gate/fs.ts';
 import { readAt } from '../../storage/open-files.ts';
 import type { SongPath } from './file-names.ts';
 

@@ -1,9 +1,9 @@
 // Checks a folder that somebody has chosen on this computer's disks.
-import { mkdtemp, realpath, rmdir } from 'node:fs/promises';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import { makeFolder } from '../../storage/durable.ts';
+import { mkdtemp, realpath, rmdir } from '../../storage/gate/fs.ts';
 import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
 
 const REASONS: Readonly<Record<string, string>> = {

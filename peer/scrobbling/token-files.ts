@@ -1,9 +1,9 @@
 // Keeps each token in a file of its own. The database would keep a deleted token until its next compaction.
-import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { isId } from '../../lib/ids.ts';
 import { makeFolder, saveFile } from '../../storage/durable.ts';
+import { readdir, readFile, rm } from '../../storage/gate/fs.ts';
 import type { Link } from '../user-data/scrobbling-links.ts';
 import type { Credentials, Listen } from './service.ts';
 

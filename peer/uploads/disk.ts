@@ -1,10 +1,10 @@
 // Disk operations of the inbox.
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { lstat, readdir, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { usableBytes } from '../../storage/cache/disk-space.ts';
+import { lstat, readdir, statfs } from '../../storage/gate/fs.ts';
 
 /** Unfinished uploads are kept in this folder of the inbox, which the scanner ignores. It is only created when the
  *  inbox is chosen, so nothing is written to the empty mount point of an unplugged disk. */

@@ -1,5 +1,4 @@
 // This computer's inbox: its quota, and the life of each upload from its first byte until it is stored or deleted.
-import { readdir, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -12,6 +11,7 @@ import { formatBytes } from '../../lib/bytes-text.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock } from '../../lib/time.ts';
+import { readdir, rm, rmdir } from '../../storage/gate/fs.ts';
 import { bytesBelow, diskFull, freeBytesAt, inboxMissing, STAGING, statsOf, uploadError } from './disk.ts';
 import { type InboxSetting, Records, type UploadRecord } from './records.ts';
 import { type Piece, Staging } from './staging.ts';

@@ -1,6 +1,6 @@
 // Finds free paths in the inbox without writing to it. Names are compared as Windows and macOS compare them.
-import { readdir } from 'node:fs/promises';
 import { join, posix } from 'node:path';
+import { readdir } from '../../storage/gate/fs.ts';
 import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
 import { areSameFiles, statsOf } from './disk.ts';
 import { nameKey, numbered } from './names.ts';

@@ -1,10 +1,10 @@
 // The inbox setting and the uploads, as JSON files in the data folder.
-import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INBOX_QUOTA_BYTES } from '../../lib/api/upload-limits.ts';
 import type { OfferedFile, UploadJson, UploadResultJson } from '../../lib/api/uploads.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import { makeFolder, saveFile } from '../../storage/durable.ts';
+import { readdir, readFile, rm } from '../../storage/gate/fs.ts';
 
 export interface InboxSetting {
   readonly path: string | null;

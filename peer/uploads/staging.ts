@@ -1,9 +1,9 @@
 // The temporary files of one unfinished upload. Their sizes say where to continue after a restart.
-import { mkdir, open, rm, writeFile } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { dirname, join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
+import { mkdir, open, rm, writeFile } from '../../storage/gate/fs.ts';
 import { STAGING, statsOf } from './disk.ts';
 import { stagedPaths, withSlashes } from './names.ts';
 import type { UploadRecord } from './records.ts';

@@ -1,5 +1,4 @@
 // Turns a complete upload into files in the inbox: first a plan, and then all of its moves or none.
-import { mkdir, rm, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { UPLOAD_FILES_MAX } from '../../lib/api/upload-limits.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
@@ -7,6 +6,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import { isSame } from '../../lib/music/fold.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { putInPlace, syncFile, syncFolder } from '../../storage/durable.ts';
+import { mkdir, rm, rmdir } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';

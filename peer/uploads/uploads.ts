@@ -1,5 +1,4 @@
 // Uploads as the API sees them: chooses an inbox, and passes each request to its computer.
-import { mkdir, realpath } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { UPLOADS_KEPT_MAX } from '../../lib/api/upload-limits.ts';
@@ -8,6 +7,7 @@ import { command } from '../../lib/command.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
+import { mkdir, realpath } from '../../storage/gate/fs.ts';
 import { isSharedIn, isWithin, writableFolder } from '../recovery/writable-folder.ts';
 import { STAGING } from './disk.ts';
 import type { UploadHost } from './host.ts';

@@ -4,13 +4,13 @@
 // it is read. A wrong one counts as missing, is fetched again and written in its place; nothing else is repaired. A song is
 // flushed to disk when it gets its edges, because it counts as a copy from then on.
 // The cache is only a help: when its disk is full or broken, music plays on without it.
-import * as nodeFileSystem from 'node:fs/promises';
 import { LRUCache } from 'lru-cache';
 import { chunkLength, HASH_BYTES, isChunk, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { codeOf, type PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { CACHE_WRITES_MAX, MANIFESTS_CACHED_BYTES } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
+import * as nodeFileSystem from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, type OpenFiles } from '../open-files.ts';
 import type { Pace } from '../read-hashes.ts';

@@ -6,7 +6,6 @@
 //
 // A companion is written under another name first, so a kill leaves all of it or none. Nothing is synced: what a power
 // cut takes shows by its hash, and is fetched again when somebody looks at it.
-import * as nodeFileSystem from 'node:fs/promises';
 import { join } from 'node:path';
 import { isCompanion } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
@@ -14,6 +13,7 @@ import { isId, type PayloadId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { putInPlace } from '../durable.ts';
+import * as nodeFileSystem from '../gate/fs.ts';
 import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes, edgesDiskBytes } from './edges.ts';
 import { chunksName, eachOf } from './folder.ts';

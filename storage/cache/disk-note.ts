@@ -1,10 +1,10 @@
 // The note in a folder that was chosen for copies. It tells a person what the folder is, and tells an installation
 // whether the folder is its own.
-import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { saveFile } from '../durable.ts';
+import { readdir, readFile, rm } from '../gate/fs.ts';
 
 const NOTE = 'README.txt';
 export const COPIES_FOLDER = /^spotify-peer copies \((.*)\)$/;

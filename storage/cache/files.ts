@@ -1,5 +1,4 @@
 // The files of one cache: one for the chunks of each song (entry.ts), one for the edges of each file of it (edges.ts).
-import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sha256 } from '../../lib/music/content.ts';
 import { codeOf } from '../../lib/errors.ts';
@@ -7,6 +6,7 @@ import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { CANNOT_SYNC, syncFolder } from '../durable.ts';
 import { EdgePieces } from '../edge-pieces.ts';
+import type { FileHandle } from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
 import { type OpenFiles, readAt, writeAt } from '../open-files.ts';
 import { type Edges, type EdgesHeader, encodeEdgesHeader, placeOf } from './edges.ts';

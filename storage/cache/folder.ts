@@ -1,9 +1,9 @@
 // The folder of one cache at a start: headers are read, never the music. Files that make no sense are removed. Files that cannot be
 // read now are left alone and count for nothing: their disk may be back at the next start.
-import type * as fileSystem from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
+import type * as fileSystem from '../gate/fs.ts';
 import { EDGES_AT, edgesFromHeader } from './edges.ts';
 import { type CacheEntry, readEntry } from './entry.ts';
 import { HeadReader } from './heads.ts';

@@ -1,9 +1,10 @@
 // Reads the first bytes of the many files of a cache at a start. A trip to the thread pool costs several times as much
 // as a read from an SSD, so files are read directly for as long as the disk proves to be that quick.
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
+import { open } from '../gate/fs.ts';
+import { gateOf } from '../gate/gates.ts';
 import { readAt } from '../open-files.ts';
 
 /** A read that takes longer has waited for a spinning or a network disk. */
@@ -32,7 +33,7 @@ export class HeadReader {
 
   async read(path: string, length: number): Promise<Head> {
     await this.#pause;
-    if (this.#pooledFiles-- > 0) return this.#readPooled(path, length);
+    if (this.#pooledFiles-- > 0 || gateOf(path)) return this.#readPooled(path, length);
     const startedAt = performance.now();
     try {
       return readDirectly(path, length);

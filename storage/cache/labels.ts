@@ -1,12 +1,12 @@
 // A label is a JSON file beside a copy that makes it usable without the database. It has the names and descriptions of
 // the copy's files, and says which of them were deleted. See docs/reference/backup-disk.md.
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { contentId, type FileId, isId, type PayloadId, type SongId } from '../../lib/ids.ts';
 import { COPY_LABEL_BYTES_MAX } from '../../lib/limits.ts';
 import { decodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { saveFile } from '../durable.ts';
 import { ifReadable } from '../file-rows.ts';
+import { rm } from '../gate/fs.ts';
 import { readUpTo } from '../scanner/tags/beside-music.ts';
 import { fieldsOf, type FileName, parseFileNames } from './file-name.ts';
 import { labelName } from './folder.ts';

@@ -1,11 +1,11 @@
 // Moves caches to another key or disk. A copy is never replaced by one that has less of the song, and never removed
 // before its replacement is on the disk.
-import { link, open, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { NETWORK_HASH_BYTES } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';
 import { makeFolder, saveFile, syncFile, syncFolder } from '../durable.ts';
+import { blocksOf, link, open, readdir, rm, rmdir, stat } from '../gate/fs.ts';
 import { readAt } from '../open-files.ts';
 import { rename } from '../rename.ts';
 import { removeNoteIfAlone } from './disk-note.ts';
@@ -14,8 +14,6 @@ import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
 
 /** Each cache is named after the hash of its network's key. */
 export const CACHE_NAME = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
-
-const COPY_BLOCK_BYTES = 1024 * 1024;
 
 /** Any other error has to stop a move, or files that were merely unreadable would be taken for absent ones. */
 const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
@@ -43,11 +41,7 @@ export async function hasCompleteCopy(cache: string, payload: PayloadId, chunks:
 }
 
 /** Copies only the bytes. `copyFile` also sets the mode, which a FAT disk that root has mounted refuses. */
-async function copyDurably(path: string, target: string): Promise<void> {
-  const source = await open(path);
-  const bytes = source.createReadStream({ highWaterMark: COPY_BLOCK_BYTES });
-  await saveFile(target, bytes, { mode: 0o666 }).finally(() => bytes.destroy());
-}
+const copyDurably = (path: string, target: string): Promise<void> => saveFile(target, blocksOf(path), { mode: 0o666 });
 
 /** Moves a cache to its network's new key. */
 export async function moveCache(folder: string, from: string, to: string): Promise<void> {

@@ -1,6 +1,5 @@
 // Music of others that this machine keeps for its present network: the cache, and what people pinned. Caches of networks that were
 // left wait on the same disk, and count towards the same bound (other-caches.ts).
-import { statfs, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { messageOf } from '../../lib/errors.ts';
@@ -9,6 +8,7 @@ import type { Log } from '../../lib/log.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { syncFolder } from '../durable.ts';
 import type { Database } from '../database.ts';
+import { statfs, writeFile } from '../gate/fs.ts';
 import type { OpenFiles } from '../open-files.ts';
 import { PinStore } from '../pin-store.ts';
 import { ChunkCache } from './chunk-cache.ts';

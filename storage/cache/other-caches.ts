@@ -1,9 +1,9 @@
 // Caches of networks that this machine has left: a folder each, kept for whoever comes back. Nobody reads them, so only files are
 // looked at.
-import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { PayloadId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import { readdir, rm, stat } from '../gate/fs.ts';
 import { eachOf } from './folder.ts';
 import { CACHE_NAME } from './move-caches.ts';
 import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';

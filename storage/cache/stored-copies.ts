@@ -1,5 +1,4 @@
 // Reads the songs in a cache that isn't open, such as that of a network that this computer has left.
-import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';
@@ -7,6 +6,7 @@ import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { isCompanion } from '../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { open, readFile } from '../gate/fs.ts';
 import { EDGES_AT } from './edges.ts';
 import { CacheEntry } from './entry.ts';
 import { chunksName, edgesName } from './folder.ts';

@@ -4,10 +4,10 @@
 //
 // They count towards the size limit of the song cache, and are evicted before any song because they can be recreated.
 // The least recently used is evicted first, but never one that is being read or written.
-import * as nodeFileSystem from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
+import * as nodeFileSystem from '../gate/fs.ts';
+import type { FileHandle } from '../gate/fs.ts';
 import { readAt, writeAt } from '../open-files.ts';
 import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes } from './edges.ts';

@@ -1,8 +1,8 @@
 // Compares a complete copy with its hashes. The files are reopened, because a handle that is still open would hide
 // that they were deleted. A part that looks wrong is read again through the cache, which then drops and reports it.
-import { type FileHandle, open } from 'node:fs/promises';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { HASH_BYTES } from '../../lib/music/content.ts';
+import { type FileHandle, open } from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, readAt, writeAt } from '../open-files.ts';
 import { hashOfPart, isFileError, manifestOfPart, type Pace } from '../read-hashes.ts';

@@ -1,6 +1,6 @@
 // Finds the drives behind a path on Linux, through partitions, device-mapper, RAID and disk images.
-import { readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { readdir, readFile, realpath } from '../gate/fs.ts';
 import { type Disk, UNKNOWN_DISK } from './disk.ts';
 import { hostOf, shareOn } from './file-server.ts';
 

@@ -1,9 +1,9 @@
 // Asks the operating system which disk a folder is on.
 import { execFile } from 'node:child_process';
-import { readFile, realpath, stat } from 'node:fs/promises';
 import { hostname, networkInterfaces } from 'node:os';
 import { promisify } from 'node:util';
 import { LRUCache } from 'lru-cache';
+import { readFile, realpath, stat } from '../gate/fs.ts';
 import { type Disk, type DiskOf, UNKNOWN_DISK } from './disk.ts';
 import { hostOf, shareOn } from './file-server.ts';
 import { linuxDiskOf, readMounts } from './linux.ts';

@@ -1,9 +1,9 @@
 // Has the workers read batches of files, and records what each result means for the known files.
-import { stat } from 'node:fs/promises';
 import { dirname, relative } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
+import { stat } from '../gate/fs.ts';
 import { NO_SHEETS } from './cue/sheet-stamp.ts';
 import { isAlike, isUnchanged } from './folders/file-index.ts';
 import { isBelow } from './folders/folder-look.ts';

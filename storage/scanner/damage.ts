@@ -1,10 +1,10 @@
 // Tells damage from an edit when a known file no longer has the bytes of its scan. A damaged file keeps its
 // description, so the song goes on playing from its copies until a person repairs the file or accepts the change.
-import { stat } from 'node:fs/promises';
 import { codeOf } from '../../lib/errors.ts';
 import { HASH_BYTES } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { stat } from '../gate/fs.ts';
 import { isFileError } from '../read-hashes.ts';
 import { compareWithScan, isTruncated, looksUntouched, type Original } from '../verify-original.ts';
 import { isAlike } from './folders/file-index.ts';

@@ -1,5 +1,4 @@
 // Looks up the names of this computer's files and of their sidecars.
-import { stat } from 'node:fs/promises';
 import { basename, dirname, sep } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { contentId, type FileId, type PeerId } from '../../../lib/ids.ts';
@@ -7,6 +6,7 @@ import { STORED_SHEET_BYTES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { type FileName, parseFileNames } from '../../../storage/cache/file-name.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
+import { stat } from '../../../storage/gate/fs.ts';
 import { FolderCovers } from '../../../storage/scanner/covers/folder-covers.ts';
 import { SheetReader } from '../../../storage/scanner/cue/folder-sheets.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';

@@ -1,6 +1,5 @@
 // Remembers what is on the disk that was chosen for this computer's copies. While it is unplugged, its copies aren't
 // announced, so that nobody relies on them, but this computer's reports still count them.
-import { access } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import type { BackupDiskJson } from '../../../lib/api/protection.ts';
 import { checker } from '../../../lib/check.ts';
@@ -11,6 +10,7 @@ import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { type Database, section, type Section, written } from '../../../storage/database.ts';
 import type { Disk } from '../../../storage/disks/disk.ts';
+import { access } from '../../../storage/gate/fs.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
 import { holdersKey } from '../planning/lacking-songs.ts';

@@ -1,7 +1,6 @@
 // The copies in the caches of networks that this computer has left. Those that may be the last of their songs stay on
 // disk without being shared, until a person restores them or brings them along.
 import { existsSync } from 'node:fs';
-import * as fileSystem from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../lib/errors.ts';
 import { type FileId, isId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
@@ -16,6 +15,7 @@ import { CACHE_NAME, hasCompleteCopy } from '../../../storage/cache/move-caches.
 import { cachesFolder, type NetworkCacheOptions, sweepNetworkCaches } from '../../../storage/cache/network-cache.ts';
 import { type Fate, USED_FILE } from '../../../storage/cache/other-caches.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
+import * as fileSystem from '../../../storage/gate/fs.ts';
 import { Holdings } from '../../../storage/library/holdings.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { type Holding, isFile, machinesOf } from '../../../storage/library/song-view.ts';

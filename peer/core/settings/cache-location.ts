@@ -1,7 +1,6 @@
 // Where this computer's copies are stored, and how much space they may take. A chosen disk can be disconnected, and
 // the data folder stands in for it until it returns.
 import { existsSync } from 'node:fs';
-import { statfs } from 'node:fs/promises';
 import { messageOf } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
@@ -11,6 +10,7 @@ import { writeNote } from '../../../storage/cache/disk-note.ts';
 import { cachesFolder } from '../../../storage/cache/network-cache.ts';
 import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
+import { statfs } from '../../../storage/gate/fs.ts';
 import type { Settings } from './settings.ts';
 import type { FullCopy } from '../../copies/offline.ts';
 

@@ -1,7 +1,6 @@
 // The few things a peer keeps beside its database, as files that a person can read, copy and delete: who it is, the token
 // that manages it, and which network it belongs to. Written aside and renamed, so that a crash leaves the old or the new.
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
@@ -9,6 +8,7 @@ import { generateIdentity, type Identity, identityFromPem } from '../../../lib/c
 import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, networkHash, openNetwork, parseNetworkName } from '../../../lib/crypto/network-key.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { makeFolder, saveFile } from '../../../storage/durable.ts';
+import { readFile } from '../../../storage/gate/fs.ts';
 import { type CodePage, codePageNamed } from '../../../storage/scanner/tags/code-page.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
 import { readPlainText } from '../../../storage/scanner/tags/plain-text.ts';

@@ -1,10 +1,10 @@
 // Decides which music folders a run shares. Leaving a folder out withdraws its songs from the whole house, so that only happens
 // when somebody asks for it, and never because of a typo, an unplugged disk or an upgrade.
-import { realpath, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { expandHome } from '../../../lib/home-path.ts';
 import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
+import { realpath, stat } from '../../../storage/gate/fs.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
 import type { StartSettings } from '../settings/settings-format.ts';

@@ -1,5 +1,4 @@
 // Lists this computer's folders for the folder picker.
-import { realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { ListingJson, PlaceJson } from '../../../lib/api/computer.ts';
@@ -8,6 +7,7 @@ import { expandHome } from '../../../lib/home-path.ts';
 import { BROWSED_FOLDERS_MAX } from '../../../lib/limits.ts';
 import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
 import type { Millis } from '../../../lib/time.ts';
+import { realpath, stat } from '../../../storage/gate/fs.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { entriesOf, isMusic, reasonOf } from '../../../storage/scanner/folders/folder.ts';
 

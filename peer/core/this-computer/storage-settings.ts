@@ -1,5 +1,4 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
-import { access, realpath, stat, statfs } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StorageJson } from '../../../lib/api/copies.ts';
@@ -14,6 +13,7 @@ import { makeFolder } from '../../../storage/durable.ts';
 import { copiesFolderIn, writeNote } from '../../../storage/cache/disk-note.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
+import { access, realpath, stat, statfs } from '../../../storage/gate/fs.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
 import { safeName } from '../../recovery/file-names.ts';
 import { isWithin, writableFolder } from '../../recovery/writable-folder.ts';

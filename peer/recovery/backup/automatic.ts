@@ -1,5 +1,4 @@
 // A backup of the user data is saved in the data folder once a day, and older ones are thinned out.
-import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { BackupsJson } from '../../../lib/api/recovery.ts';
@@ -7,6 +6,7 @@ import type { Background } from '../../../lib/background.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import { makeFolder, saveFile } from '../../../storage/durable.ts';
+import { readdir, rm, stat } from '../../../storage/gate/fs.ts';
 
 const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)\.jsonl\.gz$/;
 const WEEK_MS: Millis = 7 * 86_400_000;

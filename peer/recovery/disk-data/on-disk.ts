@@ -1,10 +1,10 @@
 // Finds the backups of user data on a backup disk. It only reads the disk.
-import { readdir } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import type { BackupDiskJson, DiskBackupJson } from '../../../lib/api/backups.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
+import { readdir } from '../../../storage/gate/fs.ts';
 import { housesOn } from '../disk/houses.ts';
 import { backupsFolder, datedAmong } from '../backup/automatic.ts';
 import { currentNameOf, readContents } from '../backup/contents.ts';

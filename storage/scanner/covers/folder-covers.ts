@@ -1,12 +1,12 @@
 // Chooses a song's cover among the image files near it. The scanner takes the first candidate and records its id.
 // Whoever serves that cover later goes through the same candidates until one has the id.
 import { statSync } from 'node:fs';
-import { stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { COVER_SAMPLE_FILES, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Cover } from '../../../lib/music/file-details.ts';
 import { coverId } from '../../../lib/music/sidecars.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { stat } from '../../gate/fs.ts';
 import { isHidden, PICTURE } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { namesIn, readUpTo } from '../tags/beside-music.ts';

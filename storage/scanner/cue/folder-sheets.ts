@@ -1,9 +1,9 @@
 // Reads the cue sheets in a folder and works out which audio file each one refers to.
-import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, extname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { CUE_SHEET_BYTES_MAX, CUE_SHEETS_PER_FOLDER_MAX } from '../../../lib/limits.ts';
 import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
+import { readdir, readFile, stat } from '../../gate/fs.ts';
 import { type Problem, reasonOf } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import type { CodePage } from '../tags/code-page.ts';

@@ -1,7 +1,7 @@
 // The music folders and everything below them, as last seen.
-import { realpath } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
 import { pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { realpath } from '../../gate/fs.ts';
 import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { DISC } from '../tags/path-words.ts';
 import type { FileIndex } from './file-index.ts';

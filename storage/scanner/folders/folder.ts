@@ -1,10 +1,10 @@
 // What lies in one folder, by the rules of a music library. Audio files count by their extension, and their content decides later.
 // Hidden files and the folders that systems make for themselves are left out. Links are followed, unless they lead nowhere.
 import type { Dirent, Stats } from 'node:fs';
-import { open, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { mayBeLossy, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { open, readdir, realpath, stat } from '../../gate/fs.ts';
 import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { isSheetName, stampSheets } from '../cue/sheet-stamp.ts';
 import { isAudioExtension } from '../formats/formats.ts';
@@ -159,7 +159,8 @@ async function isLookalike(path: string, isPlaceholder: boolean): Promise<boolea
   if (file === undefined) return true;
   try {
     for (const position of signature.offsets) {
-      const { buffer } = await file.read({ buffer: Buffer.alloc(SIGNATURE_BYTES), position });
+      const buffer = Buffer.alloc(SIGNATURE_BYTES);
+      await file.read(buffer, 0, SIGNATURE_BYTES, position);
       if (signature.pattern.test(buffer.toString('latin1'))) return false;
     }
     return true;

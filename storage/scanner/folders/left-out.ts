@@ -1,10 +1,10 @@
 // The rules for audio that is in a music folder but is not shared: projects and recordings of other programs, folders
 // with an ignore file, and the conflict copies and stubs of sync programs. They depend only on the files.
-import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { IGNORE_FILE_BYTES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { readFile, stat } from '../../gate/fs.ts';
 
 export interface LeftOut {
   readonly kind: 'folder' | 'conflict' | 'stub';

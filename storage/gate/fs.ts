@@ -1,0 +1,89 @@
+// Stands in for node:fs/promises. A call on a path behind a gate passes through that gate, and may also fail with
+// NotResponding. Other paths go straight to Node.
+import type { PathLike } from 'node:fs';
+import * as direct from 'node:fs/promises';
+import { sep } from 'node:path';
+import { codeOf } from '../../lib/errors.ts';
+import { callInPool, type PathCall } from './calls.ts';
+import { type FileHandle, GatedFile } from './gated-file.ts';
+import { gateOf } from './gates.ts';
+
+export type { FileHandle };
+export { constants } from 'node:fs/promises';
+
+/** A buffer holds a name that isn't valid UTF-8. */
+type Path = string | Buffer;
+type Piece = string | Uint8Array;
+
+const BLOCK_BYTES = 256 * 1024;
+
+function gated<Name extends PathCall>(name: Name, { hasTarget = false } = {}): (typeof direct)[Name] {
+  const call = (...args: PathLike[]): Promise<unknown> => {
+    const gate = (hasTarget && gateOf(args[1]!)) || gateOf(args[0]!);
+    return gate ? gate.run({ name, args }) : callInPool({ name, args });
+  };
+  return call as (typeof direct)[Name];
+}
+
+export const access = gated('access');
+export const link = gated('link', { hasTarget: true });
+export const lstat = gated('lstat');
+export const mkdir = gated('mkdir');
+export const mkdtemp = gated('mkdtemp');
+export const readdir = gated('readdir');
+export const readFile = gated('readFile');
+export const realpath = gated('realpath');
+export const rename = gated('rename', { hasTarget: true });
+export const rmdir = gated('rmdir');
+export const stat = gated('stat');
+export const statfs = gated('statfs');
+export const unlink = gated('unlink');
+
+export async function open(path: PathLike, flags: string | number = 'r', mode = 0o666): Promise<FileHandle> {
+  const gate = gateOf(path);
+  if (!gate) return direct.open(path, flags, mode);
+  return new GatedFile(gate, (await gate.run({ name: 'open', args: [path, flags, mode] })) as number);
+}
+
+/** Reads a whole file in blocks. */
+export async function* blocksOf(path: Path): AsyncGenerator<Buffer> {
+  const file = await open(path);
+  try {
+    for (;;) {
+      const block = Buffer.allocUnsafe(BLOCK_BYTES);
+      const { bytesRead } = await file.read(block, 0, BLOCK_BYTES, null);
+      if (bytesRead === 0) return;
+      yield block.subarray(0, bytesRead);
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+export async function writeFile(
+  path: Path,
+  contents: Piece | Iterable<Piece> | AsyncIterable<Piece>,
+  options: { readonly flag?: string; readonly mode?: number } = {},
+): Promise<void> {
+  if (!gateOf(path)) return direct.writeFile(path, contents, options);
+  const file = await open(path, options.flag ?? 'w', options.mode);
+  try {
+    const isOnePiece = typeof contents === 'string' || contents instanceof Uint8Array;
+    for await (const piece of isOnePiece ? [contents] : contents) await file.appendFile(piece);
+  } finally {
+    await file.close();
+  }
+}
+
+/** Node's own `rm` works on all entries of a folder at once, which could block every thread. */
+export async function rm(path: Path, { force = false, recursive = false } = {}): Promise<void> {
+  if (!gateOf(path)) return direct.rm(path, { force, recursive });
+  try {
+    if (!(await lstat(path)).isDirectory() || !recursive) return await unlink(path);
+    for (const name of await readdir(path, 'buffer'))
+      await rm(Buffer.concat([Buffer.from(path), Buffer.from(sep), name]), { force: true, recursive });
+    await rmdir(path);
+  } catch (error) {
+    if (!force || codeOf(error) !== 'ENOENT') throw error;
+  }
+}

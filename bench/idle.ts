@@ -17,6 +17,8 @@ import { foreignLogs, writeForeignLogs } from './foreign-songs.ts';
 import { writeSongs } from './songs.ts';
 
 const PROGRAM = fileURLToPath(new URL('../program/spotify-peer.js', import.meta.url));
+// Keeps the program away from this computer's system bus.
+process.env['SPOTIFY_PEER_ALLOW_SLEEP'] = '1';
 const OWN_SONGS = 300;
 const IN_NAMESPACE = '--in-namespace';
 /** Audio analysis begins a minute after the scan, and has to be over before anything is measured. */

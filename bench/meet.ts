@@ -14,7 +14,7 @@ const ROUNDS = Number(process.argv[2] ?? 5);
 const SONGS = 100;
 const LOOK_EVERY_MS = 25;
 const GIVE_UP_MS = 30_000;
-const ENV = { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1' };
+const ENV = { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1', SPOTIFY_PEER_ALLOW_SLEEP: '1' };
 
 /** Bundles the release with its own script. Its unbundled modules start much more slowly than what users ran. */
 function bundledRelease(): string {

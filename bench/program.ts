@@ -19,7 +19,7 @@ export interface Started {
 
 /** Starts a peer that speaks on the loopback interface alone: a bench disturbs no network. */
 export async function startProgram(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Started> {
-  const child = spawn(process.execPath, [PROGRAM, 'start', ...args, '--interface', LOOPBACK_NAME, '--port', '0', '--http', '127.0.0.1:0', '--json'], { env: { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1', SPOTIFY_PEER_SIMULATED_COMPUTER: '1', ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [PROGRAM, 'start', ...args, '--interface', LOOPBACK_NAME, '--port', '0', '--http', '127.0.0.1:0', '--json'], { env: { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1', SPOTIFY_PEER_ALLOW_SLEEP: '1', SPOTIFY_PEER_SIMULATED_COMPUTER: '1', ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
   const seen = new Map<string, Record<string, unknown>>();
   const waiting = new Map<string, (event: Record<string, unknown>) => void>();
   createInterface({ input: child.stdout as Readable }).on('line', (line) => {

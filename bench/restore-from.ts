@@ -17,6 +17,8 @@ import { createTemporaryFolder } from '../test/fixtures/temporary-folder.ts';
 const SONGS = Number(process.argv[2] ?? 400);
 const SONG_BYTES = Number(process.argv[3] ?? 6_000_000);
 const PROGRAM = join(import.meta.dirname, '../program/spotify-peer.js');
+// Keeps the program away from this computer's system bus.
+process.env['SPOTIFY_PEER_ALLOW_SLEEP'] = '1';
 const PRINT_PEAK = "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))";
 
 const root = createTemporaryFolder('restore-from-');

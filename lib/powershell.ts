@@ -11,15 +11,20 @@ const TIMEOUT_MS: Millis = 10_000;
 export type PowerShell = (script: string) => Promise<string | undefined>;
 
 /** The script must not contain double quotes, which do not survive the Windows command line reliably. */
-export const runPowerShell: PowerShell = async (script) => {
+export function powerShellCommand(script: string): [program: string, ...args: string[]] {
   // The full path, because Windows would look in the current folder first.
   const program = win32.join(
     process.env['SystemRoot'] ?? 'C:\\Windows',
     'System32/WindowsPowerShell/v1.0/powershell.exe',
   );
   const command = `$ErrorActionPreference = 'Stop'; [Console]::OutputEncoding = [Text.Encoding]::UTF8; ${script}`;
+  return [program, '-NoProfile', '-NonInteractive', '-Command', command];
+}
+
+export const runPowerShell: PowerShell = async (script) => {
+  const [program, ...args] = powerShellCommand(script);
   try {
-    const running = promisify(execFile)(program, ['-NoProfile', '-NonInteractive', '-Command', command], {
+    const running = promisify(execFile)(program, args, {
       timeout: TIMEOUT_MS,
       windowsHide: true,
     });

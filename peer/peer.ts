@@ -130,6 +130,7 @@ export class Peer {
     this.core = new Core({
       version: options.version,
       internet: options.internet,
+      inhibitSleep: options.inhibitSleep,
       clock,
       machine,
       music,
@@ -326,6 +327,7 @@ export class Peer {
       database,
       known,
       lans: this.core.lans,
+      awake: this.core.awake,
       allowedRoles: this.#mayHold,
       programs,
       machine: this.#music,

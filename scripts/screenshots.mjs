@@ -13,6 +13,8 @@ import sharp from 'sharp';
 import { findChromium } from '../build/test/fixtures/chromium.js';
 
 const PROGRAM = fileURLToPath(new URL('../build/program/spotify-peer.js', import.meta.url));
+// Keeps the program away from this computer's system bus.
+process.env['SPOTIFY_PEER_ALLOW_SLEEP'] = '1';
 const BYTES_MAX = 120_000;
 /** The song that is playing in the screenshots. It has lyrics. */
 const SONG = 'Please Hold';

@@ -1,6 +1,7 @@
 // Before a machine is switched off for good: others get first of all what only it has, and this tells when they have it.
 import { setTimeout } from 'node:timers/promises';
 import type { LeavingJson } from '../../lib/api/copies.ts';
+import { inhibitSleep } from '../../lib/stay-awake.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
@@ -39,6 +40,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
   let restMs = POLL_MS;
   let leaving = await client.api('POST /api/leave', { body: { leaving: true, successor: successor?.id } });
   if (successor && !json) process.stdout.write(await successorLine(client, successor));
+  inhibitSleep(); // until this command exits
   for (;;) {
     const how = wait.step(leaving, performance.now());
     if (how === 'done') {

@@ -4,6 +4,7 @@ import { hostName } from '../../discovery/instance.ts';
 import { setCommand } from '../../lib/command.ts';
 import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
+import { inhibitSleep } from '../../lib/stay-awake.ts';
 import { Peer } from '../../peer/peer.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
@@ -43,6 +44,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
     ...parsed,
     defaultFolder: musicFolder,
     runsOutputs: true,
+    inhibitSleep,
     onStopRequest,
     version,
     log,

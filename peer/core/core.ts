@@ -50,6 +50,7 @@ import type { Session } from './session/session.ts';
 import { statusOf } from './status.ts';
 import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { Log } from '../../lib/log.ts';
+import { type Inhibit, StayAwake } from '../../lib/stay-awake.ts';
 import { writeFailureOf } from '../../storage/database.ts';
 import { countCopyOnly, isLastCopier } from '../copies/copy-only.ts';
 import { Uploads } from '../../storage/uploads.ts';
@@ -72,6 +73,7 @@ export interface CoreOptions {
   readonly version: string;
   readonly clock: Clock;
   readonly internet: InternetOptions | undefined;
+  readonly inhibitSleep: Inhibit | undefined;
   readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan' | 'health'>;
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly lanUrls: () => readonly string[];
@@ -89,6 +91,7 @@ export interface CoreOptions {
 }
 
 export class Core {
+  readonly awake: StayAwake;
   readonly computer: ComputerSettings;
   readonly folders: MusicFolders;
   /** The addresses at which other devices can open the web app, the most likely first. */
@@ -134,6 +137,8 @@ export class Core {
     const session = this.session;
     const nameOf = this.nameOf;
     const folders = (): readonly string[] => this.folders.paths;
+    this.awake = new StayAwake(options.inhibitSleep, clock);
+    shutdown.add(() => this.awake.stop());
     this.lanUrls = options.lanUrls;
     this.speakerExchanges = options.speakerExchanges;
     this.requestStop = options.onStopRequest;
@@ -155,6 +160,7 @@ export class Core {
     this.songs = new SongLookup(session);
     this.internet = new Internet(options.version, options.internet);
     this.stations = new StationRelay({
+      onAudio: () => this.awake.served(),
       internet: this.internet,
       stationOf: (id) => this.people(({ stations }) => stations.get(id)),
       canConvert: async () => (await (await session()).streaming.transcoder.formats()).has('mp3'),
@@ -170,6 +176,7 @@ export class Core {
       catalog: async () => (await session()).catalog,
     });
     this.restore = new Restore({
+      awake: this.awake,
       session,
       self: () => this.id,
       musicFolders: folders,

@@ -4,6 +4,7 @@ import type { Background } from '../../lib/background.ts';
 import type { HttpAddress } from '../../lib/http-address.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Role } from '../../lib/protocol/roles.ts';
+import type { Inhibit } from '../../lib/stay-awake.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
@@ -33,6 +34,8 @@ export interface PeerOptions extends StartRequest {
   readonly graceMs?: Millis | undefined;
   /** Whether to look for network speakers, and to start this computer's speaker if it is on. Default: false. */
   readonly runsOutputs?: boolean;
+  /** How to keep the computer awake. By default, it may sleep. */
+  readonly inhibitSleep?: Inhibit;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
   readonly version: string;

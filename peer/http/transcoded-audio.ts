@@ -78,6 +78,7 @@ export async function sendTranscoding(
   const { contentType = output.contentType } = transcoding;
   const headers = { 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': contentType };
   if (request.method === 'HEAD') return reply.headers(headers).send(Readable.from([]));
+  core.awake.served(durationMs);
   const input = { url: (): string => inputUrlOf(call, encoding.id) };
   if (transcoding.fromMs === 0 && waitsForFile(request, durationMs)) {
     const original = { ...input, song: audioIdOf(encoding.shown.description), durationMs };

@@ -6,6 +6,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
+import type { StayAwake } from '../../lib/stay-awake.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -61,6 +62,7 @@ export interface RestoreOptions {
   readonly nameOf: (peer: PeerId) => string;
   /** Called when a restore into a music folder has ended. */
   readonly rescan: () => void;
+  readonly awake: StayAwake;
 }
 
 type Target = Pick<RestoreJobOptions, 'to' | 'isShared' | 'destinationsOf'>;
@@ -151,6 +153,7 @@ export class Restore {
         `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
       );
     this.#job = create();
+    void this.#job.finished.then(this.#options.awake.hold());
     if (this.#job.progress.shared) void this.#job.finished.then(this.#options.rescan);
     return this.#job.progress;
   }

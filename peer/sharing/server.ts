@@ -38,7 +38,7 @@ export interface ChunkServerOptions {
   readonly local: LocalFiles;
   readonly cache: ChunkCache;
   /** Somebody fetches to listen, and not for a copy. */
-  readonly onListened?: () => void;
+  readonly onListened?: (payload: PayloadId) => void;
   /** Bytes of a chunk or an edge went out. @param music who gets a chunk; undefined for edges, which are tags */
   readonly onSent?: (bytes: number, music?: { readonly to: PeerId; readonly isCopy: boolean }) => void;
   readonly clock?: Clock;
@@ -89,7 +89,7 @@ export function chunkHandlers({
 
   const chunk: ByteHandler = async (params, { peer, signal }) => {
     const { payload, index, urgency } = parseChunkParams(params);
-    if (urgency !== 'background') onListened();
+    if (urgency !== 'background') onListened(payload);
     const leave = await queue.enter(peer, urgency, signal);
     try {
       const bytes = await read(payload, index);

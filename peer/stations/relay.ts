@@ -18,6 +18,8 @@ export interface RelayOptions {
   readonly canConvert: () => Promise<boolean>;
   readonly members: () => Promise<Pick<Members, 'ask' | 'online' | 'supports'>>;
   readonly clock: Clock;
+  /** Called for each piece of audio that a player takes. */
+  readonly onAudio?: () => void;
 }
 
 const STATUS_METHOD = 'station-status';
@@ -135,8 +137,12 @@ export class StationRelay {
         report({ title, problem: null });
         return value;
       };
+      const { onAudio } = this.#options;
       async function* from(part: Buffer | undefined): AsyncIterable<Buffer> {
-        for (; part; part = await read().catch((error: unknown) => void fail(error))) yield part;
+        for (; part; part = await read().catch((error: unknown) => void fail(error))) {
+          onAudio?.();
+          yield part;
+        }
       }
       return { format, audio: from(await read()) };
     } catch (error) {

@@ -1,6 +1,7 @@
 // Lists or restores the music on a backup disk, without a running peer.
 import { resolve } from 'node:path';
 import { displayPath } from '../../../lib/path-bytes.ts';
+import { inhibitSleep } from '../../../lib/stay-awake.ts';
 import { destinationsIn } from '../../../peer/recovery/destinations.ts';
 import { DiskContents, pathFromTagsOf } from '../../../peer/recovery/disk-contents.ts';
 import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk-restore.ts';
@@ -59,6 +60,7 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
   if (to === undefined) return list(from, options);
   const plan = await planDiskRestore({ from, to: resolve(to), house, withDeleted: deleted }, []);
   const job = new DiskRestore(plan);
+  void job.finished.then(inhibitSleep());
   const result = await followJob(job.progress, {
     read: async () => job.progress,
     cancel: () => job.cancel().then(() => job.progress),

@@ -7,6 +7,7 @@ import type { Network } from '../../../lib/crypto/network-key.ts';
 import type { NetworkId, PeerId } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Role } from '../../../lib/protocol/roles.ts';
+import type { StayAwake } from '../../../lib/stay-awake.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';
@@ -47,6 +48,7 @@ export interface MachineMusic extends CopiesMachine {
 }
 
 export interface SessionOptions {
+  readonly awake: StayAwake;
   readonly settings: Settings;
   readonly name: string;
   readonly programVersion: string;

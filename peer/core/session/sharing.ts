@@ -71,10 +71,15 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
   const chunks = chunkHandlers({
     local,
     cache: cache.chunks,
-    onListened: () => guard.touch(),
+    onListened: (payload) => {
+      guard.touch();
+      const [audio] = catalog.audiosOf(payload);
+      context.awake.served(audio && catalog.current?.song(audio)?.durationMs);
+    },
     onSent: (bytes, music) => {
       stats.gaveOthers(bytes);
       if (music) sent.add(bytes, music, clock.now());
+      if (music?.isCopy && catalog.leaves(self)) context.awake.served();
     },
   });
   const handlers = new Map([[VERIFY_METHOD, verifyHandler({ files: machine.files, cache: cache.chunks, originals })]]);

@@ -3,6 +3,7 @@
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Trouble } from '../../../lib/log.ts';
 import type { Shutdown } from '../../../lib/shutdown.ts';
+import type { StayAwake } from '../../../lib/stay-awake.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
@@ -28,6 +29,7 @@ import { Transcoder } from '../../streaming/transcoding/transcoder.ts';
 export interface StreamingOptions {
   readonly self: PeerId;
   readonly clock: Clock;
+  readonly awake: StayAwake;
   readonly machine: { readonly guard: PlaybackGuard; readonly stats: ExchangeStats };
   readonly cache: NetworkCache;
   readonly catalog: Catalog;
@@ -136,6 +138,7 @@ export class Streaming {
     const {
       self,
       clock,
+      awake,
       machine: { guard, stats },
       sharing: { files, sources },
     } = this.#options;
@@ -143,6 +146,10 @@ export class Streaming {
     this.#options.copies.keeping.note(song);
     const readers = { files, chosen: this.#chosen, cueTracks: this.#cueTracks, sources };
     const isOnlyHere = [...machinesOf(song)].every((peer) => peer === self);
-    return { ...readers, prefetch: this.#prefetch, guard, stats, isOnlyHere, now: () => clock.now() };
+    const touch = (): void => {
+      guard.touch();
+      awake.served(song.shown.description.durationMs);
+    };
+    return { ...readers, prefetch: this.#prefetch, guard: { touch }, stats, isOnlyHere, now: () => clock.now() };
   }
 }

@@ -69,6 +69,7 @@ async function sendTranscoded(call: Call, song: Source, target: Target): Promise
   const gone = goneSignal(reply);
   const original = originalOf(call, song);
   const transcoder = (await peer.session()).streaming.transcoder;
+  peer.awake.served(song.durationMs);
   const make = async () => transcoder.whole(original, target, gone).catch(() => undefined);
   const file =
     transcoder.file(original.song, target) ?? (waitsForFile(request, song.durationMs) ? await make() : undefined);

@@ -23,12 +23,15 @@ import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
 import { type ErrorCode, messageOf, PeerError } from '../lib/errors.ts';
 import { type Running, RUNNING_FILE } from '../peer/core/running.ts';
+import { isAlive } from './is-alive.ts';
 import { printable } from './output/text.ts';
 import { program } from './program.ts';
 
 const BROWSE_MS = 1_500;
-/** A peer that lives says so at once. */
+/** A peer usually answers at once. */
 const ANSWER_MS = 2_000;
+/** How much longer a peer gets if its process exists. */
+const BUSY_MS = 15_000;
 /** The server's own bound on one page of songs. */
 const PAGE_SONGS = 1_000;
 /** And on one page of events. */
@@ -62,7 +65,7 @@ export class Client {
   }
 
   /** The peer of this data folder.
-   *  @throws PeerError NO_PEER */
+   *  @throws PeerError NO_PEER, TIMED_OUT */
   static async local(dataFolder: string): Promise<Client> {
     const client = await Client.#running(dataFolder);
     if (client) return client;
@@ -70,13 +73,13 @@ export class Client {
   }
 
   /** The peer of this data folder, else another one on the LAN, which is named on stderr: good enough to search and to listen.
-   *  @throws PeerError NO_PEER */
+   *  @throws PeerError NO_PEER, TIMED_OUT */
   static async any(dataFolder: string, browse: Browse = () => browseOnce(BROWSE_MS)): Promise<Client> {
     const client = await Client.#running(dataFolder);
     if (client) return client;
     for (const { host, httpPort, name } of await browse()) {
       const found = new Client(`http://${host}:${httpPort}`);
-      if (!(await found.#answers())) continue;
+      if ((await found.#health(ANSWER_MS)) !== 'ok') continue;
       process.stderr.write(`spotify-peer is not running on this computer. Using ${printable(name) || host} instead.\n`);
       return found;
     }
@@ -87,22 +90,25 @@ export class Client {
   }
 
   static async #running(dataFolder: string): Promise<Client | undefined> {
-    try {
-      const { http } = JSON.parse(await readFile(join(dataFolder, RUNNING_FILE), 'utf8')) as Running;
-      const token = (await readFile(join(dataFolder, 'token'), 'utf8')).trim();
-      const client = new Client(http, { authorization: `Bearer ${token}` });
-      return (await client.#answers()) ? client : undefined;
-    } catch {
-      return undefined;
+    const running = await readRunning(dataFolder).catch(() => undefined);
+    if (!running) return undefined;
+    const { http, pid, token } = running;
+    const client = new Client(http, { authorization: `Bearer ${token}` });
+    for (const timeoutMs of [ANSWER_MS, BUSY_MS]) {
+      const health = await client.#health(timeoutMs);
+      if (health === 'ok') return client;
+      if (health === 'absent' || !(await isAlive(pid))) return undefined;
     }
+    throw new PeerError('TIMED_OUT', `running as process ${pid}, but not responding; try again in a moment`);
   }
 
-  async #answers(): Promise<boolean> {
+  async #health(timeoutMs: number): Promise<'ok' | 'silent' | 'absent'> {
     const { path } = prepare('GET /healthz');
+    const signal = AbortSignal.timeout(timeoutMs);
     try {
-      return (await ask(this.url + path, { signal: AbortSignal.timeout(ANSWER_MS) })).resume().statusCode === 200;
+      return (await ask(this.url + path, { signal })).resume().statusCode === 200 ? 'ok' : 'absent';
     } catch {
-      return false;
+      return signal.aborted ? 'silent' : 'absent';
     }
   }
 
@@ -225,6 +231,11 @@ export class Client {
       error?.message ?? `the request failed with HTTP status ${answer.statusCode}`,
     );
   }
+}
+
+async function readRunning(dataFolder: string): Promise<Running & { readonly token: string }> {
+  const running = JSON.parse(await readFile(join(dataFolder, RUNNING_FILE), 'utf8')) as Running;
+  return { ...running, token: (await readFile(join(dataFolder, 'token'), 'utf8')).trim() };
 }
 
 /** @returns the answer when its head is here */

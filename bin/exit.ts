@@ -5,6 +5,10 @@ export const FAILED = 1;
 export const USAGE = 2;
 export const NO_PEER = 3;
 export const NOT_FOUND = 4;
+/** The process was asked to stop twice. */
+export const INTERRUPTED = 130;
+/** The last line of a process that was asked to stop and can't exit with a code. */
+export const STOPPED_ANYWAY = "Stopped without waiting for a disk that isn't responding.\n";
 
 const CODES: Readonly<Record<string, number>> = { BAD_USAGE: USAGE, ADDRESS_INVALID: USAGE, BAD_CODE: USAGE, NO_PEER, NOT_FOUND };
 

@@ -3,6 +3,7 @@ import { CommanderError } from 'commander';
 import { setCommand } from '../lib/command.ts';
 import { codeOf } from '../lib/errors.ts';
 import { createCommandLine } from './command-line.ts';
+import { endIfBlocked } from './end-process.ts';
 import { FAILED, fail, USAGE } from './exit.ts';
 import { program as name } from './program.ts';
 
@@ -17,4 +18,5 @@ try {
 } catch (error) {
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : USAGE;
   else fail(error, { debug: Boolean(program.opts()['debug']) });
+  endIfBlocked();
 }

@@ -6,6 +6,7 @@ import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { LanJson } from '../../lib/api/network.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { DEFAULT_NETWORK_NAME, openNetwork } from '../../lib/crypto/network-key.ts';
+import { codeOf, messageOf } from '../../lib/errors.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
 import { examine } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
@@ -39,7 +40,11 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   const self = settings?.identity.peer ?? randomId<PeerId>();
   const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
   say('Checking the network...');
-  const client = await Client.local(folder).catch(() => undefined);
+  let busy: string | undefined;
+  const client = await Client.local(folder).catch((error: unknown) => {
+    if (codeOf(error) === 'TIMED_OUT') busy = `spotify-peer is ${messageOf(error)}.`;
+    return undefined;
+  });
   const status = await client?.status().catch((error: unknown) => {
     // A peer that fails is worth reporting.
     if (reportFile === undefined) throw error;
@@ -62,10 +67,12 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
         say(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`),
     }),
   }).finally(() => say(''));
-  if (reportFile) await writeReport(reportFile, { findings, mesh, interfaces, client, status });
+  if (reportFile)
+    await writeReport(reportFile, { findings, mesh, interfaces, client, status, isBusy: busy !== undefined });
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
   const hints = [
+    busy ? [busy] : [],
     ...lans.flatMap(recognitionNotices),
     privateNetworkHint({ open: network.open, tunnels: tunnelNames() }),
     status?.copies ? elsewhereLines(status.copies) : [],
@@ -81,7 +88,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   const lines = [`Network ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
   for (const hint of hints) lines.push('', ...hint);
   if (reportFile) lines.push('', `Saved ${printable(reportFile)}. Look it over, then attach it to your bug report.`);
-  if (reportFile && !client) lines.push("It says nothing about speakers, because spotify-peer isn't running.");
+  if (reportFile && !client && !busy) lines.push("It says nothing about speakers, because spotify-peer isn't running.");
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 

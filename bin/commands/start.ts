@@ -6,6 +6,8 @@ import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
 import { inhibitSleep } from '../../lib/stay-awake.ts';
 import { Peer } from '../../peer/peer.ts';
+import { allGates } from '../../storage/gate/gates.ts';
+import { endProcess } from '../end-process.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
 import { STILL_LEAVING } from '../output/leaving.ts';
@@ -19,6 +21,8 @@ import { onStopSignal } from '../stop-signals.ts';
 
 /** How long a polite end may take before the process ends anyway. */
 const STOP_MS = 6_000;
+/** How often a stopping peer gives up on stalled disks, so that it gets to close its database and ports. */
+const GIVE_UP_MS = 1_500;
 /** By this time a peer has usually met the others and answered its first requests. */
 const WARM_UP_MS = 3_000;
 
@@ -62,11 +66,12 @@ export async function start(folders: readonly string[], options: StartOptions, s
 
   await stopRequested;
   console.stopping();
-  setTimeout(() => process.exit(0), STOP_MS).unref();
-  try {
-    await peer.stop();
-  } catch (error) {
-    log('trouble', { what: 'could not stop cleanly', why: String(error) });
-  }
-  process.exit(0);
+  setInterval(() => {
+    for (const gate of allGates()) if (gate.presence === 'slow') gate.giveUp();
+  }, GIVE_UP_MS);
+  const stopped = peer
+    .stop()
+    .catch((error: unknown) => log('trouble', { what: 'could not stop cleanly', why: String(error) }));
+  await Promise.race([stopped, pause(STOP_MS)]);
+  await endProcess(0);
 }

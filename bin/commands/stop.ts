@@ -6,22 +6,13 @@ import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { type Running, RUNNING_FILE } from '../../peer/core/running.ts';
 import { Client } from '../client.ts';
+import { isAlive } from '../is-alive.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 
 /** A peer gives up on a clean shutdown after six seconds. */
 const EXIT_WAIT_MS: Millis = 30_000;
 const ANSWER_WAIT_MS: Millis = 15_000;
 const POLL_MS: Millis = 50;
-
-async function isAlive(pid: number): Promise<boolean> {
-  try {
-    process.kill(pid, 0);
-  } catch (error) {
-    if (codeOf(error) !== 'EPERM') return false;
-  }
-  // A process that has exited remains as a zombie until its parent collects it.
-  return !/\) Z /.test(await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => ''));
-}
 
 /** A peer on a busy computer may be slow to answer, so this keeps asking while its process exists. */
 async function reach(data: string, pid: number): Promise<Client | undefined> {

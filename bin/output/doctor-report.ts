@@ -14,6 +14,8 @@ import { mayWrite } from './file.ts';
 
 export interface ReportSources extends Examination {
   readonly interfaces: readonly Interface[];
+  /** The peer is running, but doesn't respond. */
+  readonly isBusy?: boolean;
   readonly client: Client | undefined;
   readonly status: StatusJson | undefined;
 }
@@ -69,7 +71,7 @@ function computersOf({ mesh, status }: ReportSources): object[] {
 async function reportOf(sources: ReportSources): Promise<object> {
   const { findings, interfaces, client, status } = sources;
   const ask = async (read: (peer: Client) => Promise<object>): Promise<object> => {
-    if (!client) return { unavailable: 'not running' };
+    if (!client) return { unavailable: sources.isBusy ? 'not responding' : 'not running' };
     return read(client).catch((error: unknown) => ({
       unavailable: codeOf(error) === 'NOT_FOUND' ? 'older version' : (codeOf(error) ?? 'failed'),
     }));

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
-import { FAILED, USAGE } from '../exit.ts';
+import { FAILED, INTERRUPTED, STOPPED_ANYWAY, USAGE } from '../exit.ts';
 import { clearFailure, reasonIn, saveFailure } from './failure.ts';
 import { dataMarker, type Job, needsAddress } from './job.ts';
 import { appendToLog, makeLogFolder } from './log-file.ts';
@@ -18,8 +18,6 @@ const DATA_POLL_MS: Millis = 2_000;
 /** A crashed peer's own children can keep its output open, so the last lines are only awaited this long. */
 const OUTPUT_MS: Millis = 5_000;
 const ERROR_CHARACTERS_MAX = 8_000;
-/** The exit code of a peer that was asked to stop twice. */
-const INTERRUPTED = 130;
 
 export const nextDelayMs = ({ lastDelayMs, ranMs }: { readonly lastDelayMs: Millis; readonly ranMs: Millis }): Millis =>
   ranMs >= HEALTHY_MS ? FIRST_DELAY_MS : Math.min(DELAY_MAX_MS, Math.max(FIRST_DELAY_MS, 2 * lastDelayMs));
@@ -55,7 +53,7 @@ export async function runPeer({ command, data, args, path }: Job, stop: AbortSig
   stop.removeEventListener('abort', terminate);
   await Promise.race([closed, sleep(OUTPUT_MS, undefined, { ref: false })]);
 
-  if (code === 0 || code === INTERRUPTED || stop.aborted) {
+  if (code === 0 || code === INTERRUPTED || errors.includes(STOPPED_ANYWAY) || stop.aborted) {
     note(data, 'stopped');
     return 0;
   }

@@ -1,6 +1,6 @@
 // Waits for a peer that is starting in the background.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Client } from '../client.ts';
 import type { Installed } from './service.ts';
@@ -16,13 +16,15 @@ export interface Starting {
   readonly problem: () => Promise<string | undefined>;
 }
 
+/** @throws PeerError TIMED_OUT if it is running but doesn't respond */
 export async function runningPeer(data: string): Promise<Client | undefined> {
   try {
     const client = await Client.local(data);
     // After a crash, another user's peer may have taken the port. That one refuses our token.
     await client.api('GET /api/files');
     return client;
-  } catch {
+  } catch (error) {
+    if (codeOf(error) === 'TIMED_OUT') throw error;
     return undefined;
   }
 }
@@ -30,7 +32,7 @@ export async function runningPeer(data: string): Promise<Client | undefined> {
 /** @throws PeerError UNSUPPORTED, TIMED_OUT */
 export async function waitForPeer({ data, logs, problem }: Starting): Promise<Client> {
   for (const deadline = performance.now() + START_MS; performance.now() < deadline; await sleep(POLL_MS)) {
-    const client = await runningPeer(data);
+    const client = await runningPeer(data).catch(() => undefined);
     if (client) return client;
     const reason = await problem();
     // When two peers start at once, one of them finds the data folder locked, and the other is about to respond.

@@ -1,9 +1,9 @@
 // Finds the folder that this system calls Music, wherever it is and in whatever language.
-import type { BigIntStats } from 'node:fs';
-import { readFile, realpath, stat } from 'node:fs/promises';
+import { readFile, realpath } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { type PowerShell, runPowerShell } from '../../lib/powershell.ts';
+import { lookUpFolder } from '../../storage/gate/look-up.ts';
 
 export interface Desktop {
   /** The user's home folder. */
@@ -26,9 +26,9 @@ export async function musicFolder(desktop: Desktop = thisDesktop()): Promise<str
   // an empty HOME would make every path below one of the current folder
   if (!isAbsolute(home)) return undefined;
   const folder = (await configuredFolder(desktop)) ?? join(home, 'Music');
-  const facts = await factsOf(folder);
+  const identity = await lookUpFolder(folder, { isPatient: true });
   // a desktop that has no music folder names the home folder itself
-  return facts?.isDirectory() && !(await containsHome(facts, home)) ? folder : undefined;
+  return typeof identity === 'string' && !(await containsHome(identity, home)) ? folder : undefined;
 }
 
 /** Windows users can move their Music folder, to another drive or into OneDrive. Linux desktops translate its name. */
@@ -48,14 +48,11 @@ function namedIn(dirs: string, home: string): string | undefined {
   return isAbsolute(path) ? path : undefined;
 }
 
-const factsOf = (path: string): Promise<BigIntStats | undefined> => stat(path, { bigint: true }).catch(() => undefined);
-
 /** Compares what the disk says and not the paths: links, dots, slashes and upper case give one folder many paths. */
-async function containsHome(folder: BigIntStats, home: string): Promise<boolean> {
+async function containsHome(identity: string, home: string): Promise<boolean> {
   let path = await realpath(home).catch(() => home);
   while (true) {
-    const facts = await factsOf(path);
-    if (facts?.dev === folder.dev && facts.ino === folder.ino) return true;
+    if ((await lookUpFolder(path, { isPatient: true })) === identity) return true;
     if (path === dirname(path)) return false;
     path = dirname(path);
   }

@@ -1,7 +1,6 @@
 // Tests what the system lets this process do. A service may lack permissions that the user's terminal has.
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { access, constants, opendir } from 'node:fs/promises';
 import type { Address } from '../../discovery/address.ts';
 import { groupAddress } from '../../discovery/group.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
@@ -11,6 +10,8 @@ import { codeOf } from '../../lib/errors.ts';
 import { ACCESS_CHECK_MS } from '../../lib/limits.ts';
 import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
 import type { Clock } from '../../lib/time.ts';
+import { access, constants, readdir } from '../../storage/gate/fs.ts';
+import { withGate } from '../../storage/gate/gates.ts';
 
 export interface AccessTargets {
   readonly interfaces: readonly Interface[];
@@ -32,8 +33,7 @@ async function multicast(address: string, { host, port }: Address): Promise<void
 }
 
 async function read(folder: string): Promise<void> {
-  const entries = await opendir(pathOnDisk(folder));
-  await entries.read().finally(() => entries.close());
+  await readdir(pathOnDisk(folder));
   // Without the search permission, a folder's files can be listed but not opened.
   await access(pathOnDisk(folder), constants.X_OK);
 }
@@ -53,6 +53,9 @@ export async function checkAccess(
   const sends = interfaces
     .filter((one) => !one.loopback && kindOfInterface(one) === 'lan')
     .map(async ({ name, address }) => ({ interface: name, error: await errorOf(multicast(address, group)) }));
-  const reads = folders.map(async (path) => ({ label: displayPath(path), error: await errorOf(read(path)) }));
+  const reads = folders.map(async (path) => ({
+    label: displayPath(path),
+    error: await errorOf(withGate(path, () => read(path))),
+  }));
   return { sends: await Promise.all(sends), folders: await Promise.all(reads) };
 }

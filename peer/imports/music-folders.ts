@@ -3,6 +3,8 @@ import { dirname, join } from 'node:path';
 import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { readFile, stat } from '../../storage/gate/fs.ts';
+import { NotResponding } from '../../storage/gate/gate.ts';
+import { withGate } from '../../storage/gate/gates.ts';
 import { RatingReader } from '../../storage/scanner/ratings/rating-reader.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../user-data/playlists/files/read.ts';
@@ -21,7 +23,8 @@ async function playlistAt(path: string): Promise<PlaylistFile | undefined> {
     const stats = await stat(path);
     if (!stats.isFile() || stats.size > PLAYLIST_FILE_BYTES_MAX) return undefined;
     return readPlaylistFile(await readFile(path), path);
-  } catch {
+  } catch (error) {
+    if (error instanceof NotResponding) throw error;
     return undefined;
   }
 }
@@ -34,7 +37,7 @@ const resolved = (entry: PlaylistEntry, folder: string): PlaylistEntry =>
 async function* playlists({ playlistPaths }: MusicFolders): AsyncGenerator<FormatRecord> {
   for (const path of await playlistPaths()) {
     // A smart playlist has rules instead of songs; `playlist import` reads those.
-    const playlist = /\.nsp$/i.test(path) ? undefined : await playlistAt(path);
+    const playlist = /\.nsp$/i.test(path) ? undefined : await withGate(path, () => playlistAt(path));
     if (playlist === undefined || playlist.entries.length === 0) continue;
     const songs = playlist.entries.map((entry) => resolved(entry, dirname(path)));
     yield { format: 'Playlist files', record: { type: 'playlist', name: playlist.name, songs } };

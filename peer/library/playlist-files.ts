@@ -5,6 +5,7 @@ import type { SongId } from '../../lib/ids.ts';
 import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { readdir, readFile, stat } from '../../storage/gate/fs.ts';
+import { withGate } from '../../storage/gate/gates.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { knownSongs, type KnownSongsOptions } from '../user-data/playlists/files/known-songs.ts';
@@ -28,6 +29,20 @@ export async function matchSongs(
   return (await matchEntries(entries, { songs: await knownSongs(among), folder })).map(({ song }) => song);
 }
 
+async function playlistsBelow(root: string): Promise<string[]> {
+  const found: string[] = [];
+  const folders = [root];
+  for (const folder of folders) {
+    // An unreadable folder is skipped, since the scanner has reported it.
+    for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) folders.push(path);
+      else if (PLAYLIST.test(entry.name)) found.push(path);
+    }
+  }
+  return found;
+}
+
 export class PlaylistFiles {
   readonly #options: PlaylistFilesOptions;
 
@@ -37,27 +52,19 @@ export class PlaylistFiles {
 
   /** Paths of the playlist files in the music folders. */
   async offered(): Promise<string[]> {
-    const found: string[] = [];
-    const folders = [...this.#options.folders()];
-    for (const folder of folders) {
-      // An unreadable folder is skipped, since the scanner has reported it.
-      for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
-        const path = join(folder, entry.name);
-        if (entry.isDirectory()) folders.push(path);
-        else if (PLAYLIST.test(entry.name)) found.push(path);
-      }
-    }
+    const found: string[][] = [];
+    for (const root of this.#options.folders()) found.push(await withGate(root, () => playlistsBelow(root)));
     // A music folder may be inside another one.
-    return [...new Set(found)].sort();
+    return [...new Set(found.flat())].sort();
   }
 
   /** Content of one of these files. Throws NOT_FOUND for any other file. */
   async read(path: string): Promise<Uint8Array> {
     if (!(await this.offered()).includes(path))
       throw new PeerError('NOT_FOUND', `there is no playlist ${path} in this computer's music folders`);
-    const { size } = await stat(path);
+    const { size } = await withGate(path, () => stat(path));
     if (size > PLAYLIST_FILE_BYTES_MAX) throw new PeerError('TOO_LARGE', `${path} is too large for a playlist`);
-    return readFile(path);
+    return withGate(path, () => readFile(path));
   }
 
   /** Finds the song for each entry; undefined if nobody has it.

@@ -1,8 +1,8 @@
 // `service install`: saves the settings, installs the service and starts it.
-import { stat } from 'node:fs/promises';
 import { delimiter, isAbsolute, resolve } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
+import { lookUpFolder, NO_ANSWER } from '../../../storage/gate/look-up.ts';
 import type { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { parseStart, type StartOptions } from '../../options/start.ts';
@@ -103,7 +103,9 @@ function lastingPath(): string {
 /** `start` only warns about a missing folder, but nobody would see the warning of a service. */
 async function existingFolder(given: string): Promise<string> {
   const folder = resolve(expandHome(given));
-  if ((await stat(folder).catch(() => undefined))?.isDirectory()) return folder;
+  const found = await lookUpFolder(folder, { isPatient: true });
+  if (found === NO_ANSWER) throw new PeerError('TIMED_OUT', `${folder} is not responding; check its disk or server`);
+  if (found) return folder;
   throw new PeerError('BAD_USAGE', `can't find a folder at ${folder}; check the path, or connect its disk first`);
 }
 

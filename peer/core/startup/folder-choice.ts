@@ -2,9 +2,9 @@
 // when somebody asks for it, and never because of a typo, an unplugged disk or an upgrade.
 import { dirname, resolve } from 'node:path';
 import { expandHome } from '../../../lib/home-path.ts';
-import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
+import { displayPath } from '../../../lib/path-bytes.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
-import { realpath, stat } from '../../../storage/gate/fs.ts';
+import { lookUpFolder, lookUpRealPath, NO_ANSWER } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
 import type { StartSettings } from '../settings/settings-format.ts';
@@ -129,22 +129,25 @@ async function inferOutside(
   );
 }
 
-function inspect(paths: readonly string[], { last, known }: FolderRequest): Promise<Folder[]> {
+function inspect(paths: readonly string[], request: FolderRequest): Promise<Folder[]> {
   const absolute = new Set(paths.map((path) => resolve(expandHome(path))));
-  return Promise.all(
-    [...absolute].map(async (path) => {
-      const onDisk = pathOnDisk(path);
-      const exists = await stat(onDisk).then(
-        (stats) => stats.isDirectory(),
-        () => false,
-      );
-      const realPath = await realpath(onDisk, { encoding: 'buffer' }).then(
-        pathFromBytes,
-        () => last.realPaths?.[path] ?? path,
-      );
-      return { path, realPath, exists, isUnknown: !exists && !(await known.hasFilesIn(realPath)) };
-    }),
-  );
+  return Promise.all([...absolute].map((path) => inspectOne(path, request)));
+}
+
+async function inspectOne(path: string, request: FolderRequest): Promise<Folder> {
+  const { last, known } = request;
+  const lastRealPath = last.realPaths?.[path] ?? path;
+  let found = await lookUpFolder(path);
+  if (found === NO_ANSWER) {
+    // Only a new path is worth waiting for: if it is mistyped, the songs shared so far have to be kept.
+    const isListed = last.folders?.includes(path) || last.addedFolders?.includes(path);
+    if (isListed || (await known.hasFilesIn(lastRealPath)) || (await foldersWithFiles(request)).length === 0)
+      return { path, realPath: lastRealPath, exists: false, isUnknown: false };
+    found = await lookUpFolder(path, { isPatient: true });
+  }
+  const exists = typeof found === 'string';
+  const realPath = (await lookUpRealPath(path, { isPatient: true })) ?? lastRealPath;
+  return { path, realPath, exists, isUnknown: !exists && !(await known.hasFilesIn(realPath)) };
 }
 
 function choiceOf(source: FolderSource, folders: readonly Folder[], warnings: readonly string[]): FolderChoice {

@@ -5,14 +5,11 @@ import type { ListingJson, PlaceJson } from '../../../lib/api/computer.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { BROWSED_FOLDERS_MAX } from '../../../lib/limits.ts';
-import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
-import type { Millis } from '../../../lib/time.ts';
-import { realpath, stat } from '../../../storage/gate/fs.ts';
+import { displayPath } from '../../../lib/path-bytes.ts';
+import { withGate } from '../../../storage/gate/gates.ts';
+import { lookUpFolder, lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { entriesOf, isMusic, reasonOf } from '../../../storage/scanner/folders/folder.ts';
-
-/** A network drive that is offline can take a minute to say so. */
-const SHORTCUT_WAIT_MS: Millis = 1_000;
 
 /** @throws PeerError BAD_USAGE */
 export function fullPath(typed: string): string {
@@ -22,28 +19,23 @@ export function fullPath(typed: string): string {
   throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`);
 }
 
-export const realPathOf = (path: string, fallback = path): Promise<string> =>
-  realpath(pathOnDisk(path), { encoding: 'buffer' }).then(pathFromBytes, () => fallback);
+export const realPathOf = async (path: string): Promise<string> =>
+  (await lookUpRealPath(path, { isPatient: true })) ?? path;
 
 /** The audio files and folders that a scan would consider. @throws PeerError BAD_USAGE, NOT_FOUND */
 export async function readFolder(path: string): ReturnType<typeof entriesOf> {
   try {
-    return (await entriesOf(path)).filter(isMusic);
+    return (await withGate(path, () => entriesOf(path))).filter(isMusic);
   } catch (cause) {
     if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `there is no folder at ${displayPath(path)}`);
+    if (codeOf(cause) === 'ETIMEDOUT')
+      throw new PeerError('BAD_USAGE', `${displayPath(path)} is not responding; check its disk or server`, { cause });
     throw new PeerError('BAD_USAGE', `${displayPath(path)} ${reasonOf(cause)}; choose another folder`, { cause });
   }
 }
 
-function isFolder(path: string): Promise<boolean> {
-  return new Promise((done) => {
-    const timer = setTimeout(() => done(false), SHORTCUT_WAIT_MS).unref();
-    void stat(pathOnDisk(path))
-      .then((stats) => done(stats.isDirectory()))
-      .catch(() => done(false))
-      .finally(() => clearTimeout(timer));
-  });
-}
+const isFolder = async (path: string, group = path): Promise<boolean> =>
+  typeof (await lookUpFolder(path, { group })) === 'string';
 
 async function filterAsync<T>(items: readonly T[], test: (item: T) => boolean | Promise<boolean>): Promise<T[]> {
   const passed = await Promise.all(items.map(test));
@@ -56,7 +48,11 @@ async function disks(home: string): Promise<string[]> {
   const user = basename(home);
   const parents = ['/Volumes', '/mnt', '/media', `/media/${user}`, `/run/media/${user}`];
   const mounts = await Promise.all(
-    parents.map(async (parent) => (await readFolder(parent).catch(() => [])).map(({ name }) => join(parent, name))),
+    parents.map(async (parent) => {
+      // A share may be mounted on the parent itself.
+      const entries = (await isFolder(parent)) ? await unlessStalled(readFolder(parent).catch(() => [])) : [];
+      return entries === NO_ANSWER ? [] : entries.map(({ name }) => join(parent, name));
+    }),
   );
   return [...mounts.flat().filter((path) => !parents.includes(path)), '/'];
 }
@@ -86,8 +82,10 @@ export async function browse(
   const shortcuts = await places(home, music);
   const path = fullPath(typed ?? shortcuts.find(({ kind }) => kind !== 'downloads')?.path ?? home);
   const entries = await readFolder(path);
+  // The links share their threads, since thousands of them may lead to one share.
+  const links = join(path, '*');
   const folders = await filterAsync(entries, (entry) =>
-    entry.isSymbolicLink() ? isFolder(join(path, entry.name)) : !entry.isFile(),
+    entry.isSymbolicLink() ? isFolder(join(path, entry.name), links) : !entry.isFile(),
   );
   const names = folders.map(({ name }) => name).sort(new Intl.Collator(undefined, { numeric: true }).compare);
   const [realPath, realHome] = await Promise.all([realPathOf(path), realPathOf(home)]);

@@ -6,6 +6,7 @@ import { expandHome } from '../../../lib/home-path.ts';
 import { FILE_PROBLEMS_MAX } from '../../../lib/limits.ts';
 import { displayPath } from '../../../lib/path-bytes.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { isSharedWith } from '../../../storage/scanner/folders/folder.ts';
 import type { OwnMusic } from './local-music.ts';
@@ -60,25 +61,28 @@ export class MusicFolders {
   async browse(typed: string | undefined): Promise<ListingJson> {
     // On Windows, finding the Music folder takes a PowerShell.
     this.#defaultFolder ??= this.#options.defaultFolder();
-    return browse(typed, { music: await this.#defaultFolder });
+    const music = await unlessStalled(this.#defaultFolder);
+    return browse(typed, { music: music === NO_ANSWER ? undefined : music });
   }
 
   /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
-  add(typed: string): Promise<FolderJson[]> {
-    return this.#change(async () => {
-      const path = fullPath(typed);
-      await readFolder(path);
-      const realPath = await realPathOf(path);
+  async add(typed: string): Promise<FolderJson[]> {
+    const path = fullPath(typed);
+    await readFolder(path);
+    const realPath = await realPathOf(path);
+    await this.#queue.run(async () => {
       const parent = await this.#sharedAbove(realPath);
       if (parent) throw new PeerError('EXISTS', `${displayPath(path)} is already shared as part of ${parent}`);
       await this.#save(realPath, { isShared: true });
     });
+    await unlessStalled(this.rescan());
+    return this.list();
   }
 
   /** @throws PeerError BAD_USAGE, NOT_FOUND */
   async remove(typed: string): Promise<FolderJson[]> {
     const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
-    const folders = await this.#change(async () => {
+    await this.#queue.run(async () => {
       const parent = await this.#sharedAbove(realPath);
       if (parent)
         throw new PeerError(
@@ -89,8 +93,8 @@ export class MusicFolders {
         throw new PeerError('NOT_FOUND', `${displayPath(path)} is not one of this computer's music folders`);
       await this.#save(realPath, { isShared: false });
     });
-    const link = await this.#options.music.sharedAs(realPath);
-    if (link === undefined) return folders;
+    const link = await unlessStalled(this.rescan().then(() => this.#options.music.sharedAs(realPath)));
+    if (link === undefined || link === NO_ANSWER) return this.list();
     throw new PeerError(
       'BAD_USAGE',
       `${displayPath(path)} is off the list, but a link still shares it as ${displayPath(link)}; delete the link to stop that`,
@@ -99,14 +103,12 @@ export class MusicFolders {
 
   /** Resolves when the changes have been found. Reading the new files takes longer. */
   async rescan(): Promise<void> {
-    await this.#options.music.setFolders((await this.#resolve(this.#paths)).map(({ realPath }) => realPath));
+    const paths = this.#paths;
+    const folders = await this.#resolve(paths);
+    // The list may have changed while a slow disk was being asked.
+    if (paths !== this.#paths) return this.rescan();
+    await this.#options.music.setFolders(folders.map(({ realPath }) => realPath));
     this.#options.onChange();
-  }
-
-  async #change(work: () => Promise<void>): Promise<FolderJson[]> {
-    await this.#queue.run(work);
-    await this.rescan();
-    return this.list();
   }
 
   async #save(changed: string, { isShared }: { readonly isShared: boolean }): Promise<void> {
@@ -128,10 +130,12 @@ export class MusicFolders {
     return undefined;
   }
 
-  /** A link whose disk is unplugged can't be followed, so its last known target is used. */
+  /** A link whose disk is unplugged or hangs can't be followed, so its last known target is used. */
   #resolve(paths: readonly string[]): Promise<Folder[]> {
     const { realPaths } = this.#options.settings.start;
     const resolved = paths.map((path) => resolve(expandHome(path)));
-    return Promise.all(resolved.map(async (path) => ({ path, realPath: await realPathOf(path, realPaths?.[path]) })));
+    return Promise.all(
+      resolved.map(async (path) => ({ path, realPath: (await lookUpRealPath(path)) ?? realPaths?.[path] ?? path })),
+    );
   }
 }

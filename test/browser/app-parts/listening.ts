@@ -1,8 +1,9 @@
 // Somebody listens on an open network: the player, the keyboard and the queue.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Request } from 'playwright-core';
+import type { Request, Route } from 'playwright-core';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
+import { eventually } from '../../fixtures/listener.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -223,6 +224,35 @@ appTest('after a reload in mid-song one press goes on at the same second', async
   await page.locator('.player').getByRole('button', { name: 'Play', exact: true }).click();
   await heardTo(page, now + 1);
   await shows(page, 'Kettle');
+});
+
+appTest('a reloaded page stays paused when a read of the queue overtakes its pause', async (t, watch) => {
+  const kitchen = await machineWith(t, [WINDOW]);
+  const page = await watch.open();
+  await visit(page, kitchen.httpUrl, 'Anna');
+  await page.getByRole('button', { name: 'Play Kitchen Window' }).first().click();
+  await heardTo(page, 1);
+  await eventually(async () => (await kitchen.core.remote.queues())[0]?.place.playing, true);
+  await page.goto(`${kitchen.httpUrl}/icon.svg`);
+
+  const sendList = await hold(page, '**/api/queues');
+  const sendPause = await hold(page, '**/api/queues/*/*');
+  const reads: Route[] = [];
+  await page.route('**/entries*', (route) => void reads.push(route));
+  const finished = (path: RegExp) => page.waitForEvent('requestfinished', (request) => path.test(request.url()));
+  // The list of devices makes the page read the queue again, as soon as it has the list of queues.
+  await Promise.all([finished(/\/api\/devices$/), page.goto(kitchen.httpUrl)]);
+  await shows(page, 'Kettle');
+  await drawn(page);
+  sendList();
+  await eventually(async () => reads.length, 1);
+  const response = await reads[0]!.fetch();
+  t.has(await response.json(), { playing: true });
+  await Promise.all([finished(/\/api\/queues\/\w+\/\w+$/), sendPause()]);
+  await drawn(page);
+  await reads[0]!.fulfill({ response });
+  await eventually(async () => reads.length, 2);
+  t.ok((await playerOf(page)).buttons.includes('Play'));
 });
 
 appTest('plays and skips are those of the listener, who never hears what they hide', async (t, watch) => {

@@ -24,7 +24,8 @@ export interface QueueUpdatesOptions {
 }
 
 export class QueueUpdates {
-  /** Incremented with each update. A response to a request from before that is out of date. */
+  /** Incremented when an update is made, and again when it has arrived, because a read can overtake it on the way. A
+   *  response to a request from before that is out of date. */
   count = 0;
   readonly #waiting: { readonly owner: Owner; readonly update: Update }[] = [];
   readonly #options: QueueUpdatesOptions;
@@ -68,6 +69,7 @@ export class QueueUpdates {
         showToast(errorMessage(error));
         hasDropped = true;
       }
+      this.count += 1;
       if (this.#waiting[0] === first) this.#waiting.shift();
     }
     this.#sending = undefined;

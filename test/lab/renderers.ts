@@ -16,6 +16,11 @@ export type RendererKind = (typeof RENDERER_KINDS)[number];
 export const RENDERER_PORT = 49_494;
 /** A renderer counts as silent after this long without sound. */
 const SILENT_MS = 1_500;
+/** TCP repeats a dropped connection attempt after a second. */
+const DELAY_CONNECTIONS = `table inet starting {
+  chain input { type filter hook input priority 0; tcp dport ${RENDERER_PORT} drop; }
+}
+`;
 
 const SERVICES = {
   gmediarender: {
@@ -74,10 +79,13 @@ export class LabRenderer {
   /** Starts the program, also after it was killed. It keeps its identity and its port. */
   async switchOn(): Promise<void> {
     const argv = this.kind === 'rygel' ? this.#rygelArguments() : this.#gmediarenderArguments();
+    // gmediarender accepts requests before it has finished starting, and aborts if one is in progress at that moment.
+    // Running peers would send one as soon as it announces itself.
+    await this.host.run('nft', ['-f', '-'], DELAY_CONNECTIONS);
     this.#process = this.host.spawn(this.kind, argv, { name: this.kind, env: this.#env });
-    // gmediarender accepts requests before it has finished starting, and has aborted when it was polled that early.
     const isReady = (output: string): boolean => this.kind !== 'gmediarender' || output.includes('Ready for rendering');
     await until(`${this.kind} has started`, PATIENCE_MS, () => this.process.tail(), isReady);
+    await this.host.run('nft', ['delete', 'table', 'inet', 'starting']);
     const state = (): Promise<string> =>
       this.state().catch((error: Error) => `${error.message}\n${this.process.tail()}`);
     await until(`${this.kind} responds`, PATIENCE_MS, state, (now) => /^[A-Z_]+$/.test(now));

@@ -262,7 +262,8 @@ export class Election {
   step(input: ElectionInput): ElectionEffect[] {
     switch (input.kind) {
       case 'started':
-        return [...this.#listen(input.now), this.#tick(input.now)];
+        // The sockets open first, so this peer may be following a coordinator already.
+        return [...(this.#view === null ? this.#listen(input.now) : []), this.#tick(input.now)];
       case 'pulse':
         return this.#pulse(input);
       case 'message':

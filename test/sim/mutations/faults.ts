@@ -3,6 +3,7 @@
 import type { Mutation } from '../mutation.ts';
 import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
+import { STARTUP_FAULTS } from './startup.ts';
 import { TRASH_FAULTS } from './trash.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
@@ -523,6 +524,7 @@ const BYSTANDERS: readonly Mutation[] = [
 
 export const FAULTS: readonly Mutation[] = [
   ...RECOVERY,
+  ...STARTUP_FAULTS,
   ...TRASH_FAULTS,
   ...PROTECTION,
   ...BACKUP_DISK,

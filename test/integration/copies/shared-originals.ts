@@ -121,7 +121,7 @@ t.test('such a spare gives way to the first copy of another song, but not to ano
   await writeSong(desk, 'Hail');
   await desk.run('folders', 'rescan');
   await protectionIs(laptop, { total: 3, songs: 1, withoutSpare: 2 });
-  t.equal((await cacheFiles(laptop, '.chunks')).length, 1);
+  await eventually(async () => (await cacheFiles(laptop, '.chunks')).length, 1);
 });
 
 t.test('a computer whose folder another one mounts can only leave once there is a spare', async (t) => {

@@ -93,6 +93,7 @@ export class Peer {
     const { database, settings, former, plan, cacheBytes } = machine;
     const { folders } = plan;
     const cacheLocation = new CacheLocation({ data, settings, cacheBytes, log });
+    this.#resources.add(() => cacheLocation.close());
     const music = new OwnMusic({
       folders,
       data,

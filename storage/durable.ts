@@ -2,7 +2,7 @@
 // functions have returned.
 import { dirname } from 'node:path';
 import { codeOf, PeerError } from '../lib/errors.ts';
-import { link, lstat, mkdir, open, rm, writeFile } from './gate/fs.ts';
+import { access, link, lstat, mkdir, open, rm, writeFile } from './gate/fs.ts';
 import { rename } from './rename.ts';
 
 /** A buffer holds a name that isn't valid UTF-8. */
@@ -53,6 +53,13 @@ export const exists = (path: Path): Promise<boolean> =>
   lstat(path).then(
     () => true,
     (error: unknown) => (codeOf(error) === 'ENOENT' ? false : Promise.reject(error)),
+  );
+
+/** Unlike `exists`, this follows links and takes any error for a no. */
+export const isReachable = (path: Path): Promise<boolean> =>
+  access(path).then(
+    () => true,
+    () => false,
   );
 
 /** Renaming would replace an existing file, whereas linking fails. FAT disks and some network drives have no links. */

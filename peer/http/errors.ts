@@ -1,5 +1,6 @@
 // Turns errors into HTTP answers: a status, a code for programs and one line for people. Bugs of ours are answered without details.
 import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
+import { DiskError, reasonOf } from '../../storage/disks/disk-error.ts';
 
 const STATUS: Partial<Record<ErrorCode, number>> = {
   BAD_CODE: 400,
@@ -36,11 +37,15 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   ZIP_TOO_LARGE: 400,
 };
 
-/** Messages that replace those of disk errors, which name paths of the machine. */
-const DISK: Partial<Record<ErrorCode, string>> = {
-  DATA_FOLDER_UNUSABLE: 'this computer can no longer write to its database; restart spotify-peer on it',
-  DISK_FULL: "this computer's disk is full; free up space on it and try again",
-};
+/** The data folder's errors name paths on this computer, which not every caller may see. */
+function publicMessageOf(error: PeerError): string {
+  if (error.code !== 'DISK_FULL' && error.code !== 'DATA_FOLDER_UNUSABLE') return messageOf(error);
+  const reason = reasonOf(error.cause);
+  if (error.code === 'DISK_FULL' && (!reason || codeOf(error.cause) === 'ENOSPC'))
+    return "this computer's disk is full; free up space on it and try again";
+  const why = reason ? ` (${reason})` : '';
+  return `this computer cannot write to its data folder${why}; check its disk, and restart spotify-peer on it`;
+}
 
 /** Requests that fastify itself refuses, by status: a bad URL, or a body that is too large, not JSON or of another type. */
 const REFUSED: ReadonlyMap<number, readonly [code: string, message: string]> = new Map([
@@ -60,9 +65,10 @@ const httpError = (status: number, code: string, message: string): HttpError => 
 export const NOTHING_HERE: HttpError = httpError(404, 'NOT_FOUND', 'not found');
 
 export function httpErrorOf(error: unknown): HttpError {
+  if (error instanceof DiskError) return httpError(STATUS[error.code] ?? 500, error.code, messageOf(error));
   if (error instanceof PeerError) {
     const status = STATUS[error.code];
-    return status === undefined ? httpError(500, error.code, 'the request failed on the server') : httpError(status, error.code, DISK[error.code] ?? messageOf(error));
+    return status === undefined ? httpError(500, error.code, 'the request failed on the server') : httpError(status, error.code, publicMessageOf(error));
   }
   const status = (error as { statusCode?: unknown } | null)?.statusCode;
   const refused = typeof status === 'number' && codeOf(error)?.startsWith('FST_') ? REFUSED.get(status) : undefined;

@@ -1,13 +1,14 @@
 // Lists the songs of one house on a backup disk. Only ids are kept in memory, and labels are read as they are needed.
-import { opendir } from 'node:fs/promises';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { descriptionsIn, type LabelledFile, readLabel } from '../../storage/cache/labels.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
+import { DiskAway } from '../../storage/disks/away.ts';
+import { readdir } from '../../storage/gate/fs.ts';
 import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
-import type { DiskHouse } from './disk/houses.ts';
+import { unreadableDisk, type DiskHouse } from './disk/houses.ts';
 import { layoutOf, pathFromTags } from './unlabelled-copy.ts';
 
 const STORED_FILE = /^[0-9a-f]{32}\.(?:label|[0-9a-f]{32}\.(?:edges|uses))$/;
@@ -49,8 +50,12 @@ export class DiskContents {
     const listings = new Map<string, string[]>();
     for (const folder of folders) {
       const names: string[] = [];
-      for await (const entry of await opendir(folder, { bufferSize: 1_024 }))
-        if (entry.isFile() && STORED_FILE.test(entry.name)) names.push(entry.name);
+      const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
+        throw unreadableDisk(folder, error);
+      });
+      // It had songs a moment ago, and a dead mount may list as empty.
+      if (entries.length === 0) throw new DiskAway(folder);
+      for (const entry of entries) if (entry.isFile() && STORED_FILE.test(entry.name)) names.push(entry.name);
       listings.set(folder, names.sort());
     }
     return new DiskContents(listings);

@@ -1,16 +1,18 @@
 // Restores the music on a backup disk into a folder. It needs no database, and only reads the disk.
-import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import { displayPath } from '../../lib/path-bytes.ts';
 import { readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
+import { DiskAway } from '../../storage/disks/away.ts';
+import { exists, isReachable } from '../../storage/durable.ts';
 import { realpath } from '../../storage/gate/fs.ts';
+import { isPresent, probe } from '../../storage/gate/presence.ts';
 import { type Destination, destinationsIn, NamedWriter } from './destinations.ts';
 import { sidecarFactsOf } from './sidecars.ts';
 import { failureText, type Place } from './target-folder.ts';
-import { isSharedIn, isWithin, writableFolder } from './writable-folder.ts';
+import { isSharedIn, isWithin, withTypedFolders, writableFolder } from './writable-folder.ts';
 import { DiskContents, type DiskSong, pathFromTagsOf } from './disk-contents.ts';
 import { chooseHouse, type DiskHouse } from './disk/houses.ts';
 import { sidecarsAmong } from './unlabelled-copy.ts';
@@ -32,15 +34,22 @@ export interface DiskPlan {
   readonly withDeleted: boolean;
 }
 
-const nearestExisting = (path: string): string =>
-  existsSync(path) || dirname(path) === path ? path : nearestExisting(dirname(path));
+async function nearestExisting(path: string): Promise<string> {
+  const isLast = dirname(path) === path || (await exists(path).catch(() => true));
+  return isLast ? path : nearestExisting(dirname(path));
+}
 
 /** @throws PeerError BAD_USAGE, NOT_FOUND, UNREADABLE */
-export async function planDiskRestore(request: DiskRequest, musicFolders: readonly string[]): Promise<DiskPlan> {
+export const planDiskRestore = (request: DiskRequest, musicFolders: readonly string[]): Promise<DiskPlan> =>
+  withTypedFolders([request.from, request.to], () => makePlan(request, musicFolders));
+
+async function makePlan(request: DiskRequest, musicFolders: readonly string[]): Promise<DiskPlan> {
   const from = expandHome(request.from);
   if (!isAbsolute(from)) throw new PeerError('BAD_USAGE', `'${from}' is not a full path`);
   const house = await chooseHouse(resolve(from), request.house);
-  if (await isWithin(nearestExisting(resolve(expandHome(request.to))), [from]))
+  // A pulled disk is only recognised if it was probed while it worked.
+  await probe(resolve(from)).catch(() => undefined);
+  if (await isWithin(await nearestExisting(resolve(expandHome(request.to))), [from]))
     throw new PeerError('BAD_USAGE', `a restore never writes to the backup disk; choose a folder outside ${from}`);
   const to = await writableFolder(request.to);
   const [disk, root, isShared] = await Promise.all([realpath(from), realpath(to), isSharedIn(to, musicFolders)]);
@@ -120,7 +129,8 @@ export class DiskRestore {
     const place = await this.#write(song, destination, path).catch((error: unknown) =>
       codeOf(error) === 'SONG_UNAVAILABLE' ? undefined : Promise.reject(error),
     );
-    if (!place && !existsSync(song.caches[0])) throw new PeerError('UNREADABLE', 'the backup disk was disconnected');
+    const [cache] = song.caches;
+    if (!place && !((await isReachable(cache)) && (await isPresent(cache)))) throw new DiskAway(this.#plan.disk);
     if (!place) this.#damaged.push(path);
     this.#counts[!place ? 'missing' : place.exists ? 'existing' : 'restored'] += 1;
     this.#counts.doneBytes += song.bytes;

@@ -1,14 +1,17 @@
 // Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
-import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { RestoreJson } from '../../lib/api/recovery.ts';
 import { command } from '../../lib/command.ts';
 import { PeerError } from '../../lib/errors.ts';
+import { expandHome } from '../../lib/home-path.ts';
 import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { StayAwake } from '../../lib/stay-awake.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
+import { isReachable } from '../../storage/durable.ts';
 import type { FileStore } from '../../storage/file-store.ts';
+import { gateOf, holdGate } from '../../storage/gate/gates.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
@@ -26,7 +29,7 @@ import {
   type Source,
 } from './restore-plan.ts';
 import { type StoredFile, storedSource } from './stored-files.ts';
-import { isSharedIn, writableFolder } from './writable-folder.ts';
+import { isSharedIn, withTypedFolders, writableFolder } from './writable-folder.ts';
 
 export interface RestoreRequest {
   /** Required, except with `inPlace`. */
@@ -95,11 +98,13 @@ export class Restore {
     const { from, to } = request;
     if (from !== undefined && to !== undefined) {
       const plan = await planDiskRestore({ ...request, from, to }, this.#options.musicFolders());
-      return this.#begin(() => new DiskRestore(plan));
+      return this.#begin([from, plan.root], () => new DiskRestore(plan));
     }
     const plan = await this.#plan(request);
-    const target = to === undefined ? await this.#inPlace() : await this.#into(to, request);
+    const target =
+      to === undefined ? await this.#inPlace() : await withTypedFolders([to], () => this.#into(to, request));
     return this.#begin(
+      to === undefined ? [] : [to],
       () => new RestoreJob({ ...this.#options, ...target, plan, isOnDisk: (file) => this.#isOnDisk(file) }),
     );
   }
@@ -145,14 +150,16 @@ export class Restore {
     return (await this.#options.session()).storedNames.find(description, providers);
   }
 
-  #begin(create: () => RestoreJob | DiskRestore): RestoreJson {
+  #begin(folders: readonly string[], create: () => RestoreJob | DiskRestore): RestoreJson {
     const running = this.latest;
     if (running?.state === 'running')
       throw new PeerError(
         'BUSY',
         `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
       );
+    const gates = folders.map((folder) => resolve(expandHome(folder))).map((path) => holdGate(path, gateOf(path)));
     this.#job = create();
+    void this.#job.finished.then(() => gates.forEach(({ release }) => release()));
     void this.#job.finished.then(this.#options.awake.hold());
     if (this.#job.progress.shared) void this.#job.finished.then(this.#options.rescan);
     return this.#job.progress;
@@ -167,7 +174,8 @@ export class Restore {
   async #isOnDisk(ids: FileIds): Promise<boolean> {
     const { session, self, files } = this.#options;
     if ((await (await session()).catalog.library()).holders.unreadable.has(self(), ids)) return false;
-    return (await files.pathsOfFile(ids.file)).some(({ path }) => existsSync(pathOnDisk(path)));
+    for (const { path } of await files.pathsOfFile(ids.file)) if (await isReachable(pathOnDisk(path))) return true;
+    return false;
   }
 
   async #plan({ machine, songs, copyOnly }: RestoreRequest): Promise<Plan> {

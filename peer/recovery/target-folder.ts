@@ -8,9 +8,11 @@ import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
+import { diskProblem } from '../../storage/disks/disk-error.ts';
 import { makeFolder, putInPlace } from '../../storage/durable.ts';
 import { lstat, open, rm } from '../../storage/gate/fs.ts';
 import { readAt } from '../../storage/open-files.ts';
+import { isFileError } from '../../storage/read-hashes.ts';
 import type { SongPath } from './file-names.ts';
 
 export interface Place {
@@ -23,7 +25,7 @@ export interface Place {
 export type Contents = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 export const failureText = (error: unknown, folder: string): string =>
-  ['ENOSPC', 'EDQUOT'].includes(codeOf(error) ?? '') ? `the disk containing ${folder} is full` : messageOf(error);
+  isFileError(error) ? diskProblem('write to', folder, error) : messageOf(error);
 
 /** @returns -1 for anything but a regular file, and undefined if the name is free */
 export const sizeAt = (path: string): Promise<number | undefined> =>

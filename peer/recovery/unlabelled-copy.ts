@@ -1,5 +1,4 @@
 // Works out what a label would have said from the copy itself. Releases before 0.5 wrote no labels.
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { coverId } from '../../lib/music/sidecars.ts';
@@ -7,20 +6,13 @@ import { EDGES_AT, edgesFromHeader } from '../../storage/cache/edges.ts';
 import { readEntry } from '../../storage/cache/entry.ts';
 import { chunksName, edgesName } from '../../storage/cache/folder.ts';
 import { readStoredCompanion, type StoredLayout } from '../../storage/cache/stored-copies.ts';
-import { type ByteSource, FileSource } from '../../storage/scanner/byte-source.ts';
+import { ignoreUnlessAway } from '../../storage/disks/away.ts';
+import type { ByteSource } from '../../storage/scanner/byte-source.ts';
 import { readNamingTags } from '../../storage/scanner/scan-file.ts';
 import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
+import { withSource } from './loaded-source.ts';
 import type { SidecarFacts } from './sidecars.ts';
-
-async function withSource<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {
-  const handle = await open(path);
-  try {
-    return await use(new FileSource(handle.fd, (await handle.stat()).size));
-  } finally {
-    await handle.close();
-  }
-}
 
 const joined = (parts: readonly (readonly [source: ByteSource, start: number, bytes: number])[]): ByteSource => ({
   size: parts.reduce((sum, [, , bytes]) => sum + bytes, 0),
@@ -59,11 +51,11 @@ function withCopy<T>(
 
 /** @returns undefined if the headers are damaged */
 export const layoutOf = (cache: string, ids: CopiedFile): Promise<StoredLayout | undefined> =>
-  withCopy(cache, ids, async (layout) => layout).catch(() => undefined);
+  withCopy(cache, ids, async (layout) => layout).catch(ignoreUnlessAway);
 
 export async function pathFromTags(cache: string, ids: CopiedFile): Promise<string> {
   const untitled = `Untitled ${ids.file.slice(0, 8)}`;
-  const found = await withCopy(cache, ids, (_, whole) => readNamingTags(whole, untitled)).catch(() => undefined);
+  const found = await withCopy(cache, ids, (_, whole) => readNamingTags(whole, untitled)).catch(ignoreUnlessAway);
   return found ? pathText(songPathOf(found, [])) : `${untitled}.audio`;
 }
 
@@ -71,7 +63,7 @@ export async function pathFromTags(cache: string, ids: CopiedFile): Promise<stri
 export async function sidecarsAmong(cache: string, companions: readonly string[]): Promise<SidecarFacts> {
   const found = { coverId: '', lyricsId: '', cueTracks: [] };
   for (const id of companions) {
-    const bytes = await readStoredCompanion(cache, id).catch(() => undefined);
+    const bytes = await readStoredCompanion(cache, id).catch(ignoreUnlessAway);
     // A damaged one is most likely a cover, and is reported as such.
     if (!bytes) found.coverId ||= id;
     else found[coverId(bytes) === id ? 'coverId' : 'lyricsId'] = id;

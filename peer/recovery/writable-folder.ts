@@ -1,18 +1,19 @@
 // Checks a folder that somebody has chosen on this computer's disks.
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
+import { PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
+import { diskProblem } from '../../storage/disks/disk-error.ts';
 import { makeFolder } from '../../storage/durable.ts';
 import { mkdtemp, realpath, rmdir } from '../../storage/gate/fs.ts';
+import { withGate } from '../../storage/gate/gates.ts';
 import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
 
-const REASONS: Readonly<Record<string, string>> = {
-  EACCES: 'permission denied',
-  EPERM: 'permission denied',
-  ENOSPC: 'the disk is full',
-  ENOTDIR: 'it is not a folder',
-  EROFS: 'the disk is read-only',
-};
+/** Puts folders that somebody has named behind gates while `work` runs. It is left to refuse relative paths. */
+export function withTypedFolders<T>([typed, ...others]: readonly string[], work: () => Promise<T>): Promise<T> {
+  if (typed === undefined) return work();
+  const [folder, rest] = [expandHome(typed), () => withTypedFolders(others, work)];
+  return isAbsolute(folder) ? withGate(resolve(folder), rest) : rest();
+}
 
 /** Creates the folder if necessary. @returns its full path @throws PeerError BAD_USAGE */
 export async function writableFolder(typed: string): Promise<string> {
@@ -24,8 +25,7 @@ export async function writableFolder(typed: string): Promise<string> {
     await rmdir(await mkdtemp(join(folder, '.spotify-peer-')));
     return folder;
   } catch (cause) {
-    const reason = REASONS[codeOf(cause) ?? ''] ?? messageOf(cause);
-    throw new PeerError('BAD_USAGE', `cannot write to ${folder} (${reason}); choose another folder`, { cause });
+    throw new PeerError('BAD_USAGE', `${diskProblem('write to', folder, cause)}; choose another folder`, { cause });
   }
 }
 
@@ -34,8 +34,12 @@ const realPathsOf = (paths: readonly string[]): Promise<string[]> =>
 
 /** Whether a folder is in a music folder, and is not left out. */
 export async function isSharedIn(folder: string, musicFolders: readonly string[]): Promise<boolean> {
-  const [path = folder, ...roots] = await realPathsOf([folder, ...musicFolders]);
-  for (const root of roots) if (await isSharedWith(path, { root })) return true;
+  // The likely ones come first, because any other may hang.
+  const rank = (root: string): number => (folder.startsWith(root) ? 0 : 1);
+  for (const musicFolder of musicFolders.toSorted((a, b) => rank(a) - rank(b))) {
+    const [path = folder, root = musicFolder] = await realPathsOf([folder, musicFolder]);
+    if (await isSharedWith(path, { root })) return true;
+  }
   return false;
 }
 

@@ -12,7 +12,8 @@ import { PeerError } from '../../lib/errors.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Clock } from '../../lib/time.ts';
 import { readdir, rm, rmdir } from '../../storage/gate/fs.ts';
-import { bytesBelow, diskFull, freeBytesAt, inboxMissing, STAGING, statsOf, uploadError } from './disk.ts';
+import { gateOf, type HeldGate, holdGate } from '../../storage/gate/gates.ts';
+import { bytesBelow, diskFull, freeBytesAt, inboxMissing, problemOf, STAGING, uploadError } from './disk.ts';
 import { type InboxSetting, Records, type UploadRecord } from './records.ts';
 import { type Piece, Staging } from './staging.ts';
 import type { PlanOptions } from './store.ts';
@@ -40,6 +41,9 @@ export class Inbox {
   readonly #storing = new SerialQueue();
   #measured: { readonly atMs: number; readonly bytes: Promise<number> } | undefined;
   #cancelSweep: (() => void) | undefined;
+  #held: HeldGate | undefined;
+  /** Whether no temporary files are left over, so that the hourly sweep needn't wake the disk. */
+  #isClean = false;
 
   constructor(options: InboxOptions) {
     this.#options = options;
@@ -49,7 +53,7 @@ export class Inbox {
   load(): Promise<void> {
     return this.#changes.run(async () => {
       const { setting, records } = await this.#saved.load();
-      this.setting = setting;
+      this.#use(setting);
       for (const record of records) {
         this.records.set(record.id, record);
         if (setting.path === null || record.state === 'done' || record.state === 'failed') continue;
@@ -71,6 +75,13 @@ export class Inbox {
     this.#cancelSweep?.();
     await Promise.all([...this.#open.values()].map((staging) => staging.close()));
     await this.#storing.settled();
+    this.#held?.release();
+  }
+
+  #use(setting: InboxSetting): void {
+    [this.setting, this.#measured, this.#isClean] = [setting, undefined, false];
+    this.#held?.release();
+    this.#held = setting.path === null ? undefined : holdGate(setting.path, gateOf(setting.path));
   }
 
   change(setting: InboxSetting): Promise<void> {
@@ -81,7 +92,7 @@ export class Inbox {
       await this.#sweep();
       await this.#saved.save(setting);
       if (path !== null && path !== setting.path) await rmdir(join(path, STAGING)).catch(() => undefined);
-      [this.setting, this.#measured] = [setting, undefined];
+      this.#use(setting);
       await this.#sweep();
     });
   }
@@ -94,7 +105,8 @@ export class Inbox {
     if (!this.#measured || atMs - this.#measured.atMs > MEASURED_MS) this.#measured = { atMs, bytes: bytesBelow(path) };
     const usedBytes = open.reduce((sum, { reservedBytes }) => sum + reservedBytes, await this.#measured.bytes);
     const diskLeft = open.reduce((left, { missingBytes }) => left - missingBytes, await freeBytesAt(path));
-    const isMissing = !(await statsOf(join(path, STAGING)))?.isDirectory();
+    const isMissing = (await problemOf(path)) !== undefined;
+    if (isMissing) this.#measured = undefined;
     return { usedBytes, quotaLeft: quotaBytes - usedBytes, diskLeft, isMissing };
   }
 
@@ -124,7 +136,7 @@ export class Inbox {
         await staging.open();
         await this.#saved.save(record);
       } catch (error) {
-        await staging.remove();
+        await this.#discard(staging);
         throw uploadError(error);
       }
       this.records.set(record.id, record);
@@ -174,7 +186,7 @@ export class Inbox {
   async #checkRoom(bytes: { readonly quota: number; readonly disk: number }): Promise<void> {
     this.#measured = undefined;
     const { quotaLeft, diskLeft, isMissing } = await this.space();
-    if (isMissing) throw inboxMissing();
+    if (isMissing) throw (await problemOf(this.setting.path as string)) ?? inboxMissing();
     if (bytes.quota > quotaLeft) {
       const excess = formatBytes(bytes.quota - quotaLeft);
       throw new PeerError(
@@ -208,7 +220,8 @@ export class Inbox {
           record.results = results;
           await this.#saved.save(record);
         }
-        if (!(await statsOf(join(root, STAGING)))) throw inboxMissing();
+        const problem = await problemOf(root);
+        if (problem) throw problem;
         await carryOut(root, record.results);
         await this.#end(record);
         onStored();
@@ -225,12 +238,17 @@ export class Inbox {
     if (!staging) return;
     this.#open.delete(record);
     this.#measured = undefined;
-    await staging.remove();
+    await this.#discard(staging);
     const ending: Partial<UploadRecord> = error
       ? { state: 'failed', error: { code: error.code, message: error.message }, results: [] }
       : { state: 'done', atMs: this.#now() };
     await this.#saved.save({ ...record, ...ending }).catch(this.#options.onError);
     Object.assign(record, ending);
+  }
+
+  async #discard(staging: Staging): Promise<void> {
+    await staging.remove();
+    this.#isClean = false;
   }
 
   /** Deletes abandoned uploads, old reports, and temporary files that belong to no upload. */
@@ -247,11 +265,14 @@ export class Inbox {
       this.records.delete(id);
       await this.#saved.remove(id);
     }
+    if (this.#isClean) return;
+    this.#isClean = true;
     const folder = join(this.setting.path, STAGING);
     const inUse = new Set([...this.#open.values()].map((staging) => staging.folder));
-    for (const name of await readdir(folder).catch(() => []))
-      if (/^[\da-f]{16}$/.test(name) && !inUse.has(join(folder, name)))
-        await rm(join(folder, name), { recursive: true, force: true }).catch(onError);
+    const names = await readdir(folder).catch(() => undefined);
+    const leftOver = names?.filter((name) => /^[\da-f]{16}$/.test(name) && !inUse.has(join(folder, name)));
+    if (leftOver?.length !== 0) this.#isClean = false;
+    for (const name of leftOver ?? []) await rm(join(folder, name), { recursive: true, force: true }).catch(onError);
   }
 }
 

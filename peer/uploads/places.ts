@@ -1,8 +1,7 @@
 // Finds free paths in the inbox without writing to it. Names are compared as Windows and macOS compare them.
 import { join, posix } from 'node:path';
-import { readdir } from '../../storage/gate/fs.ts';
 import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
-import { areSameFiles, statsOf } from './disk.ts';
+import { areSameFiles, namesIn, statsOf } from './disk.ts';
 import { nameKey, numbered } from './names.ts';
 
 export interface Place {
@@ -60,7 +59,7 @@ export class Places {
   async #entriesOf(folder: string): Promise<Map<string, Entry>> {
     let entries = this.#folders.get(folder);
     if (entries) return entries;
-    const names = await readdir(join(this.#root, folder)).catch(() => []);
+    const names = await namesIn(join(this.#root, folder));
     entries = new Map(names.map((name) => [nameKey(name), this.#entry(folder, name)]));
     this.#folders.set(folder, entries);
     return entries;

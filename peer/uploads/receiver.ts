@@ -6,6 +6,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { type FileId, hex, ID_BYTES, type SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { CompanionFiles } from '../../storage/companion-files.ts';
+import { isDiskFault, probe } from '../../storage/gate/presence.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { isSharedIn } from '../recovery/writable-folder.ts';
 import { verifyRemoteFile } from '../verification/remote-file.ts';
@@ -68,7 +69,9 @@ export class LocalReceiver implements Receiver {
   /** An inbox that is no longer shared takes no uploads, because they would never reach the library. */
   async accepts(): Promise<boolean> {
     const { path } = (await this.#inbox()).setting;
-    return path !== null && isSharedIn(path, this.#host.musicFolders());
+    if (path === null) return false;
+    // A disk that fails can't show whether it is shared, and its uploads are refused with the real cause.
+    return (await probe(path).catch(isDiskFault)) || isSharedIn(path, this.#host.musicFolders());
   }
 
   async offer(person: string, offered: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null> {

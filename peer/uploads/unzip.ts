@@ -1,6 +1,5 @@
 // Unpacks an uploaded ZIP as a stream. Every entry becomes a plain file, even if it is marked as a link.
 import { isUtf8 } from 'node:buffer';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import {
@@ -10,8 +9,10 @@ import {
   UPLOAD_ZIP_RATIO_MAX,
 } from '../../lib/api/upload-limits.ts';
 import { PeerError } from '../../lib/errors.ts';
+import { mkdir, open, rm, writeFile } from '../../storage/gate/fs.ts';
 import { bytesOf } from '../imports/readers/zip.ts';
 import { isSystemFile, stagedPaths, withSlashes } from './names.ts';
+import { ZipReader } from './zip-reader.ts';
 
 /** A small archive may expand by any factor, as silence does. */
 const HARMLESS_BYTES = 16 * 2 ** 20;
@@ -40,6 +41,13 @@ function nameOf({ fileNameRaw, extraFields }: Entry): string {
   return withSlashes(name).slice(-UPLOAD_PATH_CHARACTERS_MAX);
 }
 
+async function* untilAborted(pieces: AsyncIterable<Buffer>, signal: AbortSignal): AsyncGenerator<Buffer> {
+  for await (const piece of pieces) {
+    signal.throwIfAborted();
+    yield piece;
+  }
+}
+
 /** @throws PeerError BAD_ZIP, ZIP_TOO_LARGE, and the errors of the disk */
 export async function unzip(
   archive: StagedFile,
@@ -47,9 +55,13 @@ export async function unzip(
 ): Promise<StagedFile[]> {
   const tooLarge = (why: string): PeerError =>
     new PeerError('ZIP_TOO_LARGE', `${archive.path} ${why}; unpack it and upload the music in it`);
+  const file = await open(archive.staged);
   let zip: ZipFile | undefined;
   try {
-    zip = await yauzl.openPromise(archive.staged, { autoClose: false, decodeStrings: false });
+    zip = await yauzl.fromRandomAccessReaderPromise(new ZipReader(file), (await file.stat()).size, {
+      autoClose: false,
+      decodeStrings: false,
+    });
     // Folders and system files are entries too.
     if (zip.entryCount > 4 * UPLOAD_FILES_MAX) throw tooLarge('has too many files');
     const entries: Entry[] = [];
@@ -71,7 +83,7 @@ export async function unzip(
     const files: StagedFile[] = [];
     for (const [i, entry] of entries.entries()) {
       const staged = paths[i] as string;
-      await writeFile(staged, bytesOf(zip, entry), { flag: 'wx', signal });
+      await writeFile(staged, untilAborted(bytesOf(zip, entry), signal), { flag: 'wx' });
       files.push({ path: `${archive.path}/${nameOf(entry)}`, staged });
     }
     return files;
@@ -82,5 +94,6 @@ export async function unzip(
     });
   } finally {
     zip?.close();
+    await file.close();
   }
 }

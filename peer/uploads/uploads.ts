@@ -8,7 +8,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { mkdir, realpath } from '../../storage/gate/fs.ts';
-import { isSharedIn, isWithin, writableFolder } from '../recovery/writable-folder.ts';
+import { isSharedIn, isWithin, withTypedFolders, writableFolder } from '../recovery/writable-folder.ts';
 import { STAGING } from './disk.ts';
 import type { UploadHost } from './host.ts';
 import { Inbox } from './inbox.ts';
@@ -89,18 +89,21 @@ export class MusicUploads {
 
   /** @throws PeerError BAD_USAGE */
   async change(typed: string | null, quotaBytes: number | undefined): Promise<InboxSettingJson> {
-    const { core, musicFolders } = this.#host;
     const inbox = await this.#load();
-    const path = typed === null ? null : await realpath(await writableFolder(typed));
-    if (path !== null) {
-      if (await isWithin(homedir(), [path]))
-        throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it');
-      await mkdir(join(path, STAGING), { recursive: true });
-      if (!(await isSharedIn(path, musicFolders()))) await core.folders.add(path);
-    }
+    const path = typed === null ? null : await withTypedFolders([typed], () => this.#prepare(typed));
+    if (path !== null && !(await isSharedIn(path, this.#host.musicFolders()))) await this.#host.core.folders.add(path);
     await inbox.change({ path, quotaBytes: quotaBytes ?? inbox.setting.quotaBytes });
     this.#announce();
     return this.setting();
+  }
+
+  /** @returns the real path */
+  async #prepare(typed: string): Promise<string> {
+    const folder = await writableFolder(typed);
+    if (await isWithin(homedir(), [folder]))
+      throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it');
+    await mkdir(join(folder, STAGING), { recursive: true });
+    return realpath(folder);
   }
 
   async list(): Promise<UploadsJson> {

@@ -10,6 +10,7 @@ import { codeOf, type PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { CACHE_WRITES_MAX, MANIFESTS_CACHED_BYTES } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
+import { DiskAway } from '../disks/away.ts';
 import * as nodeFileSystem from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, type OpenFiles } from '../open-files.ts';
@@ -65,6 +66,10 @@ export class ChunkCache {
   /** Chunks on their way to the disk. */
   readonly #writes = new Set<Promise<boolean>>();
   #closed = false;
+  /** The latest failure of the whole disk during a read. */
+  #outage: DiskAway | undefined;
+  /** False if the folder could not be read, so that it may hold songs that aren't listed here. */
+  isLoaded = true;
 
   private constructor(folder: string, { bytesMax, judge = () => 'free', files, clock = systemClock, fileSystem: fs = nodeFileSystem }: CacheOptions) {
     this.#clock = clock;
@@ -83,6 +88,7 @@ export class ChunkCache {
         for (const file of song.edges.keys()) cache.#songsOfFiles.set(file, song);
       }
     } catch (error) {
+      cache.isLoaded = false;
       cache.#disk.failed(error);
     }
     await cache.#disk.refresh();
@@ -314,12 +320,23 @@ export class ChunkCache {
     return null;
   }
 
-  /** Reads a complete copy and its edges. Damage is handled as in `read`; an intact copy doesn't count as used. */
+  /** Reads a complete copy and its edges. Damage is handled as in `read`; an intact copy doesn't count as used.
+   *  @throws DiskAway */
   async verify(payload: PayloadId, pace: Pace): Promise<CopyVerdict> {
     const song = this.#songs.all.get(payload);
     if (!song?.complete || this.#closed) return 'absent';
     const isCached = (): boolean => this.#songs.holds(song) && !this.#closed;
-    return verifyCopy({ song, files: this.#files, cache: this, isCached }, pace);
+    const earlier = this.#outage;
+    const verdict = await verifyCopy({ song, files: this.#files, cache: this, isCached }, pace);
+    if (this.#outage && this.#outage !== earlier) throw this.#outage;
+    return verdict;
+  }
+
+  /** Whether a failed read says nothing about the file. */
+  #isExcused(error: unknown): boolean {
+    if (!(error instanceof DiskAway)) return isShortage(error);
+    this.#outage = error;
+    return true;
   }
 
   /** @returns null where the file cannot be read now */
@@ -327,7 +344,7 @@ export class ChunkCache {
     try {
       return await this.#files.read(song, position, length);
     } catch (error) {
-      if (!isShortage(error)) void this.#remove(song, { unlink: false });
+      if (!this.#isExcused(error)) void this.#remove(song, { unlink: false });
       return null;
     }
   }
@@ -412,7 +429,7 @@ export class ChunkCache {
       const bytes = await this.#files.readEdge(song, file, edge, offset);
       if (bytes !== null) return bytes;
     } catch (error) {
-      if (isShortage(error)) return null;
+      if (this.#isExcused(error)) return null;
       isReadable = false;
     }
     if (!this.#songs.holds(song) || !this.#songs.update(song, () => song.edges.delete(file))) return null;

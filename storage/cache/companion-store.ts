@@ -12,6 +12,7 @@ import { codeOf } from '../../lib/errors.ts';
 import { isId, type PayloadId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
+import { DiskAway, readFromDisk } from '../disks/away.ts';
 import { putInPlace } from '../durable.ts';
 import * as nodeFileSystem from '../gate/fs.ts';
 import type { ChunkCache } from './chunk-cache.ts';
@@ -96,8 +97,13 @@ export class CompanionStore {
   /** @returns the verified companion, or null when it is not here or damaged; then it is forgotten */
   async read(id: string): Promise<Uint8Array | null> {
     if (!this.#kept.has(id)) return null;
-    const bytes = await this.#fs.readFile(join(this.#folder, fileName(id))).catch(() => undefined);
-    if (bytes !== undefined && isCompanion(id, bytes)) return bytes;
+    const path = join(this.#folder, fileName(id));
+    try {
+      const bytes = await readFromDisk(path, () => this.#fs.readFile(path));
+      if (isCompanion(id, bytes)) return bytes;
+    } catch (error) {
+      if (error instanceof DiskAway) return null;
+    }
     await this.#queue.run(() => this.#drop(id));
     return null;
   }

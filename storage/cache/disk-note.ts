@@ -5,6 +5,7 @@ import { codeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { saveFile } from '../durable.ts';
 import { readdir, readFile, rm } from '../gate/fs.ts';
+import { isDiskFault } from '../gate/presence.ts';
 
 const NOTE = 'README.txt';
 export const COPIES_FOLDER = /^spotify-peer copies \((.*)\)$/;
@@ -24,7 +25,10 @@ It is the last N bytes of the .chunks file, whose bytes 8 to 15 are N.
 Written by computer ${computer}
 `;
 
-const noteIn = (folder: string): Promise<string> => readFile(join(folder, NOTE), 'utf8').catch(() => '');
+const noteIn = (folder: string): Promise<string> =>
+  readFile(join(folder, NOTE), 'utf8').catch((error: unknown) =>
+    isDiskFault(error) && codeOf(error) !== 'EIO' ? Promise.reject(error) : '',
+  );
 
 export async function writeNote(folder: string, computer: PeerId): Promise<void> {
   const note = noteFor(computer);

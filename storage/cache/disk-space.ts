@@ -1,8 +1,12 @@
 // Tracks how much disk space the cache may use, and whether the disk is writable. Cached music must never fill the disk
 // that holds the database, or no user data could be saved. A full or read-only disk pauses caching but never playback,
 // and is reported at most once an hour.
-import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
+import type { StatsFs } from 'node:fs';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { DiskAway } from '../disks/away.ts';
+import { diskProblem, FAT_LIMIT, isFolderFull } from '../disks/disk-error.ts';
+import { isDiskFault } from '../gate/presence.ts';
 import type { CacheFileSystem } from './folder.ts';
 
 /** Left free for the database and its compaction, and for other programs. */
@@ -32,6 +36,7 @@ export class DiskSpace {
   leftBytes = Number.POSITIVE_INFINITY;
   readonly #folder: string;
   readonly #options: DiskSpaceOptions;
+  #measured: StatsFs | undefined;
   #measuredAt: Millis = Number.NEGATIVE_INFINITY;
   #stoppedAt: Millis = Number.NEGATIVE_INFINITY;
   #reportedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -47,9 +52,10 @@ export class DiskSpace {
     if (this.leftBytes >= PLENTY.bytes && now - this.#measuredAt < PLENTY.forMs) return;
     try {
       const disk = await this.#options.fs.statfs(this.#folder);
-      this.#measuredAt = now;
+      [this.#measured, this.#measuredAt] = [disk, now];
       this.leftBytes = usableBytes(disk) - this.#options.unwritten();
-    } catch {
+    } catch (error) {
+      if (isDiskFault(error)) return;
       // A missing folder sets no limit. The next write will report what is wrong.
       this.leftBytes = Number.POSITIVE_INFINITY;
     }
@@ -63,8 +69,12 @@ export class DiskSpace {
   /** Records a failed write, which pauses writing for a while. */
   failed(cause: unknown): void {
     this.#stoppedAt = this.#options.clock.now();
+    // This is reported when the data folder takes over.
+    if (cause instanceof DiskAway) return;
+    if (isFolderFull(cause, this.#measured))
+      return this.#report(new PeerError('DISK_FULL', `cannot add copies to ${this.#folder}: ${FAT_LIMIT}`));
     if (['ENOSPC', 'EDQUOT'].includes(codeOf(cause) ?? '')) return this.reportFull();
-    const what = `cannot write to ${this.#folder} (${messageOf(cause)}): songs from other computers will play but won't be cached`;
+    const what = `${diskProblem('write to', this.#folder, cause)}: songs from other computers will play but won't be cached`;
     this.#report(new PeerError('DATA_FOLDER_UNUSABLE', what, { cause }));
   }
 

@@ -4,6 +4,7 @@ import { sha256 } from '../../lib/music/content.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
+import { onDisk, readFromDisk, throwIfAway } from '../disks/away.ts';
 import { CANNOT_SYNC, syncFolder } from '../durable.ts';
 import { EdgePieces } from '../edge-pieces.ts';
 import type { FileHandle } from '../gate/fs.ts';
@@ -41,6 +42,8 @@ export class CacheFiles {
     const open = (): Promise<FileHandle> =>
       this.#fs.open(path, 'wx+').catch(async (error: unknown) => {
         if (codeOf(error) !== 'ENOENT') throw error;
+        // The folder of a disk that was just pulled must not be recreated in its mount point.
+        await throwIfAway(path, error);
         await this.#fs.mkdir(this.#folder, { recursive: true });
         return this.#fs.open(path, 'wx+');
       });
@@ -52,7 +55,8 @@ export class CacheFiles {
   /** Makes a song's audio survive a power cut. */
   async flush(song: CacheEntry): Promise<void> {
     if (!song.isSaved) await this.writeHeader(song);
-    await this.#flushes.run(() => this.#use(song.payload, sync));
+    const flushed = this.#flushes.run(() => this.#use(song.payload, sync));
+    await onDisk(this.pathOf(chunksName(song.payload)), flushed);
   }
 
   async #flushFolder(): Promise<void> {
@@ -62,16 +66,18 @@ export class CacheFiles {
     }));
   }
 
-  /** @returns fewer bytes where the file ends, none where a sector is broken */
+  /** @returns fewer bytes where the file ends, none where a sector is broken @throws DiskAway */
   async read({ payload }: CacheEntry, position: number, length: number): Promise<Buffer> {
-    return this.#use(payload, (handle) => readAt(handle, position, length)).catch((error: unknown) => {
+    const read = (): Promise<Buffer> => this.#use(payload, (handle) => readAt(handle, position, length));
+    return readFromDisk(this.pathOf(chunksName(payload)), read).catch((error: unknown) => {
       if (codeOf(error) === 'EIO') return Buffer.alloc(0);
       throw error;
     });
   }
 
   write({ payload }: CacheEntry, position: number, bytes: Uint8Array): Promise<void> {
-    return this.#use(payload, (handle) => writeAt(handle, position, bytes));
+    const written = this.#use(payload, (handle) => writeAt(handle, position, bytes));
+    return onDisk(this.pathOf(chunksName(payload)), written);
   }
 
   async writeHeader(song: CacheEntry): Promise<void> {
@@ -100,6 +106,7 @@ export class CacheFiles {
       await this.#flushFolder();
     } catch (error) {
       await this.remove(name);
+      await throwIfAway(this.pathOf(name), error);
       throw error;
     }
   }
@@ -109,7 +116,9 @@ export class CacheFiles {
     const { position, bytes, hash } = placeOf(song.edges.get(file) as EdgesHeader, edge);
     const path = join(this.#folder, edgesName(song.payload, file));
     const read = (at: number, length: number): Promise<Buffer> =>
-      this.#files.use(path, () => this.#fs.open(path, 'r'), (handle) => readAt(handle, position + at, length));
+      readFromDisk(path, () =>
+        this.#files.use(path, () => this.#fs.open(path, 'r'), (handle) => readAt(handle, position + at, length)),
+      );
     if (offset !== undefined) return this.#pieces.read({ key: `${edge}/${file}`, bytes, hash, read }, offset);
     const whole = await read(0, bytes);
     return sha256(whole).equals(hash) ? whole : null;

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
+import { ignoreUnlessAway, onDisk, readFromDisk } from '../disks/away.ts';
 import type * as fileSystem from '../gate/fs.ts';
 import { EDGES_AT, edgesFromHeader } from './edges.ts';
 import { type CacheEntry, readEntry } from './entry.ts';
@@ -17,10 +18,10 @@ export const chunksName = (payload: PayloadId): string => `${payload}.chunks`;
 export const labelName = (payload: PayloadId): string => `${payload}.label`;
 export const edgesName = (payload: PayloadId, file: FileId): string => `${payload}.${file}.edges`;
 
-/** @returns songs, least recently used first @throws as `mkdir` and `readdir` do */
+/** @returns songs, least recently used first @throws DiskAway, and as `mkdir` and `readdir` do */
 export async function loadFolder(fs: CacheFileSystem, folder: string): Promise<CacheEntry[]> {
-  await fs.mkdir(folder, { recursive: true });
-  const names = await fs.readdir(folder);
+  await onDisk(folder, fs.mkdir(folder, { recursive: true }));
+  const names = await readFromDisk(folder, () => fs.readdir(folder));
   const heads = new HeadReader(fs);
   const songs = new Map<string, CacheEntry | 'unreadable'>();
   await eachOf(names.filter((name) => name.endsWith('.chunks')), async (name) => {
@@ -50,10 +51,11 @@ export async function loadFolder(fs: CacheFileSystem, folder: string): Promise<C
 /** @param read returns null for a file that makes no sense */
 async function readOrRemove<T>(fs: CacheFileSystem, path: string, read: (path: string) => Promise<T | null>): Promise<T | 'unreadable' | null> {
   try {
-    const found = await read(path);
+    const found = await readFromDisk(path, () => read(path));
     if (found === null) await fs.unlink(path);
     return found;
   } catch (error) {
+    ignoreUnlessAway(error);
     return codeOf(error) === 'ENOENT' ? null : 'unreadable';
   }
 }

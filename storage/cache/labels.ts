@@ -1,13 +1,14 @@
 // A label is a JSON file beside a copy that makes it usable without the database. It has the names and descriptions of
 // the copy's files, and says which of them were deleted. See docs/reference/backup-disk.md.
 import { join } from 'node:path';
+import { codeOf } from '../../lib/errors.ts';
 import { contentId, type FileId, isId, type PayloadId, type SongId } from '../../lib/ids.ts';
 import { COPY_LABEL_BYTES_MAX } from '../../lib/limits.ts';
 import { decodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import { ignoreUnlessAway, readFromDisk } from '../disks/away.ts';
 import { saveFile } from '../durable.ts';
 import { ifReadable } from '../file-rows.ts';
-import { rm } from '../gate/fs.ts';
-import { readUpTo } from '../scanner/tags/beside-music.ts';
+import { readFile, rm, stat } from '../gate/fs.ts';
 import { fieldsOf, type FileName, parseFileNames } from './file-name.ts';
 import { labelName } from './folder.ts';
 
@@ -39,9 +40,18 @@ function parseFile(value: unknown): LabelledFile[] {
   ];
 }
 
-/** A missing or damaged label is empty. Its copy can still be restored, under a name made from its tags. */
+async function bytesAt(path: string): Promise<Buffer | undefined> {
+  const stats = await stat(path).catch((error: unknown) =>
+    codeOf(error) === 'ENOENT' ? undefined : Promise.reject(error),
+  );
+  return stats?.isFile() && stats.size <= COPY_LABEL_BYTES_MAX ? readFile(path) : undefined;
+}
+
+/** A missing or damaged label is empty. Its copy can still be restored, under a name made from its tags.
+ *  @throws DiskAway */
 export async function readLabel(cache: string, payload: PayloadId): Promise<LabelledFile[]> {
-  const bytes = await readUpTo(join(cache, labelName(payload)), COPY_LABEL_BYTES_MAX);
+  const path = join(cache, labelName(payload));
+  const bytes = await readFromDisk(path, () => bytesAt(path)).catch(ignoreUnlessAway);
   try {
     const { files, checksum } = fieldsOf(bytes && JSON.parse(bytes.toString()));
     return Array.isArray(files) && checksum === checksumOf(files) ? files.flatMap(parseFile) : [];

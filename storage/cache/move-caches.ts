@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { NETWORK_HASH_BYTES } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';
+import { throwIfAway } from '../disks/away.ts';
 import { makeFolder, saveFile, syncFile, syncFolder } from '../durable.ts';
 import { blocksOf, link, open, readdir, rm, rmdir, stat } from '../gate/fs.ts';
 import { readAt } from '../open-files.ts';
@@ -84,6 +85,8 @@ export async function copyCaches(from: string, to: string): Promise<void> {
       });
     }
   }
+  // A dead mount may list as empty.
+  await throwIfAway(from);
 }
 
 async function isOutdated(target: string, path: string): Promise<boolean> {

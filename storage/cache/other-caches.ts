@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import type { PayloadId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import { readdir, rm, stat } from '../gate/fs.ts';
+import { isDiskFault } from '../gate/presence.ts';
 import { eachOf } from './folder.ts';
 import { CACHE_NAME } from './move-caches.ts';
 import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
@@ -30,7 +31,10 @@ async function filesIn(folder: string): Promise<CachedFile[]> {
   const files: CachedFile[] = [];
   await eachOf(await namesIn(folder), async (name) => {
     const path = join(folder, name);
-    const facts = await stat(path).catch(() => undefined); // it has just gone
+    const facts = await stat(path).catch((error: unknown) =>
+      // A file whose age is unknown must not make its cache look abandoned.
+      isDiskFault(error) ? { blocks: 0, mtimeMs: Number.MAX_SAFE_INTEGER } : undefined,
+    );
     if (facts) files.push({ path, bytes: facts.blocks * STAT_BLOCK_BYTES, usedAt: facts.mtimeMs });
   });
   return files;

@@ -6,6 +6,7 @@ import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { isCompanion } from '../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { DiskAway, ignoreUnlessAway, readFromDisk } from '../disks/away.ts';
 import { open, readFile } from '../gate/fs.ts';
 import { EDGES_AT } from './edges.ts';
 import { CacheEntry } from './entry.ts';
@@ -38,7 +39,7 @@ const READ_BYTES = 16 * CHUNK_BYTES;
 /**
  * Yields a whole file in pieces, each of which is valid until the next is requested. The audio is verified against its
  * id after the last piece, so that damage to the stored hashes loses nothing. Discard everything if this throws.
- * @throws PeerError SONG_UNAVAILABLE
+ * @throws PeerError SONG_UNAVAILABLE, DiskAway
  */
 export async function* readStoredFile(
   cache: string,
@@ -47,13 +48,14 @@ export async function* readStoredFile(
 ): AsyncGenerator<Uint8Array> {
   const { payload, file, payloadBytes, prefixBytes } = description;
   const fail = (error: unknown): never => {
-    throw unavailable(error);
+    throw error instanceof DiskAway ? error : unavailable(error);
   };
-  const edges = await readFile(join(cache, edgesName(payload, file))).catch(fail);
+  const [edgesPath, path] = [join(cache, edgesName(payload, file)), join(cache, chunksName(payload))];
+  const edges = await readFromDisk(edgesPath, () => readFile(edgesPath)).catch(fail);
   const [prefix, suffix] = [edges.subarray(EDGES_AT, EDGES_AT + prefixBytes), edges.subarray(EDGES_AT + prefixBytes)];
   if (fileIdOf({ payload, prefixHash: sha256(prefix), suffixHash: sha256(suffix) }) !== file) throw unavailable();
   const layout = new CacheEntry(payload, payloadBytes, 0);
-  const handle = await open(join(cache, chunksName(payload))).catch(fail);
+  const handle = await readFromDisk(path, () => open(path)).catch(fail);
   try {
     yield prefix;
     const buffer = Buffer.allocUnsafe(Math.min(READ_BYTES, payloadBytes));
@@ -63,7 +65,8 @@ export async function* readStoredFile(
       const piece = buffer.subarray(0, payloadBytes - offset);
       for (let filled = 0; filled < piece.byteLength;) {
         const position = layout.positionOf(0) + offset + filled;
-        const { bytesRead } = await handle.read(piece, filled, piece.byteLength - filled, position).catch(fail);
+        const read = () => handle.read(piece, filled, piece.byteLength - filled, position);
+        const { bytesRead } = await readFromDisk(path, read).catch(fail);
         if (bytesRead === 0) throw unavailable();
         filled += bytesRead;
       }
@@ -80,7 +83,8 @@ export async function* readStoredFile(
 
 /** Reads a cover or lyrics. @throws PeerError SONG_UNAVAILABLE */
 export async function readStoredCompanion(cache: string, id: string): Promise<Uint8Array> {
-  const bytes = await readFile(join(cache, `${id}.companion`)).catch(() => undefined);
+  const path = join(cache, `${id}.companion`);
+  const bytes = await readFromDisk(path, () => readFile(path)).catch(ignoreUnlessAway);
   if (bytes === undefined || !isCompanion(id, bytes)) throw unavailable();
   return bytes;
 }

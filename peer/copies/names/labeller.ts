@@ -19,7 +19,7 @@ import type { NamedFile } from './messages.ts';
 import type { OwnFileNames } from './own-names.ts';
 
 /** The cache already reports a disk that is full, read-only or unplugged. */
-const REPORTED_ELSEWHERE = ['ENOENT', 'ENOSPC', 'EDQUOT', 'EROFS', 'CLOSED'];
+const REPORTED_ELSEWHERE = ['ENOENT', 'ENODEV', 'ETIMEDOUT', 'ENOSPC', 'EDQUOT', 'EROFS', 'CLOSED'];
 
 export interface LabellerOptions {
   readonly clock: Clock;

@@ -97,7 +97,8 @@ export class OwnFileNames {
     if (known) return known;
     const names = await namesIn(folder);
     const listing = { covers: new FolderCovers(folder, names), lyrics: lyricsAmong(names) };
-    this.#listings.set(key, listing);
+    // A folder with a song in it only lists as empty when its disk is away.
+    if (names.length > 0) this.#listings.set(key, listing);
     return listing;
   }
 }

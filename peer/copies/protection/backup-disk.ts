@@ -36,7 +36,7 @@ export interface BackupDiskOptions {
   /** Undefined if the copies are in the data folder. Any change starts a new session. */
   readonly folder: ChosenFolder | undefined;
   readonly isFullCopy: () => boolean;
-  readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'listen' | 'payloads'>;
+  readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'isLoaded' | 'listen' | 'payloads'>;
   readonly catalog: Pick<Catalog, 'complete' | 'leaves' | 'library' | 'onChange'>;
   readonly places: Pick<Places, 'present'>;
   readonly shutdown: Shutdown;
@@ -168,7 +168,7 @@ export class BackupDisk {
     const { self, database, cache, places } = this.#options;
     const save = async (): Promise<void> => {
       const disk = places.present.layoutOf(self)?.spares;
-      if (!disk) return;
+      if (!disk || !cache.isLoaded) return;
       const record = [folder.path, Math.round(this.#seenAtMs ?? 0), diskTuple(disk), this.#isSameDisk];
       if (!this.#isListSaved) {
         this.#isListSaved = true;

@@ -1,6 +1,5 @@
 // The copies in the caches of networks that this computer has left. Those that may be the last of their songs stay on
 // disk without being shared, until a person restores them or brings them along.
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../lib/errors.ts';
 import { type FileId, isId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
@@ -14,6 +13,8 @@ import { type CacheFileSystem, edgesName, loadFolder } from '../../../storage/ca
 import { CACHE_NAME, hasCompleteCopy } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, type NetworkCacheOptions, sweepNetworkCaches } from '../../../storage/cache/network-cache.ts';
 import { type Fate, USED_FILE } from '../../../storage/cache/other-caches.ts';
+import { answerUnlessSlow } from '../../../storage/disks/patience.ts';
+import { exists, isReachable } from '../../../storage/durable.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import * as fileSystem from '../../../storage/gate/fs.ts';
 import { Holdings } from '../../../storage/library/holdings.ts';
@@ -134,7 +135,7 @@ export class LeftBehind {
 
   /** The files that `--bring` takes from one network to another: those that have no original left. */
   async toBring({ from, to }: { readonly from: string; readonly to: string }): Promise<readonly LeftBehindFile[]> {
-    if (!existsSync(join(cachesFolder(this.#caches), from))) return [];
+    if (!(await exists(join(cachesFolder(this.#caches), from)))) return [];
     return (await this.#survey(from, to)).files.filter(({ departedOwners }) => departedOwners.length > 0);
   }
 
@@ -182,10 +183,13 @@ export class LeftBehind {
   ): Promise<boolean> {
     for (const { description } of originals) {
       const paths = await this.#ownFiles.pathsOfFile(description.file);
-      if (paths.some(({ path }) => existsSync(pathOnDisk(path)) && !damaged.has(path))) return true;
+      // A start doesn't wait for a music folder that hangs. The copy is then kept until the next one.
+      for (const { path } of paths)
+        if (!damaged.has(path) && (await answerUnlessSlow(path, () => isReachable(pathOnDisk(path))))) return true;
     }
     const cache = join(cachesFolder(this.#caches), current);
-    const hasTags = [...song.edges.keys()].every((file) => existsSync(join(cache, edgesName(song.payload, file))));
-    return hasTags && hasCompleteCopy(cache, song.payload, song.chunks);
+    for (const file of song.edges.keys())
+      if (!(await isReachable(join(cache, edgesName(song.payload, file))))) return false;
+    return hasCompleteCopy(cache, song.payload, song.chunks);
   }
 }

@@ -1,16 +1,19 @@
 // Where this computer's copies are stored, and how much space they may take. A chosen disk can be disconnected, and
 // the data folder stands in for it until it returns.
-import { existsSync } from 'node:fs';
-import { messageOf } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
+import { interrupted } from '../../../storage/disks/away.ts';
+import { diskProblem } from '../../../storage/disks/disk-error.ts';
+import { answerUnlessSlow } from '../../../storage/disks/patience.ts';
 import { makeFolder } from '../../../storage/durable.ts';
 import { writeNote } from '../../../storage/cache/disk-note.ts';
 import { cachesFolder } from '../../../storage/cache/network-cache.ts';
 import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
 import { statfs } from '../../../storage/gate/fs.ts';
+import { type HeldGate, holdGate } from '../../../storage/gate/gates.ts';
+import { isPresent, probe } from '../../../storage/gate/presence.ts';
 import type { Settings } from './settings.ts';
 import type { FullCopy } from '../../copies/offline.ts';
 
@@ -41,6 +44,10 @@ export class CacheLocation {
   readonly #options: CacheLocationOptions;
   /** The folder that was chosen while a session was running. */
   #next: string | undefined;
+  #held: HeldGate | undefined;
+  #isStarting = true;
+  /** Why the copies could not be moved when this session began. */
+  moveProblem: string | undefined;
 
   constructor(options: CacheLocationOptions) {
     this.#options = options;
@@ -76,6 +83,44 @@ export class CacheLocation {
     return offsite && !this.isMissing ? offsiteBytesPerSecond : undefined;
   }
 
+  /** Whether the disk has been away during this session, so that the cache may not match it. */
+  get wasInterrupted(): boolean {
+    return !this.isMissing && this.#held !== undefined && interrupted.has(this.#held.gate);
+  }
+
+  /** Whether the chosen folder can be used now. A disk that is in use and has given no trouble isn't woken. */
+  async isConnected({ thorough = this.isMissing || this.wasInterrupted } = {}): Promise<boolean> {
+    if (!this.isChosen) return true;
+    const folder = this.chosenFolder;
+    try {
+      await probe(folder);
+      if (!thorough || (await isPresent(folder))) return true;
+      // Unlike a dead mount, a folder that somebody has emptied can be written to.
+      await writeNote(folder, this.#options.settings.identity.peer);
+      return await isPresent(folder);
+    } catch {
+      return false;
+    }
+  }
+
+  close(): void {
+    this.#held?.release();
+  }
+
+  #holdGate(): HeldGate | undefined {
+    if (!this.isChosen) return undefined;
+    const { gate, release } = holdGate(this.chosenFolder);
+    interrupted.delete(gate);
+    const stopListening = gate.onChange(() => gate.presence === 'away' && interrupted.add(gate));
+    return {
+      gate,
+      release() {
+        stopListening();
+        release();
+      },
+    };
+  }
+
   /** Makes the next session use this folder. */
   prepareMove(folder: string): void {
     this.#next = folder;
@@ -85,7 +130,8 @@ export class CacheLocation {
   async open(): Promise<void> {
     const { settings, log } = this.#options;
     const [next, fallback] = [this.#next, this.defaultFolder];
-    this.#next = undefined;
+    this.#next = this.moveProblem = undefined;
+    const former = this.#held;
     const left = new Set([fallback]);
     try {
       if (next !== undefined) {
@@ -93,13 +139,19 @@ export class CacheLocation {
         await settings.saveCopies({ folder: next === fallback ? undefined : next });
         left.add(this.folder);
       }
+      this.#held = this.#holdGate();
+      const check = (): Promise<boolean> => this.isConnected({ thorough: true });
+      const isConnected = await (this.#isStarting ? answerUnlessSlow(this.chosenFolder, check) : check());
+      this.#isStarting = false;
       // A mount point without its disk is an empty folder on the system disk, which must not be filled.
-      this.folder = existsSync(this.chosenFolder) ? this.chosenFolder : fallback;
+      this.folder = isConnected ? this.chosenFolder : fallback;
       left.delete(this.folder);
       for (const folder of left) await moveCaches(folder, this.folder);
     } catch (error) {
-      log('trouble', { what: 'cannot move the copies to their folder', why: messageOf(error) });
+      this.moveProblem = diskProblem('move the copies to', next ?? this.folder, error);
+      log('trouble', { what: this.moveProblem });
     }
+    if (former !== this.#held) former?.release();
     // The cache reports a disk that can't be written to.
     if (this.folder !== fallback) await writeNote(this.folder, settings.identity.peer).catch(() => undefined);
     if (this.isMissing)

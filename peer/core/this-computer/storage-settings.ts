@@ -9,21 +9,32 @@ import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
+import {
+  DiskError,
+  diskProblem,
+  FAT_LIMIT,
+  FAT_SONGS_MAX,
+  isFat,
+  isFolderFull,
+} from '../../../storage/disks/disk-error.ts';
 import { makeFolder } from '../../../storage/durable.ts';
 import { copiesFolderIn, writeNote } from '../../../storage/cache/disk-note.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
-import { access, realpath, stat, statfs } from '../../../storage/gate/fs.ts';
+import { realpath, stat, statfs } from '../../../storage/gate/fs.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
+import { isFileError } from '../../../storage/read-hashes.ts';
 import { safeName } from '../../recovery/file-names.ts';
-import { isWithin, writableFolder } from '../../recovery/writable-folder.ts';
+import { isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
 import { type CacheLocation, fullCopyBytes } from '../settings/cache-location.ts';
 import type { CurrentNetwork } from '../networks/current.ts';
 import type { Settings } from '../settings/settings.ts';
 
 /** How often a chosen disk is checked for being connected. */
 const CHECK_MS: Millis = 5_000;
-/** A dead share may never say which disk it is. */
+/** Loading a disk stops the music, so one that failed meanwhile is left alone for this long. */
+const RELOAD_MS: Millis = 60_000;
+/** A report uses the previous figures of a disk that takes longer. */
 const DISKS_WAIT_MS: Millis = 3_000;
 
 export interface StorageSettingsOptions {
@@ -43,6 +54,8 @@ export class StorageSettings {
   readonly #queue = new SerialQueue();
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
+  #reloadAt: Millis = 0;
+  #freeBytes = 0;
 
   constructor(options: StorageSettingsOptions) {
     this.#options = options;
@@ -70,11 +83,12 @@ export class StorageSettings {
 
   async #followDisk(): Promise<void> {
     const { location, current } = this.#options;
-    const isMissing = await access(location.chosenFolder).then(
-      () => false,
-      () => location.isChosen,
-    );
-    if (isMissing !== location.isMissing) await current.restart();
+    const isConnected = await location.isConnected();
+    const needsLoading = (location.isMissing || location.wasInterrupted) && performance.now() >= this.#reloadAt;
+    if (isConnected ? !needsLoading : location.isMissing) return;
+    await current.restart();
+    if (!this.#isStopped && location.wasInterrupted && !(await current.session()).cache.chunks.isLoaded)
+      this.#reloadAt = performance.now() + RELOAD_MS;
   }
 
   stop(): void {
@@ -85,7 +99,11 @@ export class StorageSettings {
   async describe(): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
     const { catalog, copies, places, backupDisk } = await current.session();
-    await Promise.race([places.refresh(), pause(DISKS_WAIT_MS, undefined, { ref: false })]);
+    const measured = statfs(location.folder).then(
+      ({ bavail, bsize }) => (this.#freeBytes = bavail * bsize),
+      () => (this.#freeBytes = 0),
+    );
+    await Promise.race([Promise.all([measured, places.refresh()]), pause(DISKS_WAIT_MS, undefined, { ref: false })]);
     await backupDisk.count();
     await catalog.complete();
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
@@ -94,7 +112,6 @@ export class StorageSettings {
       totals[isHere ? 'songsHere' : 'songsElsewhere'] += songs;
       if (!isHere) totals.bytesElsewhere += bytes;
     }
-    const disk = await statfs(location.folder).catch(() => undefined);
     return {
       folder: location.chosenFolder,
       isFolderChosen: location.isChosen,
@@ -102,7 +119,7 @@ export class StorageSettings {
       backupDisk: backupDisk.json,
       cacheBytes: location.cacheBytes,
       ...copies.cacheUse,
-      freeBytes: disk ? disk.bavail * disk.bsize : 0,
+      freeBytes: this.#freeBytes,
       fullCopy: settings.copies.full === true,
       verify: settings.copies.verify !== false,
       ...totals,
@@ -131,8 +148,12 @@ export class StorageSettings {
     const { location, settings, current } = this.#options;
     return this.#change(async () => {
       if (fullCopy && !settings.copies.full && !location.isMissing) {
-        const { usedBytes, bytesElsewhere } = await this.describe();
-        await checkFits('a full copy', usedBytes + bytesElsewhere, location.folder);
+        const { usedBytes, bytesElsewhere, songsHere, songsElsewhere } = await this.describe();
+        await explained(location.folder, async () => {
+          const disk = await statfs(location.isChosen ? location.folder : dirname(location.folder));
+          if (isFat(disk) && songsHere + songsElsewhere > FAT_SONGS_MAX) throw tooManySongs(location.folder);
+          await checkFits('a full copy', usedBytes + bytesElsewhere, location.folder);
+        });
       }
       if (fullCopy !== undefined) await settings.saveCopies({ full: fullCopy });
       if (offsiteBytesPerSecond !== undefined) await settings.saveCopies({ offsiteBytesPerSecond });
@@ -153,7 +174,7 @@ export class StorageSettings {
   /** @param typed null for the data folder @throws PeerError BAD_USAGE, TOO_LARGE, DATA_FOLDER_UNUSABLE */
   moveTo(typed: string | null): Promise<StorageJson> {
     const { location, current } = this.#options;
-    return this.#change(async () => {
+    const move = async (): Promise<void> => {
       await this.#followDisk();
       const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
       if (folder === location.chosenFolder) {
@@ -167,16 +188,16 @@ export class StorageSettings {
         await checkFits('the copies', await bytesOfCaches(location.folder), folder);
         if (typed !== null) await writeNote(folder, this.#options.settings.identity.peer);
         // Most of the copying is done first, so that the music only stops for the rest.
-        await copyCaches(location.folder, folder).catch((cause: unknown) => {
-          throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot copy to ${folder} (${messageOf(cause)})`, { cause });
-        });
+        await copyCaches(location.folder, folder);
       }
       location.prepareMove(folder);
       await current.restart();
       this.watch();
       if (location.folder !== folder)
-        throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot move the copies to ${folder}`);
-    });
+        throw new DiskError('DATA_FOLDER_UNUSABLE', location.moveProblem ?? `${folder} was disconnected`);
+    };
+    const target = typed === null ? location.defaultFolder : expandHome(typed);
+    return this.#change(() => withTypedFolders(typed === null ? [] : [typed], () => explained(target, move)));
   }
 
   /** Each computer gets a folder of its own, because several may choose the same network drive. */
@@ -199,6 +220,20 @@ export class StorageSettings {
     await this.#queue.run(work);
     this.#options.onChange();
     return this.describe();
+  }
+}
+
+const tooManySongs = (folder: string): PeerError =>
+  new PeerError('TOO_LARGE', `too many songs for ${folder}: ${FAT_LIMIT}`);
+
+/** Replaces the system's errors with one that names the folder and the cause. */
+async function explained(folder: string, work: () => Promise<void>): Promise<void> {
+  try {
+    await work();
+  } catch (error) {
+    if (!isFileError(error)) throw error;
+    if (isFolderFull(error, await statfs(folder).catch(() => undefined))) throw tooManySongs(folder);
+    throw new DiskError('DATA_FOLDER_UNUSABLE', diskProblem('copy to', folder, error), error);
   }
 }
 

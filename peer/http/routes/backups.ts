@@ -4,6 +4,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { previewOf } from '../../recovery/backup/preview.ts';
 import { backupOnDisk, readBackupDisk } from '../../recovery/disk-data/on-disk.ts';
 import type { RestoreChoices } from '../../recovery/backup/restore-backup.ts';
+import { withTypedFolders } from '../../recovery/writable-folder.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 
 const uploadIn = ({ raw, headers }: RouteCall<unknown>['request']) => ({
@@ -34,7 +35,7 @@ export const backupHandlers: Handlers<typeof backupRoutes> = {
   'POST /api/backup-disk/list': ({ body }) => readBackupDisk(body.from),
 
   'POST /api/backup-disk/restore': async ({ body, query, core }) =>
-    core.backups.merge((await backupOnDisk(body)).path, query),
+    withTypedFolders([body.from], async () => core.backups.merge((await backupOnDisk(body)).path, query)),
 
   'POST /api/backup-disk/setup': ({ body, core }) => core.diskSetup.run(body),
 };

@@ -1,6 +1,5 @@
 // The container of a backup: gzipped JSON Lines, with a header first and a line that counts the records last.
 // The writer checks each line as the reader does, so it can't finish a file that the reader would refuse.
-import { createReadStream } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip, createGzip } from 'node:zlib';
@@ -9,6 +8,7 @@ import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { JsonLimits, type JsonLine, jsonLines } from '../../../lib/json-limits.ts';
 import { BACKUP_BYTES_MAX, BACKUP_LINE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
+import { blocksOf } from '../../../storage/gate/fs.ts';
 import { parse } from '../../user-data/base/backup.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
 import { type BackupRecord, parseRecord } from './records.ts';
@@ -93,7 +93,10 @@ export function encodeBackup(
 }
 
 async function* bytesOf(file: BackupFile): AsyncGenerator<Buffer> {
-  if (typeof file === 'string') return yield* createReadStream(file, { highWaterMark: PIECE_BYTES });
+  if (typeof file === 'string') {
+    for await (const block of blocksOf(file)) yield* bytesOf(block);
+    return;
+  }
   for (let at = 0; at < file.byteLength; at += PIECE_BYTES) {
     yield file.subarray(at, at + PIECE_BYTES);
     await setImmediate();

@@ -8,7 +8,7 @@ import type { Readable } from 'node:stream';
 import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
 import type { Background } from '../../../lib/background.ts';
 import { type Network, networkHash } from '../../../lib/crypto/network-key.ts';
-import { messageOf, PeerError } from '../../../lib/errors.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
@@ -22,6 +22,7 @@ import { type BackupSession, userDataOf } from '../backup/backups.ts';
 import { exportUserData, type UserData } from '../backup/export.ts';
 import { checkHeader, encodeBackup } from '../backup/file.ts';
 import type { BackupRecord } from '../backup/records.ts';
+import { failureText } from '../target-folder.ts';
 
 export interface DiskBackupsOptions {
   readonly location: { readonly chosenFolder: string; readonly isChosen: boolean; readonly isMissing: boolean };
@@ -109,7 +110,7 @@ export class DiskBackups {
     const state = { withData: this.#isOn, folder: backupsFolder(location.chosenFolder) };
     if (!state.withData) return { ...state, savedAtMs: null, error: null };
     const series = await this.#storedSeries();
-    const folder = series && this.#folderOf(series, (await session()).network);
+    const folder = series && !location.isMissing && this.#folderOf(series, (await session()).network);
     const [latest] = folder ? await backupsIn(folder) : [];
     const header = folder && latest ? await checkHeader(join(folder, latest)).catch(() => undefined) : undefined;
     return { ...state, savedAtMs: header?.createdAtMs ?? null, error: this.#error };
@@ -138,8 +139,13 @@ export class DiskBackups {
 
   /** Never rejects: a failure is logged, shown and tried again. */
   async #save({ replace }: { readonly replace: boolean }): Promise<void> {
-    const { clock, log, onChange } = this.#options;
-    const why = await this.#queue.run(() => this.#write({ replace })).then(() => null, messageOf);
+    const { clock, location, log, onChange } = this.#options;
+    const why = await this.#queue
+      .run(() => this.#write({ replace }))
+      .then(
+        () => null,
+        (error: unknown) => failureText(error, location.chosenFolder),
+      );
     if (this.#isStopped) return;
     if (why !== null && why !== this.#error) log('trouble', { what: 'cannot save a backup on the backup disk', why });
     this.#error = why;

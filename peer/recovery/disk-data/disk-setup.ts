@@ -9,6 +9,7 @@ import type { People } from '../../user-data/user-data.ts';
 import { planDiskRestore } from '../disk-restore.ts';
 import type { Restore } from '../restore.ts';
 import type { Backups } from '../backup/backups.ts';
+import { withTypedFolders } from '../writable-folder.ts';
 import { backupOnDisk } from './on-disk.ts';
 
 interface Installation {
@@ -43,7 +44,7 @@ export class DiskSetup {
       const backup = path === undefined ? undefined : await backupOnDisk({ from, backup: path });
       const music = { from, to, house: backup?.hasMusic ? backup.house : undefined };
       const plan = await planDiskRestore(music, folders.paths);
-      if (backup) await this.#restoreData(backup, passwords);
+      if (backup) await withTypedFolders([from], () => this.#restoreData(backup, passwords));
       if (!plan.isShared) await folders.add(plan.to);
       return restore.start(music);
     });

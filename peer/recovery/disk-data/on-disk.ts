@@ -1,10 +1,11 @@
 // Finds the backups of user data on a backup disk. It only reads the disk.
-import { isAbsolute, join } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import type { BackupDiskJson, DiskBackupJson } from '../../../lib/api/backups.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
 import { readdir } from '../../../storage/gate/fs.ts';
+import { withGate } from '../../../storage/gate/gates.ts';
 import { housesOn } from '../disk/houses.ts';
 import { backupsFolder, datedAmong } from '../backup/automatic.ts';
 import { currentNameOf, readContents } from '../backup/contents.ts';
@@ -15,6 +16,10 @@ const SERIES = /^([0-9a-f]+)-[0-9a-f]{8}$/;
 export async function readBackupDisk(typed: string): Promise<BackupDiskJson> {
   const disk = expandHome(typed);
   if (!isAbsolute(disk)) throw new PeerError('BAD_USAGE', `'${typed}' is not a full path`);
+  return withGate(resolve(disk), () => backupsOn(resolve(disk)));
+}
+
+async function backupsOn(disk: string): Promise<BackupDiskJson> {
   const houses = await housesOn(disk);
   const unreadable: string[] = [];
   const namesIn = (folder: string): Promise<string[]> =>

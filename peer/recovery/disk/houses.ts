@@ -1,11 +1,12 @@
 // Finds the houses whose copies are on a disk. A house is a network, and each of its computers has a folder of its own.
-import { opendir, readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
+import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
 import { CACHE_NAME } from '../../../storage/cache/move-caches.ts';
 import { USED_FILE } from '../../../storage/cache/other-caches.ts';
 import { CHUNKS } from '../../../storage/cache/stored-copies.ts';
+import { DiskError, diskProblem } from '../../../storage/disks/disk-error.ts';
+import { readdir, stat } from '../../../storage/gate/fs.ts';
 
 export interface DiskHouse {
   /** The hash of its network's key. */
@@ -26,6 +27,11 @@ interface Cache {
   readonly usedAtMs: number;
 }
 
+export function unreadableDisk(disk: string, cause: unknown): DiskError {
+  const advice = 'check the disk, and that this user may read it';
+  return new DiskError('UNREADABLE', `${diskProblem('read', disk, cause)}; ${advice}`, cause);
+}
+
 async function foldersIn(parent: string, pattern: RegExp): Promise<string[]> {
   const entries = await readdir(parent, { withFileTypes: true });
   return entries.flatMap((entry) => (entry.isDirectory() && pattern.test(entry.name) ? join(parent, entry.name) : []));
@@ -37,8 +43,7 @@ async function cachesOn(disk: string): Promise<Cache[]> {
     folders.push(...(await foldersIn(parent, CACHE_NAME)));
   const caches: Cache[] = [];
   for (const folder of folders) {
-    let songs = 0;
-    for await (const { name } of await opendir(folder, { bufferSize: 1_024 })) if (name.endsWith(CHUNKS)) songs += 1;
+    const songs = (await readdir(folder)).filter((name) => name.endsWith(CHUNKS)).length;
     const { mtimeMs } = await stat(join(folder, USED_FILE)).catch(() => stat(folder));
     if (songs > 0) caches.push({ folder, songs, usedAtMs: Math.round(mtimeMs) });
   }
@@ -53,8 +58,7 @@ async function cachesOn(disk: string): Promise<Cache[]> {
 export async function housesOn(disk: string): Promise<DiskHouse[]> {
   const caches = await cachesOn(disk).catch((cause: unknown): Cache[] => {
     if (['ENOENT', 'ENOTDIR'].includes(codeOf(cause) ?? '')) return [];
-    const advice = 'check the disk, and that this user may read it';
-    throw new PeerError('UNREADABLE', `cannot read ${disk} (${messageOf(cause)}); ${advice}`, { cause });
+    throw unreadableDisk(disk, cause);
   });
   const isLatest = (cache: Cache): boolean =>
     caches.find(({ folder }) => dirname(folder) === dirname(cache.folder)) === cache;

@@ -3,6 +3,18 @@ import type { Mutation } from '../mutation.ts';
 
 export const BACKUP_DISK: readonly Mutation[] = [
   {
+    name: 'dead-disk-damages-copies',
+    why: 'The copies on a disk that was pulled count as damaged.',
+    patches: [{ file: 'storage/disks/away.js', find: 'await isPresent(checked)', replace: 'true' }],
+    trace: { file: 'storage/cache/disk-away', claim: 'a disk that is away loses no copy' },
+  },
+  {
+    name: 'bad-sector-excused',
+    why: 'A copy that stays unreadable on a working disk still counts.',
+    patches: [{ file: 'storage/disks/away.js', find: 'await isPresent(checked)', replace: 'false' }],
+    trace: { file: 'storage/cache/disk-away', claim: 'one unreadable copy on a working disk is damaged' },
+  },
+  {
     name: 'stored-path-escapes',
     why: 'A path on a backup disk writes outside the target folder.',
     patches: [{ file: 'storage/cache/file-name.js', find: " && part !== '..'", replace: '' }],

@@ -1,0 +1,52 @@
+// Explains the system's file errors to people.
+import type { StatsFs } from 'node:fs';
+import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
+import { displayPath } from '../../lib/path-bytes.ts';
+import { isDiskFault } from '../gate/presence.ts';
+
+const REASONS: Readonly<Record<string, string>> = {
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
+  EDQUOT: "this user's disk quota is used up",
+  EFBIG: 'a file is too large for the disk; FAT32 takes at most 4 GB',
+  EIO: 'the disk is failing or was disconnected',
+  ENAMETOOLONG: 'a name is too long for the disk',
+  ENOENT: 'a file or folder is missing',
+  ENOSPC: 'the disk is full',
+  ENOTDIR: 'it is not a folder',
+  EROFS: 'the disk is read-only',
+  ETIMEDOUT: 'the disk is not responding',
+};
+
+/** The cause without any path, so anybody may see it. Undefined if it isn't a known file error. */
+export const reasonOf = (error: unknown): string | undefined =>
+  REASONS[codeOf(error) ?? ''] ?? (isDiskFault(error) ? 'the disk was disconnected' : undefined);
+
+/** @param action such as "write to". An error that names its own folder may be from the other end of a copy. */
+export function diskProblem(action: string, folder: string, error: unknown): string {
+  const named = error instanceof Error && 'folder' in error ? String(error.folder) : folder;
+  const what = folder.startsWith(named) ? `${action} ${folder}` : `use ${named}`;
+  return `cannot ${displayPath(what)} (${reasonOf(error) ?? messageOf(error)})`;
+}
+
+/** An error about a disk that the caller has chosen, so the API passes its message on. */
+export class DiskError extends PeerError {
+  constructor(code: ErrorCode, message: string, cause?: unknown) {
+    super(code, message, { cause });
+  }
+}
+
+/** A FAT folder has 65,536 slots. The long names of one copy take 15, and 7 more with a cover file. */
+export const FAT_SONGS_MAX = Math.floor(65_536 / 15);
+export const FAT_LIMIT = 'FAT32 holds only about 3,000 to 4,000 copies; use a disk formatted as exFAT or NTFS';
+
+/** Only Linux has a fixed number for it. */
+export const isFat = ({ type }: Pick<StatsFs, 'type'>): boolean => type === 0x4d44;
+
+/** FAT reports a folder that has no slots left as a full disk. */
+export const isFolderFull = (error: unknown, disk: StatsFs | undefined): boolean =>
+  codeOf(error) === 'ENOSPC' &&
+  (error as NodeJS.ErrnoException).syscall !== 'write' &&
+  disk !== undefined &&
+  isFat(disk) &&
+  disk.bavail > 1;

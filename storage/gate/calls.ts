@@ -8,7 +8,7 @@ const BY_DESCRIPTOR = [
 ] as const;
 const DESCRIPTOR_CALLS: ReadonlySet<string> = new Set(BY_DESCRIPTOR);
 
-type Lookup = 'access' | 'lstat' | 'readdir' | 'readFile' | 'realpath' | 'stat' | 'statfs';
+type Lookup = 'access' | 'lstat' | 'readdir' | 'readFile' | 'readlink' | 'realpath' | 'stat' | 'statfs';
 export type PathCall = Lookup | 'link' | 'mkdir' | 'mkdtemp' | 'rename' | 'rmdir' | 'unlink';
 
 export interface Call {

@@ -4,7 +4,8 @@ import type { PathLike } from 'node:fs';
 import * as direct from 'node:fs/promises';
 import { sep } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
-import { callInPool, type PathCall } from './calls.ts';
+import { callHere, callInPool, type PathCall } from './calls.ts';
+import type { Gate } from './gate.ts';
 import { type FileHandle, GatedFile } from './gated-file.ts';
 import { gateOf } from './gates.ts';
 
@@ -17,9 +18,16 @@ type Piece = string | Uint8Array;
 
 const BLOCK_BYTES = 256 * 1024;
 
+let routeOf: (path: PathLike) => Pick<Gate, 'run'> | undefined = gateOf;
+
+/** Makes every call block this thread. Workers have no gates, and share Node's pool with the main thread. */
+export function useBlockingCalls(): void {
+  routeOf = () => ({ run: async (call) => callHere(call) });
+}
+
 function gated<Name extends PathCall>(name: Name, { hasTarget = false } = {}): (typeof direct)[Name] {
   const call = (...args: PathLike[]): Promise<unknown> => {
-    const gate = (hasTarget && gateOf(args[1]!)) || gateOf(args[0]!);
+    const gate = (hasTarget && routeOf(args[1]!)) || routeOf(args[0]!);
     return gate ? gate.run({ name, args }) : callInPool({ name, args });
   };
   return call as (typeof direct)[Name];
@@ -40,7 +48,7 @@ export const statfs = gated('statfs');
 export const unlink = gated('unlink');
 
 export async function open(path: PathLike, flags: string | number = 'r', mode = 0o666): Promise<FileHandle> {
-  const gate = gateOf(path);
+  const gate = routeOf(path);
   if (!gate) return direct.open(path, flags, mode);
   return new GatedFile(gate, (await gate.run({ name: 'open', args: [path, flags, mode] })) as number);
 }
@@ -65,7 +73,7 @@ export async function writeFile(
   contents: Piece | Iterable<Piece> | AsyncIterable<Piece>,
   options: { readonly flag?: string; readonly mode?: number } = {},
 ): Promise<void> {
-  if (!gateOf(path)) return direct.writeFile(path, contents, options);
+  if (!routeOf(path)) return direct.writeFile(path, contents, options);
   const file = await open(path, options.flag ?? 'w', options.mode);
   try {
     const isOnePiece = typeof contents === 'string' || contents instanceof Uint8Array;
@@ -77,7 +85,7 @@ export async function writeFile(
 
 /** Node's own `rm` works on all entries of a folder at once, which could block every thread. */
 export async function rm(path: Path, { force = false, recursive = false } = {}): Promise<void> {
-  if (!gateOf(path)) return direct.rm(path, { force, recursive });
+  if (!routeOf(path)) return direct.rm(path, { force, recursive });
   try {
     if (!(await lstat(path)).isDirectory() || !recursive) return await unlink(path);
     for (const name of await readdir(path, 'buffer'))

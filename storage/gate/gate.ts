@@ -77,8 +77,19 @@ export class Gate {
       const job = { call, resolve, reject, ageMs: 0 };
       if (this.#presence === 'away') return this.#refuse(job);
       this.#waiting.add(job);
-      this.#ticker ??= setInterval(() => this.elapse(TICK_MS), TICK_MS).unref();
+      this.#startTicking();
       this.#startWaiting();
+    });
+  }
+
+  /** Counts a blocking call that another thread is making as one of this gate's. @throws NotResponding */
+  track(call: Promise<unknown>): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const job: Job = { call: { name: 'access', args: [] }, resolve, reject, ageMs: 0 };
+      if (this.#presence === 'away') this.#refuse(job);
+      this.#running.add(job);
+      this.#startTicking();
+      void call.then(resolve, reject).then(() => this.#finish(job));
     });
   }
 
@@ -108,6 +119,10 @@ export class Gate {
   /** Makes a call in a free thread. Tests replace this to simulate a faulty disk. */
   perform(call: Call, thread: Pick<OwnThread, 'run'>): Promise<unknown> {
     return thread.run(call);
+  }
+
+  #startTicking(): void {
+    this.#ticker ??= setInterval(() => this.elapse(TICK_MS), TICK_MS).unref();
   }
 
   #refuse({ call, resolve, reject }: Job): void {

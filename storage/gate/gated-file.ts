@@ -10,12 +10,12 @@ export type FileHandle = Pick<GatedFile, keyof GatedFile>;
 const WRITE_BYTES_MAX = 1024 * 1024;
 
 export class GatedFile {
-  readonly #gate: Gate;
+  readonly #gate: Pick<Gate, 'run'>;
   readonly #descriptor: number;
   readonly #pending = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
-  constructor(gate: Gate, descriptor: number) {
+  constructor(gate: Pick<Gate, 'run'>, descriptor: number) {
     this.#gate = gate;
     this.#descriptor = descriptor;
   }

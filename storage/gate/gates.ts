@@ -60,9 +60,19 @@ export async function withGate<T>(folder: string, work: () => Promise<T>): Promi
   }
 }
 
-export function gateOf(path: PathLike): Gate | undefined {
+function entryOf(path: PathLike): Entry | undefined {
   const text = prefixOf(Buffer.isBuffer(path) ? pathFromBytes(path) : String(path));
-  return entries.find((entry) => text.startsWith(entry.prefix) && isInUse(entry))?.gate;
+  return entries.find((entry) => text.startsWith(entry.prefix) && isInUse(entry));
+}
+
+export const gateOf = (path: PathLike): Gate | undefined => entryOf(path)?.gate;
+
+/** The gated folder that a path is in. Several folders may share a gate. */
+export function placeOf(path: string): string | undefined {
+  const entry = entryOf(path);
+  if (!entry?.gate) return undefined;
+  const { folder } = entry.gate;
+  return entry.prefix.startsWith(prefixOf(folder)) && gateOf(folder) === entry.gate ? folder : resolve(entry.prefix);
 }
 
 export const allGates = (): Gate[] => [...new Set(entries.filter(isInUse).flatMap(({ gate }) => gate ?? []))];

@@ -1,15 +1,18 @@
 // Tells a place that is away from a file that is deleted or damaged.
-import { dirname } from 'node:path';
+import { dirname, sep } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import { blockDevices } from './block-devices.ts';
 import { readdir, stat, statfs } from './fs.ts';
-import { gateOf } from './gates.ts';
+import { placeOf } from './gates.ts';
 
 const DISK_FAULTS: ReadonlySet<string | undefined> = new Set([
   ...['EIO', 'ENODEV', 'ENXIO', 'ETIMEDOUT', 'ESTALE', 'ENOTCONN', 'ECONNABORTED', 'ECONNRESET'],
   ...['EHOSTDOWN', 'EHOSTUNREACH', 'ENETDOWN', 'ENETUNREACH'],
 ]);
+
+/** Linux's numbers for FUSE, NFS, CIFS, SMB2, 9P, Ceph and VirtualBox's shared folders. */
+const SHARE_TYPES = new Set([0x65735546, 0x6969, 0xff534d42, 0xfe534d42, 0x01021997, 0x00c36400, 0x786f4256]);
 
 /** Whether an error comes from a disk or server, and so says nothing about what is stored there. */
 export const isDiskFault = (error: unknown): boolean => DISK_FAULTS.has(codeOf(error));
@@ -33,7 +36,7 @@ export async function probe(folder: string): Promise<void> {
  * empty, or if the folder around `path` fails. `path` itself needn't exist. Waits for a slow place, and never rejects.
  */
 export async function isPresent(path: string): Promise<boolean> {
-  const place = gateOf(path)?.folder ?? dirname(path);
+  const place = placeOf(path) ?? dirname(path);
   try {
     await probe(place);
     if ((await readdir(pathOnDisk(place))).length === 0) return false;
@@ -48,4 +51,19 @@ export async function isPresent(path: string): Promise<boolean> {
   } catch (error) {
     return !isDiskFault(error);
   }
+}
+
+/** Whether a server or another program answers for this folder. Only Linux tells. */
+export async function isShare(folder: string): Promise<boolean> {
+  const { type } = await statfs(pathOnDisk(folder), { bigint: true });
+  return SHARE_TYPES.has(Number(BigInt.asUintN(32, type)));
+}
+
+/** Whether songs have vanished from a place because nothing is behind its mount, rather than by being deleted. */
+export async function isDeadMount(place: string): Promise<boolean> {
+  const { dev } = await stat(pathOnDisk(place));
+  if (blockDevices.isListed(dev)) return false;
+  if (blockDevices.seemsPulled(dev)) return true;
+  if (!(await isShare(place).catch(() => false)) || (await readdir(pathOnDisk(place))).length > 0) return false;
+  return (await stat(pathOnDisk(`${place}${sep}..`))).dev !== dev;
 }

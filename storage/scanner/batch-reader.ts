@@ -4,13 +4,16 @@ import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
 import { stat } from '../gate/fs.ts';
+import { gateOf } from '../gate/gates.ts';
+import { isPresent } from '../gate/presence.ts';
 import { NO_SHEETS } from './cue/sheet-stamp.ts';
 import { isAlike, isUnchanged } from './folders/file-index.ts';
 import { isBelow } from './folders/folder-look.ts';
 import type { SeenFile } from './folders/folder.ts';
 import type { Acceptance, KnownFile, KnownFiles } from './known-files.ts';
-import type { ScanPool, ScanResult } from './pool.ts';
+import { AWAY, type BatchResult, type ScanPool, type ScanResult } from './pool.ts';
 import type { CodePage } from './tags/code-page.ts';
+import { unlessClosed } from './unless-closed.ts';
 import type { ScanRequest } from './worker-messages.ts';
 
 export interface BatchReaderOptions {
@@ -30,7 +33,7 @@ export class BatchReader {
   readonly #known: KnownFiles;
   /** A result only counts if its file is still in here when the batch returns. */
   readonly #reading = new Map<string, SeenFile>();
-  #closed = false;
+  readonly #closing = new AbortController();
 
   constructor(options: BatchReaderOptions) {
     this.#options = options;
@@ -49,7 +52,7 @@ export class BatchReader {
   /** Reads new and changed files. Resolves once the previous batch is stored, so that reading overlaps with storing. */
   async read(files: readonly SeenFile[]): Promise<{ readonly isDiskBound: boolean }> {
     for (const file of files) this.#reading.set(file.path, file);
-    const { results, isDiskBound } = await this.#options.pool.run(files.map((file) => this.#requestFor(file)));
+    const { results, isDiskBound } = await this.#run(files.map((file) => this.#requestFor(file)));
     const previous = this.#known.settled;
     for (const [i, file] of files.entries()) if (this.#finish(file)) this.#takeResult(file, results[i] as ScanResult);
     await previous;
@@ -66,7 +69,7 @@ export class BatchReader {
       // The audio of a damaged file is read too, because it may have been replaced from a backup with the same time.
       return { file, before, request: this.#requestFor(file, before.isDamaged ? undefined : before.description) };
     });
-    const { results } = await this.#options.pool.run(songs.map(({ request }) => request));
+    const { results } = await this.#run(songs.map(({ request }) => request));
     const wanted = new Set(files.filter((file) => this.#finish(file)));
     for (const [i, { file, before }] of songs.entries()) {
       const result = results[i] as ScanResult;
@@ -86,8 +89,8 @@ export class BatchReader {
     const { size: sizeBytes, mtimeMs, ctimeMs, ino: inode, dev: device } = await stat(pathOnDisk(path));
     const stamp = { path, sizeBytes, mtimeMs, ctimeMs, inode, device, disk, isPlaceholder: false };
     const file = sheetStamp === undefined ? stamp : { ...stamp, sheetStamp };
-    const result = (await this.#options.pool.run([this.#requestFor(file)])).results[0] as ScanResult;
-    if (this.#closed) throw new PeerError('CLOSED', 'spotify-peer is stopping');
+    const result = (await this.#run([this.#requestFor(file)])).results[0] as ScanResult;
+    if (this.#closing.signal.aborted) throw new PeerError('CLOSED', 'spotify-peer is stopping');
     if (!('error' in result)) this.#known.learn(file, result, how);
     else if (isLasting(result.error)) this.#known.refuse(file, messageOf(result.error), how);
     else throw result.error;
@@ -97,8 +100,23 @@ export class BatchReader {
   }
 
   close(): Promise<void> {
-    this.#closed = true;
+    this.#closing.abort();
     return this.#options.pool.close();
+  }
+
+  /** A file is only blamed for an error if its place is there. To a parser, a failing disk can look like a bad file. */
+  async #run(requests: readonly ScanRequest[]): Promise<BatchResult> {
+    const batch = await this.#options.pool.run(requests);
+    const results = [...batch.results];
+    const presence = new Map<string, boolean | undefined>();
+    for (const [i, result] of results.entries()) {
+      const { path } = requests[i]!;
+      if (!('error' in result) || ['NOT_FOUND', 'CANCELLED'].includes(result.error.code) || !gateOf(path)) continue;
+      const folder = dirname(path);
+      if (!presence.has(folder)) presence.set(folder, await unlessClosed(isPresent(path), this.#closing.signal));
+      if (!presence.get(folder)) results[i] = AWAY;
+    }
+    return { ...batch, results };
   }
 
   #rootOf(path: string): string | undefined {
@@ -114,7 +132,7 @@ export class BatchReader {
 
   /** @returns whether the file's result still counts */
   #finish(file: SeenFile): boolean {
-    return this.#reading.get(file.path) === file && this.#reading.delete(file.path) && !this.#closed;
+    return this.#reading.get(file.path) === file && this.#reading.delete(file.path) && !this.#closing.signal.aborted;
   }
 
   #takeResult(file: SeenFile, result: ScanResult): void {
@@ -123,6 +141,10 @@ export class BatchReader {
     if (this.#rootOf(path) === undefined) return;
     if (!('error' in result)) return this.#known.learn(file, result);
     const { error } = result;
+    if (error === AWAY.error) return this.#options.onUnsettled(dirname(path));
+    // A song that can't be read at the moment has not been deleted.
+    if (['UNREADABLE', 'TIMED_OUT'].includes(error.code) && this.#known.index.get(path)?.song)
+      return void this.#known.problems.set(path, messageOf(error));
     if (isLasting(error)) return this.#known.refuse(file, messageOf(error));
     if (error.code === 'FILE_CHANGED' || error.code === 'NOT_FOUND') {
       this.#options.onUnsettled(dirname(path));

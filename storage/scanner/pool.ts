@@ -4,10 +4,13 @@
 import { Worker } from 'node:worker_threads';
 import { type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { SCAN_STALL_MS } from '../../lib/limits.ts';
+import { abandon, abandonAt, isAway, PROBE_EVERY_MS, suspect } from '../gate/outside.ts';
 import type { ScannedFile } from './scan-file.ts';
 import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, SIGNALS, YIELDING } from './worker-messages.ts';
 
 const IDLE_MS = 2_000;
+/** A thread that takes longer to end is blocked on a disk. */
+const CLOSE_MS = 250;
 /** A parser that runs away ends its thread at this heap, not the peer. */
 const HEAP_MIB_MAX = 192;
 /** With less, a batch's garbage is promoted and needs full collections. The memory is freed when the worker ends. */
@@ -31,6 +34,9 @@ interface Job {
   readonly resolve: (outcome: BatchReply | Failure) => void;
 }
 
+/** The result for a file whose place is away, which says nothing about the file. */
+export const AWAY = { error: new PeerError('UNREADABLE', 'is on a disk that is not responding') };
+
 const cancelled = (): PeerError => new PeerError('CANCELLED', 'the scanner is closed');
 
 const resultOf = (reply: ScanReply): ScanResult =>
@@ -42,6 +48,8 @@ interface Thread {
   job: Job | undefined;
   /** Reads that were counted at the last look of the watchdog. */
   reads: number;
+  /** How long that count has stayed the same. */
+  stalledMs: number;
 }
 
 export class ScanPool {
@@ -50,6 +58,8 @@ export class ScanPool {
   readonly #stallMs: number;
   readonly #threads = new Set<Thread>();
   readonly #waiting: Job[] = [];
+  /** Jobs whose worker is being ended, which shows whether the file or its disk is to blame. */
+  readonly #stuck = new Set<Job>();
   #yielding = false;
   #closed = false;
   #idleTimer: NodeJS.Timeout | undefined;
@@ -68,10 +78,15 @@ export class ScanPool {
   }
 
   /** Reads a batch in one worker. A file's error is one that scanFile throws, BAD_FILE if it crashed the worker,
-   *  TIMED_OUT if it hung, or CANCELLED on close. */
+   *  TIMED_OUT if it hung, that of AWAY, or CANCELLED on close. */
   async run(requests: readonly ScanRequest[]): Promise<BatchResult> {
     if (this.#closed || requests.length === 0)
       return { results: requests.map(() => ({ error: cancelled() })), isDiskBound: true };
+    const away = new Set(requests.filter(({ path }) => isAway(path)));
+    if (away.size > 0) {
+      const rest = [...(await this.run(requests.filter((request) => !away.has(request)))).results];
+      return { results: requests.map((request) => (away.has(request) ? AWAY : rest.shift()!)), isDiskBound: true };
+    }
     const outcome = await new Promise<BatchReply | Failure>((resolve) => {
       this.#waiting.push({ requests, resolve });
       this.#assign();
@@ -99,7 +114,11 @@ export class ScanPool {
     for (const job of this.#waiting.splice(0)) job.resolve({ error: cancelled(), at: 0 });
     const threads = [...this.#threads];
     for (const thread of threads) this.#drop(thread, cancelled());
-    await Promise.all(threads.map(({ worker }) => worker.terminate()));
+    for (const job of this.#stuck) job.resolve({ error: cancelled(), at: 0 });
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise((resolve) => (timer = setTimeout(resolve, CLOSE_MS)));
+    await Promise.race([Promise.all(threads.map(({ worker }) => abandon(worker))), late]);
+    clearTimeout(timer);
   }
 
   #tell(signals: Int32Array): void {
@@ -110,6 +129,10 @@ export class ScanPool {
   #assign(): void {
     clearTimeout(this.#idleTimer);
     while (this.#waiting.length > 0) {
+      if (isAway(this.#waiting[0]!.requests[0]!.path)) {
+        this.#waiting.shift()!.resolve({ ...AWAY, at: 0 });
+        continue;
+      }
       const thread = [...this.#threads].find(({ job }) => job === undefined) ?? this.#addThread();
       if (thread === undefined) return;
       const job = this.#waiting.shift() as Job;
@@ -137,14 +160,14 @@ export class ScanPool {
   #startThread(): Thread {
     const signals = new Int32Array(new SharedArrayBuffer(SIGNALS * Int32Array.BYTES_PER_ELEMENT));
     const worker = new Worker(this.#script, { workerData: signals, resourceLimits: { maxOldGenerationSizeMb: HEAP_MIB_MAX, maxYoungGenerationSizeMb: YOUNG_HEAP_MIB } });
-    const thread: Thread = { worker, signals, job: undefined, reads: -1 };
+    const thread: Thread = { worker, signals, job: undefined, reads: -1, stalledMs: 0 };
     this.#tell(signals);
     worker.on('message', (reply: BatchReply) => this.#finish(thread, reply));
     const crashed = (cause?: unknown): void => this.#drop(thread, new PeerError('BAD_FILE', 'crashed the scanner', { cause }));
     worker.on('error', crashed);
     worker.on('exit', () => crashed());
     this.#threads.add(thread);
-    this.#watchdog ??= setInterval(() => this.#watch(), this.#stallMs).unref();
+    this.#watchdog ??= setInterval(() => this.#watch(), PROBE_EVERY_MS).unref();
     return thread;
   }
 
@@ -176,16 +199,24 @@ export class ScanPool {
     }
   }
 
-  /** Runs once per stall time: who has not read since the last look and is at the same file hangs. */
   #watch(): void {
-    for (const thread of this.#threads) {
-      if (thread.job === undefined) continue;
-      const reads = Atomics.load(thread.signals, READS);
-      if (reads === thread.reads) {
-        this.#drop(thread, new PeerError('TIMED_OUT', 'made the scanner hang'));
-        // Not awaited: a thread inside a read of a dead disk ends when the disk answers.
-        void thread.worker.terminate();
-      } else thread.reads = reads;
+    for (const thread of [...this.#threads]) {
+      const { job, signals, worker } = thread;
+      if (job === undefined) continue;
+      const [reads, at] = [Atomics.load(signals, READS), Atomics.load(signals, CURRENT)];
+      thread.stalledMs = reads === thread.reads ? thread.stalledMs + PROBE_EVERY_MS : 0;
+      thread.reads = reads;
+      if (thread.stalledMs === 0) continue;
+      const { path } = job.requests[at]!;
+      suspect(path);
+      if (thread.stalledMs < this.#stallMs && !isAway(path)) continue;
+      this.#threads.delete(thread);
+      this.#stuck.add(job);
+      void abandonAt(path, worker).then((isPlaceAway) => {
+        this.#stuck.delete(job);
+        job.resolve({ error: isPlaceAway ? AWAY.error : new PeerError('TIMED_OUT', 'made the scanner hang'), at });
+      });
+      this.#assign();
     }
   }
 }

@@ -2,6 +2,7 @@
 // reports each read in shared memory, so that its pool can tell slow from stuck, and steps back while music plays.
 import { parentPort, workerData } from 'node:worker_threads';
 import { codeOf, messageOf } from '../../lib/errors.ts';
+import { useBlockingCalls } from '../gate/fs.ts';
 import { totalReadingMs } from './byte-source.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
 import { FolderFactsCache } from './tags/folder-facts.ts';
@@ -13,6 +14,7 @@ const REST_FACTOR = 3;
 const REST_MS_MAX = 500;
 
 if (parentPort !== null) {
+  useBlockingCalls();
   const port = parentPort;
   const signals = workerData as Int32Array;
   let readSince = performance.now();

@@ -3,6 +3,10 @@ import { PeerError } from '../../lib/errors.ts';
 import { HelperProcess, ProcessFailure } from '../../lib/helper-process.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
+import { NotResponding } from '../gate/gate.ts';
+import { gateOf } from '../gate/gates.ts';
+import { isAway, unlessAway } from '../gate/outside.ts';
+import { isPresent } from '../gate/presence.ts';
 import type { AnalysisStage, SoundAnswer, SoundFile, SoundReply } from './messages.ts';
 
 export type { SoundAnswer, SoundFile } from './messages.ts';
@@ -36,7 +40,13 @@ export class SoundReader {
   /** Songs are analysed one at a time. For two at a time, use two readers.
    *  @throws PeerError if the song is not to blame, so that another attempt may succeed */
   describe(file: SoundFile): Promise<SoundAnswer> {
-    return this.#songs.run(() => this.#ask(file));
+    return this.#songs.run(async () => {
+      const answer = isAway(file.path) ? undefined : await this.#ask(file);
+      // ffmpeg reads the file itself, so a failing disk can look like a song without sound.
+      const isInDoubt = answer?.kind === 'silent' && gateOf(file.path) && !(await isPresent(file.path));
+      if (!answer || isInDoubt) throw new PeerError('UNREADABLE', BLAMES.reading);
+      return answer;
+    });
   }
 
   /** Ends the process. Waiting songs are rejected with CANCELLED. */
@@ -53,10 +63,11 @@ export class SoundReader {
       return reply.kind === 'progress';
     };
     try {
-      const reply = await this.#helper.use((connection) => connection.ask(file, isProgress));
+      const reply = await this.#helper.use((connection) => unlessAway(file.path, () => connection.ask(file, isProgress)));
       if (reply.kind === 'failed') throw new PeerError(reply.code, reply.reason);
       return reply as SoundAnswer;
     } catch (error) {
+      if (error instanceof NotResponding) throw new PeerError('UNREADABLE', BLAMES.reading);
       if (!(error instanceof ProcessFailure)) throw error;
       if (this.#isClosed) throw new PeerError('CANCELLED', 'the analysis of the song did not finish');
       if (stage === 'decoding') return { kind: 'silent' };

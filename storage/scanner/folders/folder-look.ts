@@ -3,10 +3,13 @@
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
+import { gateOf } from '../../gate/gates.ts';
+import { isDeadMount, isDiskFault, probe } from '../../gate/presence.ts';
 import { type FileIndex, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
-import { deviceOf, identityOf, isSkippedName, reasonOf } from './folder.ts';
+import { deviceOf, DISK_AWAY, identityOf, isSkippedName, isUnresponsive, reasonOf } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
+import type { FolderGates } from './folder-gates.ts';
 import { FolderLister } from './folder-lister.ts';
 import type { LeftOut } from './left-out.ts';
 
@@ -37,11 +40,15 @@ export interface FolderLookOptions {
   /** Folders to look at, without those below that are known; undefined looks at all. */
   readonly asked: ReadonlySet<string> | undefined;
   readonly skipsPlaceholders?: boolean;
-  onFolder(folder: FoundFolder): void;
+  readonly kept?: readonly string[];
+  readonly gates?: FolderGates;
+  readonly closing?: AbortSignal;
+  onFolder(folder: FoundFolder): unknown;
 }
 
 export interface FoundFolder {
   readonly path: string;
+  readonly device: string;
   /** A music folder, a link or a mount point: a recursive watch on a folder above it would not cover it. */
   readonly isTreeTop: boolean;
 }
@@ -51,12 +58,18 @@ export const ONLINE_ONLY = 'is stored only in the cloud';
 export const isBelow = (path: string, folder: string): boolean => path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 
 /** Whether a path is one of `folders` or below one. */
-function isWithin(path: string, folders: ReadonlySet<string>): boolean {
+export function isWithin(path: string, folders: ReadonlySet<string>): boolean {
   if (folders.size === 0) return false;
   for (let at = path, above = dirname(at); ; at = above, above = dirname(at)) {
     if (folders.has(at)) return true;
     if (above === at) return false;
   }
+}
+
+/** The music folders, and the disks with known files that are mounted or linked inside them. */
+export function placesOf({ roots, index }: Pick<FolderLookOptions, 'roots' | 'index'>): string[] {
+  const disks = index.disks().map((disk) => resolve(disk));
+  return [...new Set([...roots, ...disks.filter((disk) => roots.some((root) => isBelow(disk, root)))])];
 }
 
 /** The disk of a folder's files. A folder on another device than the one around it is where a disk is mounted. */
@@ -76,7 +89,6 @@ function withoutContent(path: string, listing: Listing): Listing {
 }
 
 const ROOT_AWAY = 'is empty; its songs are kept in case its disk is not mounted';
-const DISK_AWAY = 'is on a disk that is missing; its songs are kept';
 
 interface Visit {
   readonly depth: number;
@@ -100,42 +112,68 @@ export class FolderLook {
   readonly #unreadable = new Set<string>();
   /** The folders among them with known songs, and the music folders, with the reason. */
   readonly #missing = new Map<string, string>();
+  /** Music folders and disks that failed as a whole. Nothing more is asked of them, or said about their contents. */
+  readonly #away = new Set<string>();
   readonly #problems: Problem[] = [];
 
   constructor(options: FolderLookOptions) {
     this.#options = options;
     this.#folders = options.folders;
-    this.#lister = new FolderLister(options.stat);
+    this.#lister = new FolderLister(options.stat, { gates: options.gates });
     this.#isFull = options.asked === undefined;
   }
 
   async run(): Promise<Look> {
-    const { roots, asked = [] } = this.#options;
+    const { roots, asked = [], kept = [] } = this.#options;
+    for (const folder of kept) this.#unreadable.add(folder);
     const wasMissing = [...this.#folders.missing.keys()];
+    const silent = new Set(wasMissing.filter((path) => isUnresponsive(this.#folders.missing.get(path))));
+    const isPrompt = (root: string): boolean => !silent.has(root) && gateOf(root)?.presence !== 'slow';
+    // All at once, so that several hung shares cost one deadline together.
+    if (this.#isFull) await Promise.all(placesOf(this.#options).map((place) => this.#probe(place)));
     try {
-      for (const root of roots) await this.#visitRoot(root, this.#isFull);
+      for (const root of this.#isFull ? roots : roots.filter(isPrompt)) await this.#visitRoot(root, this.#isFull);
       // Parents come first, because they decide whether their subfolders are left out.
-      for (const folder of [...asked].sort()) await this.#visitAsked(folder);
+      for (const folder of [...asked].sort()) if (!isWithin(dirname(folder), silent)) await this.#visitAsked(folder);
     } finally {
-      await this.#lister.close();
+      this.#lister.close();
     }
+    this.#options.closing?.throwIfAborted();
+    this.#findDeletedWhileAway(wasMissing);
     await this.#findUnpluggedMeanwhile();
     await this.#findMissingDisks();
     this.#keepMissing();
     const files = this.#compareFiles();
     const foldersGone = this.#forgetFolders(wasMissing);
     const rootProblems = [...this.#missing].map(([path, reason]) => ({ path, reason }));
-    return { ...files, foldersGone, rootProblems, problems: this.#problems, leftOut: this.#folders.leftOut() };
+    const problems = this.#problems.filter(({ path }) => !isWithin(dirname(path), this.#away));
+    return { ...files, foldersGone, rootProblems, problems, leftOut: this.#folders.leftOut() };
   }
 
   // --- what is there
 
+  async #probe(place: string): Promise<void> {
+    if (isWithin(place, this.#away)) return;
+    await probe(place).catch((error: unknown) => isDiskFault(error) && this.#failPlace(place, reasonOf(error)));
+  }
+
+  #failPlace(path: string, reason: string): void {
+    this.#fail({ path, reason });
+    this.#away.add(path);
+  }
+
+  /** The music folder or disk that a folder is on. */
+  #topOf({ path, disk }: Place): string {
+    return disk === '' ? (this.#options.roots.find((root) => isBelow(path, root)) ?? path) : resolve(disk);
+  }
+
   async #visitRoot(root: string, isAsked: boolean): Promise<void> {
+    if (this.#away.has(root)) return;
     let identity: string;
     try {
       identity = identityOf(await this.#options.stat(root));
     } catch (error) {
-      return this.#fail({ path: root, reason: reasonOf(error) });
+      return this.#failPlace(root, reasonOf(error));
     }
     await this.#visit({ path: root, identity, disk: '' }, { depth: 0, isParentNew: false, isAsked, isTreeTop: true });
   }
@@ -157,8 +195,10 @@ export class FolderLook {
     // A disk that is mounted again has lost all its watches. It may have other numbers, or the same.
     const isNew = isParentNew || this.#folders.missing.has(path) || this.#folders.get(path)?.identity !== identity;
     if (!(isNew || isAsked) || this.#listed.has(path) || depth > FOLDER_DEPTH_MAX) return;
+    this.#options.closing?.throwIfAborted();
+    if (isWithin(path, this.#away)) return;
     this.#listed.add(path);
-    if (isNew) this.#options.onFolder({ path, isTreeTop });
+    if (isNew) await this.#options.onFolder({ path, device: deviceOf(identity), isTreeTop });
     const whole = await this.#list(place);
     if (whole === undefined) return;
     const isExcluded = this.#isExcluded(path, whole);
@@ -171,6 +211,7 @@ export class FolderLook {
     for (const folder of listing.folders) {
       if (await this.#isElsewhere(folder)) continue;
       const disk = diskOf(folder, place);
+      if (disk === folder.path) this.#options.gates?.add(disk);
       await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isTreeTop: folder.link || disk !== place.disk });
     }
   }
@@ -205,12 +246,14 @@ export class FolderLook {
     try {
       const listing = await this.#lister.list(place);
       if (!isEmpty(listing) || !this.#options.index.isPopulated(path)) return listing;
-      if (!(isRoot ? this.#isRootAway(place) : await this.#isUnmounted(place))) return listing;
-      this.#fail({ path, reason: isRoot ? ROOT_AWAY : DISK_AWAY });
+      if (isRoot ? this.#isRootAway(place) : await this.#isUnmounted(place)) this.#fail({ path, reason: isRoot ? ROOT_AWAY : DISK_AWAY });
+      else if (await isDeadMount(this.#topOf(place))) this.#failPlace(this.#topOf(place), isRoot ? ROOT_AWAY : DISK_AWAY);
+      else return listing;
     } catch (error) {
       // The folder may have gone since the one around it was listed.
       if (codeOf(error) === 'ENOENT' && !isRoot) this.#lost.add(path);
       else this.#fail({ path, reason: reasonOf(error) });
+      if (isDiskFault(error)) await this.#probe(this.#topOf(place));
     }
     return undefined;
   }
@@ -260,6 +303,7 @@ export class FolderLook {
   }
 
   #fail({ path, reason }: Problem): void {
+    if (this.#away.has(path)) return;
     this.#unreadable.add(path);
     if (this.#options.index.isPopulated(path) || this.#options.roots.includes(path)) this.#missing.set(path, reason);
     else this.#problems.push({ path, reason });
@@ -267,18 +311,25 @@ export class FolderLook {
 
   // --- what it means
 
+  /** A folder that is back has been listed in full. If it was missing at the start, only the index knows what it held. */
+  #findDeletedWhileAway(wasMissing: readonly string[]): void {
+    const returned = wasMissing.filter((path) => this.#listed.has(path) && !this.#unreadable.has(path));
+    for (const folder of this.#options.index.folders(returned)) if (!this.#listed.has(folder)) this.#lost.add(folder);
+  }
+
   /** If a disk is unplugged during a look, everything that is listed afterwards seems to have been deleted. */
   async #findUnpluggedMeanwhile(): Promise<void> {
-    const { index, roots, stat } = this.#options;
+    const { stat } = this.#options;
     const listed = [...this.#listed];
-    for (const path of new Set([...roots, ...index.disks().map((disk) => resolve(disk))])) {
+    for (const path of placesOf(this.#options)) {
       const known = this.#folders.get(path);
       if (!known || this.#unreadable.has(path) || !listed.some((each) => each === path || isBelow(each, path))) continue;
       const reason = await stat(path).then(
         (stats) => (deviceOf(identityOf(stats)) === deviceOf(known.identity) ? undefined : DISK_AWAY),
         reasonOf,
       );
-      if (reason !== undefined) this.#fail({ path, reason });
+      if (reason === undefined) await this.#probe(path);
+      else this.#failPlace(path, reason);
     }
   }
 
@@ -298,6 +349,7 @@ export class FolderLook {
     for (const [path, reason] of this.#folders.missing) {
       if (!this.#listed.has(path) && !isWithin(path, this.#unreadable) && !this.#isGone(path)) this.#missing.set(path, reason);
     }
+    for (const path of this.#missing.keys()) if (path !== dirname(path) && isWithin(dirname(path), this.#away)) this.#missing.delete(path);
     this.#folders.missing = this.#missing;
   }
 

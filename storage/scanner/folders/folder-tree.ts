@@ -1,11 +1,11 @@
 // The music folders and everything below them, as last seen.
-import { basename, dirname, resolve } from 'node:path';
-import { pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
-import { realpath } from '../../gate/fs.ts';
+import { basename, dirname, resolve, sep } from 'node:path';
+import { isDiskFault, probe } from '../../gate/presence.ts';
 import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { DISC } from '../tags/path-words.ts';
 import type { FileIndex } from './file-index.ts';
-import { FolderLook, type FoundFolder, isBelow, type Look } from './folder-look.ts';
+import type { FolderGates } from './folder-gates.ts';
+import { FolderLook, type FoundFolder, isBelow, type Look, placesOf } from './folder-look.ts';
 import { deviceOf, identityOf, isEmptyOfMusic, type StatOf, statOf } from './folder.ts';
 import { KnownFolders } from './known-folders.ts';
 
@@ -13,12 +13,16 @@ export interface FolderTreeOptions {
   readonly roots: readonly string[];
   /** Music folders inside the roots. They are shared even where a rule would leave them out. */
   readonly nested?: readonly string[];
+  /** Folders outside the roots whose songs stay. */
+  readonly kept?: readonly string[];
+  readonly gates?: FolderGates;
+  readonly closing?: AbortSignal;
   readonly index: FileIndex;
   readonly stat?: StatOf;
   /** Skips files that seem to be stored only in the cloud. */
   readonly skipsPlaceholders?: boolean;
   /** Called before a new or returning folder is listed, so that a watcher started here misses nothing. */
-  onFolder(folder: FoundFolder): void;
+  onFolder(folder: FoundFolder): unknown;
 }
 
 export class FolderTree {
@@ -51,8 +55,28 @@ export class FolderTree {
   }
 
   /** @param asked the folders to scan, without their known subfolders; undefined scans everything */
-  look(asked?: ReadonlySet<string>): Promise<Look> {
+  async look(asked?: ReadonlySet<string>): Promise<Look> {
+    const { gates, roots, index } = this.#options;
+    gates?.addMountsIn(roots);
+    const disks = asked ? [] : index.disks().filter((disk) => roots.some((root) => isBelow(disk, root)));
+    await Promise.all(disks.map(async (disk) => (disk.endsWith(sep) ? gates?.addLink(resolve(disk)) : gates?.add(disk))));
     return new FolderLook({ ...this.#options, stat: this.#stat, folders: this.#folders, asked }).run();
+  }
+
+  /** The music folders, the disks inside them, and any other folders that are missing. */
+  places(): string[] {
+    return [...new Set([...placesOf(this.#options), ...this.#folders.missing.keys()])];
+  }
+
+  /** Whether a place may have gone or returned since the last look. It isn't listed, so its disk can stay asleep. */
+  async needsLook(place: string): Promise<boolean> {
+    const isMissing = this.#folders.missing.has(place);
+    try {
+      await probe(place);
+      return isMissing || !(await this.#folders.isUnchanged(place));
+    } catch (error) {
+      return !isMissing || !isDiskFault(error);
+    }
   }
 
   /**
@@ -60,41 +84,23 @@ export class FolderTree {
    * @returns whether one is unreadable, or is an empty mount point; undefined if one has changed since the last scan,
    * so that only the next scan can tell
    */
-  async isRootMissing(): Promise<boolean | undefined> {
-    const { roots, index } = this.#options;
-    const disks = index
-      .disks()
-      .map((disk) => resolve(disk))
-      .filter((disk) => roots.some((root) => isBelow(disk, root)));
-    let same = true;
-    // Checked in sequence, so that hanging mounts block only one thread.
-    for (const folder of new Set([...roots, ...disks])) {
-      try {
-        const identity = identityOf(await this.#stat(folder));
-        const known = this.#folders.get(folder)?.identity;
-        const emptied = (await isEmptyOfMusic(folder)) && index.isPopulated(folder);
-        if (emptied && (known === undefined || deviceOf(known) !== deviceOf(identity))) return true;
-        if (emptied || known !== identity) same = false;
-      } catch {
-        return true;
-      }
-    }
-    return same ? false : undefined;
-  }
-}
-
-/** Resolves folders to absolute real paths, and sets apart those inside another one. */
-export async function rootsOf(folders: readonly string[]): Promise<{ roots: string[]; nested: string[] }> {
-  const paths = new Set<string>();
-  for (const folder of folders)
-    paths.add(
-      pathFromBytes(
-        await realpath(pathOnDisk(folder), { encoding: 'buffer' }).catch(() =>
-          Buffer.from(pathOnDisk(resolve(folder))),
-        ),
-      ),
+  async isRootMissing(onDifferent?: (place: string) => void): Promise<boolean | undefined> {
+    const answers = await Promise.all(
+      placesOf(this.#options).map(async (place) => {
+        const isMissing = await this.#isMissing(place).catch(() => true);
+        if (isMissing !== false) onDifferent?.(place);
+        return isMissing;
+      }),
     );
-  const all = [...paths];
-  const nested = all.filter((path) => all.some((other) => isBelow(path, other)));
-  return { roots: all.filter((path) => !nested.includes(path)), nested };
+    return answers.includes(true) || (answers.includes(undefined) ? undefined : false);
+  }
+
+  async #isMissing(place: string): Promise<boolean | undefined> {
+    await probe(place);
+    const identity = identityOf(await this.#stat(place));
+    const known = this.#folders.get(place)?.identity;
+    const isEmptied = (await isEmptyOfMusic(place)) && this.#options.index.isPopulated(place);
+    if (isEmptied && (known === undefined || deviceOf(known) !== deviceOf(identity))) return true;
+    return isEmptied || known !== identity ? undefined : false;
+  }
 }

@@ -6,6 +6,7 @@ import { type FSWatcher, watch } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { isDiskFault } from '../../gate/presence.ts';
 import { type FoundFolder, isBelow } from './folder-look.ts';
 
 export interface FolderWatchOptions {
@@ -27,7 +28,7 @@ export class FolderWatch {
   }
 
   /** A folder that was watched under this path may have been another one: the watch begins anew. */
-  add({ path: folder, isTreeTop }: FoundFolder): void {
+  add({ path: folder, isTreeTop }: Pick<FoundFolder, 'path' | 'isTreeTop'>): void {
     const { recursive, onEvent } = this.#options;
     this.delete(folder);
     if (recursive && !isTreeTop) return;
@@ -67,7 +68,7 @@ export class FolderWatch {
   #fail(error: unknown): void {
     // Windows reports a watched folder that is deleted as EPERM; what is gone needs no watching.
     const code = codeOf(error) ?? 'unknown';
-    if (this.#failed || code === 'ENOENT' || code === 'EPERM') return;
+    if (this.#failed || code === 'ENOENT' || code === 'EPERM' || isDiskFault(error)) return;
     this.#failed = true;
     this.#options.onFailure(code);
   }

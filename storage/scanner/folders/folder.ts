@@ -126,7 +126,12 @@ const LONE_SHEET = 'is a cue sheet without a supported audio file in its folder'
 
 const LINK_REASONS: Record<string, string> = { ENOENT: 'is a broken link', ELOOP: 'is a circular link' };
 
+export const DISK_AWAY = 'is on a disk that is missing; its songs are kept';
 const SERVER_GONE = 'is on a server that is not responding';
+const NO_ANSWER = 'is not responding';
+/** Whether asking a folder with this problem again may take a long time. */
+export const isUnresponsive = (reason: string | undefined): boolean => reason === SERVER_GONE || reason === NO_ANSWER;
+
 const REASONS: Record<string, string> = {
   ENOENT: 'does not exist',
   ENOTDIR: 'is not a folder',
@@ -136,6 +141,8 @@ const REASONS: Record<string, string> = {
   ENOTCONN: SERVER_GONE,
   ESTALE: SERVER_GONE,
   EHOSTDOWN: SERVER_GONE,
+  ETIMEDOUT: NO_ANSWER,
+  ENODEV: DISK_AWAY,
 };
 /** The privacy settings of macOS cause EPERM, whereas file permissions cause EACCES. */
 const BLOCKED_BY_MACOS =
@@ -147,7 +154,7 @@ export const reasonOf = (error: unknown, platform = process.platform): string =>
   return code === 'EPERM' && platform === 'darwin' ? BLOCKED_BY_MACOS : (REASONS[code] ?? `cannot be read (${code})`);
 };
 
-const isAudioName = (name: string): boolean =>
+export const isAudioName = (name: string): boolean =>
   isAudioExtension(extname(name).slice(1)) || unsupportedFormatOf(name) !== undefined;
 
 /** Whether a file only shares its extension with an audio format, like an ISO image that is not an SACD. */

@@ -2,6 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
 import { mayBeLossy, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { useBlockingCalls } from '../../gate/fs.ts';
 import { entriesOf, type Listing, listFolder, type Place, withFolderId } from './folder.ts';
 
 async function list(place: Place): Promise<Listing> {
@@ -10,6 +11,7 @@ async function list(place: Place): Promise<Listing> {
   return listFolder(place, exact, async (path) => withFolderId(path, statSync(pathOnDisk(path))));
 }
 
+if (parentPort) useBlockingCalls();
 parentPort?.on('message', (place: Place) => {
   void list(place)
     .catch(() => undefined)

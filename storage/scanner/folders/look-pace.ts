@@ -8,6 +8,7 @@ const LOOK_SHARE_MAX = 0.05;
 export class LookPace {
   readonly #clock: Clock;
   #restedAt: Millis = 0;
+  #tookMs: Millis = 0;
   #closed = false;
   #wake: (() => void) | undefined;
 
@@ -20,10 +21,11 @@ export class LookPace {
     return Math.max(0, this.#restedAt - this.#clock.now());
   }
 
-  /** A look that began at `begun` has just ended. */
-  ended(begun: Millis): void {
+  /** A look that began at `begun` has just ended. Waiting for a share is no work, so such a look counts like the one before. */
+  ended(begun: Millis, { hasWaited = false } = {}): void {
     const now = this.#clock.now();
-    this.#restedAt = now + restAfter(now - begun, LOOK_SHARE_MAX);
+    if (!hasWaited) this.#tookMs = now - begun;
+    this.#restedAt = now + restAfter(this.#tookMs, LOOK_SHARE_MAX);
   }
 
   /** @returns when the next look may begin, or on close. One caller at a time. */

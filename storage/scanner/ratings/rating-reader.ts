@@ -1,26 +1,31 @@
 // Reads rating tags in a thread, because tags are read synchronously and a slow disk would interrupt playback.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
+import { SCAN_STALL_MS } from '../../../lib/limits.ts';
+import { abandon, abandonAt, isAway, unlessAway } from '../../gate/outside.ts';
 
 export class RatingReader {
   #worker: Worker | undefined;
 
   /** Call it for one file at a time. @returns 1 to 5; undefined if the file is unrated or cannot be read */
   async read(path: string): Promise<number | undefined> {
-    this.#worker ??= new Worker(new URL('./rating-worker.js', import.meta.url));
-    this.#worker.postMessage(path);
+    if (isAway(path)) return undefined;
+    const worker = (this.#worker ??= new Worker(new URL('./rating-worker.js', import.meta.url)));
+    worker.postMessage(path);
     try {
-      const [rating] = await once(this.#worker, 'message');
+      const signal = AbortSignal.timeout(SCAN_STALL_MS);
+      const [rating] = await unlessAway(path, () => once(worker, 'message', { signal }));
       return rating as number | undefined;
     } catch {
-      // The file crashed the thread, so the next one needs a new thread.
-      await this.close();
+      // The thread has crashed or is stuck, so the next file needs a new one.
+      this.#worker = undefined;
+      await abandonAt(path, worker);
       return undefined;
     }
   }
 
   async close(): Promise<void> {
-    await this.#worker?.terminate();
+    if (this.#worker) void abandon(this.#worker);
     this.#worker = undefined;
   }
 }

@@ -82,7 +82,7 @@ t.test('a large folder is listed by the worker, with the same result and the sam
   for (let i = 0; i < ENTRIES_WITHOUT_WORKER; i++) writeFileSync(join(path, `${i}.mp3`), '');
   symlinkSync('nowhere', join(path, 'dead.mp3'), 'junction');
   const place = { path, identity: '', disk: '' };
-  const lister = new FolderLister(() => Promise.reject(new Error('not in the worker')));
+  const lister = new FolderLister(() => Promise.reject(new Error('not in the worker')), { patienceMs: 600_000 });
   t.teardown(() => lister.close());
   const [found, wanted] = [await lister.list(place), await listFolder(place, await entriesOf(path), statOf)].map(
     ({ files, ...rest }) => ({ files: files.map((file) => JSON.stringify(file)).sort(), ...rest }),

@@ -4,7 +4,7 @@
 import { Worker } from 'node:worker_threads';
 import { type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { SCAN_STALL_MS } from '../../lib/limits.ts';
-import { abandon, abandonAt, isAway, PROBE_EVERY_MS, suspect } from '../gate/outside.ts';
+import { abandonAt, isAway, PROBE_EVERY_MS, suspect } from '../gate/outside.ts';
 import type { ScannedFile } from './scan-file.ts';
 import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, SIGNALS, YIELDING } from './worker-messages.ts';
 
@@ -117,7 +117,8 @@ export class ScanPool {
     for (const job of this.#stuck) job.resolve({ error: cancelled(), at: 0 });
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise((resolve) => (timer = setTimeout(resolve, CLOSE_MS)));
-    await Promise.race([Promise.all(threads.map(({ worker }) => abandon(worker))), late]);
+    await Promise.race([Promise.all(threads.map(({ worker }) => worker.terminate())), late]);
+    for (const { worker } of threads) worker.unref();
     clearTimeout(timer);
   }
 

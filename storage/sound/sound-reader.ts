@@ -63,7 +63,9 @@ export class SoundReader {
       return reply.kind === 'progress';
     };
     try {
-      const reply = await this.#helper.use((connection) => unlessAway(file.path, () => connection.ask(file, isProgress)));
+      const reply = await this.#helper.use((connection) =>
+        unlessAway(file.path, () => connection.ask(file, isProgress)),
+      );
       if (reply.kind === 'failed') throw new PeerError(reply.code, reply.reason);
       return reply as SoundAnswer;
     } catch (error) {

@@ -212,6 +212,8 @@ export class FolderLook {
       if (await this.#isElsewhere(folder)) continue;
       const disk = diskOf(folder, place);
       if (disk === folder.path) this.#options.gates?.add(disk);
+      // A disk has to be seen connected once for its pulling to be recognised.
+      if (disk !== place.disk && !this.#folders.get(folder.path)) await this.#probe(folder.path);
       await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isTreeTop: folder.link || disk !== place.disk });
     }
   }

@@ -59,7 +59,9 @@ export class FolderTree {
     const { gates, roots, index } = this.#options;
     gates?.addMountsIn(roots);
     const disks = asked ? [] : index.disks().filter((disk) => roots.some((root) => isBelow(disk, root)));
-    await Promise.all(disks.map(async (disk) => (disk.endsWith(sep) ? gates?.addLink(resolve(disk)) : gates?.add(disk))));
+    await Promise.all(
+      disks.map(async (disk) => (disk.endsWith(sep) ? gates?.addLink(resolve(disk)) : gates?.add(disk))),
+    );
     return new FolderLook({ ...this.#options, stat: this.#stat, folders: this.#folders, asked }).run();
   }
 

@@ -1,6 +1,7 @@
 // One-line faults that would lose, overwrite or expose someone's data. Each names the test that must notice it, which
 // makes them quick enough for every change: `npm run mutants -- --faults`.
 import type { Mutation } from '../mutation.ts';
+import { AWAY_FOLDERS } from './away-folders.ts';
 import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
 import { STARTUP_FAULTS } from './startup.ts';
@@ -526,6 +527,7 @@ export const FAULTS: readonly Mutation[] = [
   ...RECOVERY,
   ...STARTUP_FAULTS,
   ...TRASH_FAULTS,
+  ...AWAY_FOLDERS,
   ...PROTECTION,
   ...BACKUP_DISK,
   ...PRIVACY,

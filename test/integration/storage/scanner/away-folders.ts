@@ -116,6 +116,7 @@ t.test('a pulled disk that lists a folder as empty loses no song', async (t) => 
   const scanner = open([nas]);
   await scanner.start();
   isConnected = false;
+  t.equal(await isPresent(nas), false, 'although it still lists its folders');
   renameSync(join(nas, 'a'), join(top, 'a'));
   mkdirSync(join(nas, 'a'));
   await scanner.setFolders([nas]);

@@ -68,6 +68,8 @@ export class PeerError extends Error {
 
 /** Message of SONG_UNAVAILABLE for a song whose machines are all off. `play` and the API say the same. */
 export const NO_MACHINE_HAS_IT = 'no computer that has it is online';
+/** Message of SONG_UNAVAILABLE for a song whose disk hangs or has gone, and that has no copy within reach. */
+export const DISK_IS_AWAY = 'the disk or network share that has it is not responding; check its power and connection';
 
 /** The code of an error of ours or of the operating system ('ENOENT'), or undefined. */
 export const codeOf = (error: unknown): string | undefined => {

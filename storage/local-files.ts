@@ -9,6 +9,7 @@ import type { FileId, PayloadId } from '../lib/ids.ts';
 import { CHUNK_BYTES, MANIFESTS_CACHED_BYTES } from '../lib/limits.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
 import { EdgePieces } from './edge-pieces.ts';
+import { diskAway, firstToRead, onDisk, type Race } from './first-to-read.ts';
 import { open } from './gate/fs.ts';
 import { type OpenFiles, readAt } from './open-files.ts';
 
@@ -33,8 +34,9 @@ export interface LocalIndex {
   manifestOf(payload: PayloadId): Promise<Uint8Array | null>;
 }
 
-/** A file is not what the scan saw: gone, changed or unreadable; or with other bytes, of which its size and time say nothing. */
-export type FileChange = 'seen' | 'unseen';
+/** A file is not what the scan saw: gone, changed or unreadable; or with other bytes, of which its size and time say nothing.
+ *  `away`: its whole music folder fails, which says nothing about the file. */
+export type FileChange = 'seen' | 'unseen' | 'away';
 
 /** The bytes of a file before its payload, or after it. */
 export type Edge = 'prefix' | 'suffix';
@@ -67,12 +69,12 @@ export class LocalFiles {
 
   /**
    * @returns the verified chunk, or null when none of the files has that payload
-   * @throws PeerError FILE_CHANGED when files should have it and none does any more
+   * @throws PeerError FILE_CHANGED when files should have it and none does any more, UNREADABLE when a disk is away
    */
-  async read(payload: PayloadId, index: number): Promise<Uint8Array | null> {
+  async read(payload: PayloadId, index: number, race?: Race): Promise<Uint8Array | null> {
     const manifest = await this.manifestOf(payload);
     if (manifest === null || index * HASH_BYTES >= manifest.byteLength) return null;
-    return this.#fromAny(await this.#index.pathsOf(payload), async (file) => {
+    return this.#fromAny(await this.#index.pathsOf(payload), race, async (file) => {
       const length = chunkLength(file.payloadBytes, index);
       const chunk = await this.#readFrom(file, file.prefixBytes + index * CHUNK_BYTES, length);
       return isChunk(manifest, index, chunk) ? chunk : null;
@@ -91,10 +93,10 @@ export class LocalFiles {
 
   /**
    * @returns the verified bytes of an edge from `offset` on, at most 128 KiB; null when that file is not here
-   * @throws PeerError FILE_CHANGED
+   * @throws PeerError FILE_CHANGED, UNREADABLE
    */
-  async readEdge(file: FileId, edge: Edge, offset: number): Promise<Uint8Array | null> {
-    return this.#fromAny(await this.#index.pathsOfFile(file), (stored) => {
+  async readEdge(file: FileId, edge: Edge, offset: number, race?: Race): Promise<Uint8Array | null> {
+    return this.#fromAny(await this.#index.pathsOfFile(file), race, (stored) => {
       const start = edge === 'prefix' ? 0 : stored.prefixBytes + stored.payloadBytes;
       const bytes = edge === 'prefix' ? stored.prefixBytes : stored.suffixBytes;
       const read = (at: number, length: number): Promise<Buffer> => this.#readFrom(stored, start + at, length);
@@ -102,21 +104,27 @@ export class LocalFiles {
     });
   }
 
-  async #fromAny(files: readonly StoredFile[], read: (file: StoredFile) => Promise<Uint8Array | null>): Promise<Uint8Array | null> {
-    let cause: unknown;
-    for (const file of files) {
+  #fromAny(
+    files: readonly StoredFile[],
+    race: Race | undefined,
+    read: (file: StoredFile) => Promise<Uint8Array | null>,
+  ): Promise<Uint8Array | null> {
+    const readOrReport = async (file: StoredFile): Promise<Uint8Array> => {
       let change: FileChange = 'unseen';
+      let cause: unknown;
       try {
         const bytes = await read(file);
         if (bytes !== null) return bytes;
       } catch (error) {
         cause = error;
-        change = 'seen';
+        change = (await isAway(file.path, error)) ? 'away' : 'seen';
       }
       this.#onChanged(file.path, change);
-    }
-    if (files.length === 0) return null;
-    throw new PeerError('FILE_CHANGED', 'a file has changed since it was scanned', { cause });
+      if (change === 'away') throw diskAway(cause);
+      throw new PeerError('FILE_CHANGED', 'a file has changed since it was scanned', { cause });
+    };
+    const sources = files.map((file) => onDisk(file.path, () => readOrReport(file)));
+    return firstToRead(sources, race);
   }
 
   #readFrom(file: StoredFile, position: number, length: number): Promise<Buffer> {

@@ -1,11 +1,13 @@
 // Asks one machine after the other for the same thing, the next one also when the last says nothing for a while. So a machine that
 // froze a moment ago delays a song by a tenth of a second.
-import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { isDiskAway } from '../../storage/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { DISTANT_PATIENCE, NEARBY_SILENT_MS, SILENT_MS } from './provider.ts';
 import { isFinal } from './requests.ts';
+import { unavailable } from './waiting.ts';
 
 /** A provider may return, or another one announce its copy. */
 export const PROVIDERS_WAIT_MS: Millis = 5_000;
@@ -61,7 +63,9 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
         const answer = await ask(link, request.signal, () => (heardAt = partAt = clock.now()));
         if (answer !== undefined && !isOver) return end(() => resolve(answer));
       } catch (error) {
-        cause = error;
+        if (!isDiskAway(cause)) cause = error;
+        // The patience starts again, or a disk that is spinning up would only get the time of one request.
+        if (codeOf(error) === 'TIMED_OUT') askedAt = clock.now();
         if (!isFinal(codeOf(error))) restsUntil.set(link.peer, clock.now() + RETRY_MS);
       } finally {
         running -= 1;
@@ -75,7 +79,7 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
       callOff();
       const now = clock.now();
       if (running === 0 && (now - askedAt >= patienceMs || now - partAt >= STALL_MS)) {
-        return end(() => reject(new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT, { cause })));
+        return end(() => reject(unavailable(cause)));
       }
       // Each further one waits longer: a slow line of our own is not made faster by asking more of them.
       const silentMs = SILENT_MS * (running > runningNearby ? DISTANT_PATIENCE : 1);

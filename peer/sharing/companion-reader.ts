@@ -10,11 +10,13 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { CompanionStore } from '../../storage/cache/companion-store.ts';
 import type { CompanionFiles } from '../../storage/companion-files.ts';
+import { firstToRead, onDisk, type Race, unlessStalled } from '../../storage/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
 import { COMPANION_METHOD, companionParams, parseCompanionParams, type Providers } from './requests.ts';
 import type { ByteHandler } from './server.ts';
+import { hereOrFetched, unlessAborted } from './waiting.ts';
 
 /** A page is shown without a picture rather than late. Older versions refuse to give one. */
 const PATIENCE_MS: Millis = 300;
@@ -24,6 +26,7 @@ const KEPT_MS: Millis = 30_000;
 export interface CompanionReaderOptions {
   readonly files: Pick<CompanionFiles, 'read'>;
   readonly store: Pick<CompanionStore, 'keep' | 'keeps' | 'read'>;
+  readonly storeFolder?: string;
   readonly providers: Pick<Providers, 'holdersOf'>;
   /** A peer sent something else than it was asked for. */
   readonly onLiar: (peer: PeerId, file: FileId) => void;
@@ -56,10 +59,14 @@ export class CompanionReader {
     reach: Reach = ANYWHERE,
   ): Promise<Uint8Array> {
     const { file } = description;
-    const bytes = (await this.#readHere(id, file)) ?? (await this.#fetch(id, file, signal, reach));
+    const bytes = await hereOrFetched(
+      (race) => this.#readHere(id, file, race),
+      (stop) => this.#fetch(id, file, stop, reach),
+      signal,
+    );
     this.#lately.set(id, bytes);
     // Its machine may not return. A song of this machine's cache keeps its cover.
-    await this.#options.store.keep(description, id, bytes);
+    await unlessStalled(this.#options.storeFolder, this.#options.store.keep(description, id, bytes));
     return bytes;
   }
 
@@ -73,8 +80,10 @@ export class CompanionReader {
     return companionsOf(details).some((id) => !this.#options.store.keeps(payload, id));
   }
 
-  async #readHere(id: string, file: FileId): Promise<Uint8Array | null> {
-    return this.#lately.get(id) ?? (await this.#options.files.read(id, file)) ?? this.#options.store.read(id);
+  async #readHere(id: string, file: FileId, outer?: Race): Promise<Uint8Array | null> {
+    const { files, store, storeFolder } = this.#options;
+    const stored = onDisk(storeFolder, () => store.read(id));
+    return this.#lately.get(id) ?? firstToRead([(race) => files.read(id, file, race), stored], outer);
   }
 
   async #fetch(id: string, file: FileId, signal: AbortSignal, reach: Reach): Promise<Uint8Array> {
@@ -95,9 +104,9 @@ export class CompanionReader {
   }
 
   /** What others ask for. */
-  readonly handle: ByteHandler = async (params) => {
+  readonly handle: ByteHandler = async (params, { signal }) => {
     const { companion, file, offset } = parseCompanionParams(params);
-    const whole = await this.#readHere(companion, file);
+    const whole = await unlessAborted(this.#readHere(companion, file), signal);
     if (whole === null) throw new PeerError('NOT_FOUND', 'that cover or lyrics file is not on this computer');
     this.#lately.set(companion, whole);
     const bytes = whole.subarray(offset, offset + PIECE_BYTES_MAX);

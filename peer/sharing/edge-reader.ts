@@ -15,17 +15,19 @@ import {
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import { firstToRead, onDisk, type Race } from '../../storage/first-to-read.ts';
 import type { Edge, LocalFiles } from '../../storage/local-files.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
 import { EDGE_METHOD, edgeParams, type Providers } from './requests.ts';
+import { hereOrFetched, skipUnlessAway } from './waiting.ts';
 
 /** A small edge keeps the whole network buffer that it came in alive, so their number is limited too. */
 const EDGES_KEPT = 256;
 
 export interface EdgeReaderOptions {
   readonly local: LocalFiles;
-  readonly cache: Pick<ChunkCache, 'readEdge' | 'filesOf'>;
+  readonly cache: Pick<ChunkCache, 'readEdge' | 'filesOf' | 'folder'>;
   readonly providers: Providers;
   /** Called when a peer sends an edge that fails verification. */
   readonly onLiar: (peer: PeerId, file: FileId) => void;
@@ -64,8 +66,11 @@ export class EdgeReader {
       throw new PeerError('TOO_LARGE', 'the file has more than 64 MiB of data before or after its audio');
     const found =
       this.#kept.get(keyOf(file, edge)) ??
-      (await this.#readHere(file, edge)) ??
-      (await this.#fetch(file, edge, options));
+      (await hereOrFetched(
+        (race) => this.#readHere(file, edge, race),
+        (signal) => this.#fetch(file, edge, { ...options, signal }),
+        options.signal,
+      ));
     this.#kept.set(keyOf(file, edge), found);
     return found;
   }
@@ -89,12 +94,14 @@ export class EdgeReader {
     );
   }
 
-  async #readHere(file: FileDescription, edge: Edge): Promise<Uint8Array | undefined> {
+  #readHere(file: FileDescription, edge: Edge, outer: Race): Promise<Uint8Array | null> {
     const { local, cache } = this.#options;
-    const own = await assemble(file, edge, (offset) => local.readEdge(file.file, edge, offset)).catch(() => undefined);
-    if (own !== undefined && isEdge(file, edge, own)) return own;
-    const copied = await cache.readEdge(file.file, edge);
-    return copied !== null && isEdge(file, edge, copied) ? copied : undefined;
+    const verified = (bytes?: Uint8Array | null): Uint8Array | null =>
+      bytes && isEdge(file, edge, bytes) ? bytes : null;
+    const own = (race: Race): Promise<Uint8Array | null> =>
+      assemble(file, edge, (offset) => local.readEdge(file.file, edge, offset, race)).then(verified, skipUnlessAway);
+    const copied = onDisk(cache.folder, () => cache.readEdge(file.file, edge).then(verified));
+    return firstToRead(cache.filesOf(file.payload).includes(file.file) ? [own, copied] : [own], outer);
   }
 
   async #fetch(file: FileDescription, edge: Edge, options: EdgeRead): Promise<Uint8Array> {

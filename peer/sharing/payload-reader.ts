@@ -1,13 +1,13 @@
 // Streams the audio of a song in order, from the first source that has it: the local disk, the cache or the network. If
 // a machine fails mid-song, another one takes over without a gap.
 import { LRUCache } from 'lru-cache';
-import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, CONNECTIONS_MAX, READ_AHEAD_CHUNKS } from '../../lib/limits.ts';
 import { chunkCount } from '../../lib/music/content.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import { isStalled, onDisk, type Race, unlessStalled } from '../../storage/first-to-read.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
@@ -15,6 +15,7 @@ import type { Reach } from './reach.ts';
 import type { Providers } from './requests.ts';
 import { type FetchEnvironment, SongFetch } from './song-fetch.ts';
 import { LINGER_MS } from './sources.ts';
+import { cancelled, fromAny, skipUnlessAway, unlessAborted } from './waiting.ts';
 
 export interface PayloadRange {
   readonly payload: PayloadId;
@@ -59,6 +60,11 @@ const PACED_CHUNKS = 4;
 const LINGERING_MAX = 8;
 /** A machine's transfer rate is shown for this long after its last delivery. */
 export const RATE_VISIBLE_MS: Millis = 600_000;
+
+interface Delivery {
+  readonly source: Source;
+  readonly chunk: Uint8Array;
+}
 
 interface Shared {
   readonly fetch: SongFetch;
@@ -201,40 +207,56 @@ export class PayloadReader {
     for (const [payload, { users }] of [...this.#fetches]) if (users === 0) this.#end(payload);
   }
 
-  async #chunk(reading: Reading, index: number, { isDamageAllowed }: PayloadRange): Promise<Uint8Array> {
-    const { payload } = reading;
-    if (reading.isOwn) {
-      // LocalFiles reports files that have changed. Here, such a file is just one source fewer.
-      const own = await this.#local.read(payload, index).catch(() => undefined);
-      if (own) return this.#gave('own', own);
-      // The next chunk may be readable even if this one isn't.
-      if (own === null) reading.isOwn = false;
-      const isDamageNeeded = isDamageAllowed && reading.isOwn && !this.#cache.hasChunk(payload, index);
-      const damaged = isDamageNeeded && (await this.#local.readUnverified(payload, index));
-      if (damaged) return this.#gave('own', damaged);
-    }
-    const near = reading.isCached && this.#cache.bytesMax > 0 ? NEAR_CHUNKS : READ_AHEAD_CHUNKS;
-    // The player may still hold the previous chunk.
-    const last = Math.min(reading.last, index + near - 2, index + (reading.aheadChunks ?? near) - 1);
-    for (let ahead = index; ahead <= last; ahead++) {
-      if (!this.#cache.hasChunk(payload, ahead)) await reading.want(ahead);
-    }
-    if (!reading.wants(index)) {
-      const cached = await this.#cache.read(payload, index);
-      if (cached !== null) return this.#gave(reading.isFetching ? 'peers' : 'cache', cached);
-      await reading.want(index);
-    }
-    return this.#gave('peers', await reading.take(index));
-  }
-
-  #gave(source: Source, chunk: Uint8Array): Uint8Array {
+  async #chunk(reading: Reading, index: number, range: PayloadRange): Promise<Uint8Array> {
+    const { source, chunk } = await fromAny<Delivery>([
+      (race) => this.#ownChunk(reading, index, range, race),
+      (race) => this.#cachedChunk(reading, index, race),
+      async () => {
+        await reading.want(index);
+        return { source: 'peers', chunk: await reading.take(index) };
+      },
+    ]);
     this.#stats.gave(source, chunk.byteLength);
     return chunk;
   }
 
+  async #ownChunk(reading: Reading, index: number, range: PayloadRange, race: Race): Promise<Delivery | null> {
+    if (!reading.isOwn) return null;
+    const { payload, isDamageAllowed } = range;
+    let chunk: Uint8Array | null;
+    try {
+      chunk = await this.#local.read(payload, index, race);
+      if (chunk === null && !race.isOver()) reading.isOwn = false;
+    } catch (error) {
+      // The next chunk may be readable even if this one isn't.
+      chunk = skipUnlessAway(error);
+      if (isDamageAllowed && !this.#cache.hasChunk(payload, index))
+        chunk = await this.#local.readUnverified(payload, index);
+    }
+    return chunk && { source: 'own', chunk };
+  }
+
+  /** Also requests the next chunks that the cache can't deliver. */
+  async #cachedChunk(reading: Reading, index: number, race: Race): Promise<Delivery | null> {
+    const { payload } = reading;
+    const { folder } = this.#cache;
+    const near = reading.isCached && this.#cache.bytesMax > 0 ? NEAR_CHUNKS : READ_AHEAD_CHUNKS;
+    // The player may still hold the previous chunk.
+    const last = Math.min(reading.last, index + near - 2, index + (reading.aheadChunks ?? near) - 1);
+    const isSlow = isStalled(folder);
+    reading.hasCacheStalled ||= isSlow;
+    for (let ahead = index; ahead <= last; ahead++) {
+      if (isSlow || !this.#cache.hasChunk(payload, ahead)) await reading.want(ahead);
+    }
+    if (!this.#cache.hasChunk(payload, index) || (reading.wants(index) && !reading.hasCacheStalled)) return null;
+    const chunk = await onDisk(folder, () => this.#cache.read(payload, index))(race);
+    return chunk && { source: reading.isFetching ? 'peers' : 'cache', chunk };
+  }
+
   async #join(payload: PayloadId, payloadBytes: number, reach?: Reach): Promise<SongFetch> {
     const manifest =
-      (await this.#cache.manifestOf(payload)) ?? (await this.#local.manifestOf(payload).catch(() => null));
+      (await unlessStalled(this.#cache.folder, this.#cache.manifestOf(payload)).catch(() => null)) ??
+      (await this.#local.manifestOf(payload).catch(() => null));
     let shared = this.#fetches.get(payload);
     if (shared === undefined || shared.fetch.hasFailed) {
       shared = {
@@ -296,6 +318,8 @@ class Reading {
   readonly aheadChunks: number | undefined;
   /** Whether the song may be in a local file. */
   isOwn = true;
+  /** If so, chunks were requested that perhaps only the cache has. */
+  hasCacheStalled = false;
   readonly #isUncached: boolean;
   readonly #join: () => Promise<SongFetch>;
   readonly #leave: (fetch: SongFetch, lingers: boolean) => void;
@@ -330,6 +354,7 @@ class Reading {
     if (this.#chunks.has(index)) return;
     await (this.#joining ??= this.#begin());
     if (this.#fetch === undefined || this.#isClosed) throw cancelled();
+    if (this.#chunks.has(index)) return;
     // A local song only needs its damaged chunks. A fill that had no provider resumes when one appears.
     if (!this.isOwn && !this.#fetch.isFilling && this.isCached) {
       void this.#fetch.fill(index, { chunks: this.aheadChunks });
@@ -360,23 +385,5 @@ class Reading {
     this.#isClosed = true;
     for (const index of [...this.#chunks]) this.release(index);
     if (this.#fetch !== undefined) this.#leave(this.#fetch, isOver);
-  }
-}
-
-const cancelled = (): PeerError => new PeerError('CANCELLED', 'the listener disconnected');
-
-async function unlessAborted<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
-  if (signal === undefined) return work;
-  let onAbort = (): void => {};
-  const aborted = new Promise<never>((_, reject) => {
-    onAbort = () => reject(cancelled());
-    if (signal.aborted) onAbort();
-    else signal.addEventListener('abort', onAbort, { once: true });
-  });
-  work.catch(() => {});
-  try {
-    return await Promise.race([aborted, work]);
-  } finally {
-    signal.removeEventListener('abort', onAbort);
   }
 }

@@ -24,6 +24,8 @@ export const NEARBY_SILENT_MS: Millis = 1_000;
 const STAND_IN_MS: Millis = 10_000;
 /** A distant computer may be silent this many times longer: its first chunk takes several round trips. */
 export const DISTANT_PATIENCE = 8;
+/** Replies overtake each other by less than this, unless one of them waits for a disk. */
+const OVERTAKEN_MS: Millis = 500;
 const DISTRUST_MS: Millis = 600_000;
 
 export class Provider {
@@ -31,6 +33,8 @@ export class Provider {
   #inFlight = 0;
   /** The time of its last delivery. */
   heardAt: Millis = 0;
+  /** When the newest request that it has delivered was made. */
+  #deliveredUpTo: Millis = 0;
   #rate = RATE_GUESS;
   #isMeasured = false;
   #sampleBytes = 0;
@@ -79,6 +83,15 @@ export class Provider {
   isLate(askedAt: Millis, now: Millis, patience: number): boolean {
     const silentMs = patience * Math.max(SILENT_MS, (2 * CHUNK_BYTES) / this.#rate);
     return now - Math.max(askedAt, this.heardAt) >= silentMs || now - askedAt >= STUCK_FACTOR * silentMs;
+  }
+
+  /** Whether it has delivered a request that was made much later. */
+  hasPassedOver(askedAt: Millis): boolean {
+    return this.#deliveredUpTo - askedAt >= OVERTAKEN_MS;
+  }
+
+  delivered(askedAt: Millis): void {
+    this.#deliveredUpTo = Math.max(this.#deliveredUpTo, askedAt);
   }
 
   asked(now: Millis): void {

@@ -8,7 +8,8 @@
 //     companion [id, file, offset]       at most 128 KiB of the picture or lyrics with that id, which lie beside that music file
 //
 // Ids are 16 bytes; urgency is 0 when a listener needs it soon, 1 later, 2 for a copy, and 0 where it is missing. Refusals carry codes: BAD_MESSAGE (not such a tuple), NOT_FOUND (nothing of that is here),
-// CHUNK_UNAVAILABLE (a partly cached song without that chunk), FILE_CHANGED (it was here until just now).
+// CHUNK_UNAVAILABLE (a partly cached song without that chunk), FILE_CHANGED (it was here until just now),
+// UNREADABLE (its disk is away).
 import { encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, ID_BYTES, idFromBytes, idToBytes, type PayloadId } from '../../lib/ids.ts';
@@ -24,7 +25,7 @@ export interface Providers {
 }
 
 /** Refusals that asking again would not change. */
-const FINAL = new Set(['BAD_FRAME', 'BAD_MESSAGE', 'CHUNK_WRONG', 'FILE_CHANGED', 'FORBIDDEN', 'NOT_FOUND', 'TOO_LARGE', 'UNSUPPORTED']);
+const FINAL = new Set(['BAD_FRAME', 'BAD_MESSAGE', 'CHUNK_WRONG', 'FILE_CHANGED', 'FORBIDDEN', 'NOT_FOUND', 'TOO_LARGE', 'UNREADABLE', 'UNSUPPORTED']);
 
 export const isFinal = (code: string | undefined): boolean => code !== undefined && FINAL.has(code);
 

@@ -5,6 +5,7 @@ import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import { firstToRead, onDisk, type Race } from '../../storage/first-to-read.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import {
   CHUNK_METHOD,
@@ -19,6 +20,7 @@ import {
   parsePayloadParams,
 } from './requests.ts';
 import { UploadQueue } from './upload-queue.ts';
+import { unlessAborted } from './waiting.ts';
 
 export interface Asker {
   readonly peer: PeerId;
@@ -54,22 +56,21 @@ export function chunkHandlers({
 }: ChunkServerOptions): ReadonlyMap<string, ByteHandler> {
   const queue = new UploadQueue(clock);
 
-  const manifest: ByteHandler = async (params) => {
+  const cached = (isThere: boolean, read: () => Promise<Uint8Array | null>) =>
+    isThere ? [onDisk(cache.folder, read)] : [];
+
+  const manifest: ByteHandler = async (params, { signal }) => {
     const { payload, number: offset } = parsePayloadParams(params);
-    const whole = (await local.manifestOf(payload)) ?? (await cache.manifestOf(payload));
+    const sources = [() => local.manifestOf(payload), ...cached(cache.has(payload), () => cache.manifestOf(payload))];
+    const whole = await unlessAborted(firstToRead(sources), signal);
     if (whole === null) throw new PeerError('NOT_FOUND', 'that payload is not here');
     return { bytes: whole.subarray(offset, offset + PIECE_BYTES_MAX) };
   };
 
-  const read = async (payload: PayloadId, index: number): Promise<Uint8Array> => {
-    let changed: unknown;
-    const own = await local.read(payload, index).catch((error: unknown) => {
-      changed = error;
-      return null;
-    });
-    const bytes = own ?? (await cache.read(payload, index));
+  const read = async (payload: PayloadId, index: number, outer: Race): Promise<Uint8Array> => {
+    const copy = cached(cache.hasChunk(payload, index), () => cache.read(payload, index));
+    const bytes = await firstToRead([(race) => local.read(payload, index, race), ...copy], outer);
     if (bytes !== null) return bytes;
-    if (changed !== undefined) throw changed;
     if (cache.has(payload)) throw new PeerError('CHUNK_UNAVAILABLE', 'that chunk is not here');
     throw new PeerError('NOT_FOUND', 'that payload is not here');
   };
@@ -92,7 +93,8 @@ export function chunkHandlers({
     if (urgency !== 'background') onListened(payload);
     const leave = await queue.enter(peer, urgency, signal);
     try {
-      const bytes = await read(payload, index);
+      // A chunk that waits for its disk gives up its place, which songs on other disks need.
+      const bytes = await unlessAborted(read(payload, index, { stalled: leave, isOver: () => signal.aborted }), signal);
       return counted(bytes, { to: peer, isCopy: urgency === 'background' }, leave);
     } catch (error) {
       leave();
@@ -109,16 +111,13 @@ export function chunkHandlers({
     return { bytes: encodeHolds(holds) };
   };
 
-  const edge: ByteHandler = async (params) => {
+  const edge: ByteHandler = async (params, { signal }) => {
     const { file, edge: side, offset } = parseEdgeParams(params);
-    let changed: unknown;
-    const own = await local.readEdge(file, side, offset).catch((error: unknown) => {
-      changed = error;
-      return null;
-    });
-    const bytes = own ?? (await cache.readEdgePiece(file, side, offset));
+    const copy = cached(cache.payloadOf(file) !== undefined, () => cache.readEdgePiece(file, side, offset));
+    const reading = firstToRead([(race) => local.readEdge(file, side, offset, race), ...copy]);
+    const bytes = await unlessAborted(reading, signal);
     if (bytes !== null) return counted(bytes);
-    throw changed ?? new PeerError('NOT_FOUND', 'that file is not here');
+    throw new PeerError('NOT_FOUND', 'that file is not here');
   };
 
   return new Map([

@@ -1,13 +1,14 @@
 // Fetches the audio of one song from its providers, chunk by chunk, and verifies each chunk's hash. Chunks that a
 // reader is waiting for come first, from the provider that will deliver soonest. The rest of the song is then cached,
 // so that playback survives the loss of the provider. All readers of a song share one fetch.
-import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
 import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../../lib/music/content.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
+import { isDiskAway } from '../../storage/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn, LOOK_MS, NO_LONGER_NEEDED, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
 import { DISTANT_PATIENCE, type Provider } from './provider.ts';
@@ -21,6 +22,7 @@ import {
   type Providers,
   type Urgency,
 } from './requests.ts';
+import { unavailable } from './waiting.ts';
 
 /** The retry delay after a provider fails to deliver a chunk. It may have it a little later. */
 const REFUSAL_MS: Millis = 1_000;
@@ -65,6 +67,9 @@ interface Request {
   readonly provider: Provider;
   readonly askedAt: Millis;
   readonly stop: AbortController;
+  readonly urgency: Urgency;
+  /** Set once it no longer counts towards the provider's chunks in flight. */
+  isStuck?: boolean;
 }
 
 class Wanted {
@@ -79,6 +84,8 @@ class Wanted {
   readonly refusals = new Map<PeerId, Millis>();
   /** The time of the latest refusal. */
   refusedAt: Millis = 0;
+  /** The refusal of a provider whose disk is away. */
+  cause: unknown;
   readonly waiting: { readonly resolve: (bytes: Uint8Array) => void; readonly reject: (error: PeerError) => void }[] =
     [];
 
@@ -94,6 +101,8 @@ export class SongFetch {
   readonly #over = new AbortController();
   readonly #stopWatching: () => void;
   readonly #wanted = new Map<number, Wanted>();
+  /** The providers that deliver other songs but not this one, as when one of their disks hangs. */
+  readonly #stuck = new Set<PeerId>();
   #manifest: Promise<Uint8Array>;
   #hasManifest: boolean;
   #links: readonly ChunkLink[] = [];
@@ -381,10 +390,14 @@ export class SongFetch {
     let bestRank = Number.POSITIVE_INFINITY;
     const willing = this.#trusted.filter(({ peer }) => (refusals.get(peer) ?? 0) <= now);
     const { providerOf } = this.#environment;
-    const staysNearby = willing.some(({ peer, distant }) => !distant && !providerOf(peer).isSilent(now));
+    const staysNearby = willing.some(
+      ({ peer, distant }) => !distant && !providerOf(peer).isSilent(now) && !this.#stuck.has(peer),
+    );
     for (const link of willing) {
       if ((link.distant && staysNearby) || [...requests].some(({ peer }) => peer === link.peer)) continue;
-      const rank = this.#environment.providerOf(link.peer).rankAt(now);
+      const isStuck = this.#stuck.has(link.peer);
+      if (isStuck && mustHaveRoom && this.#isWaitingFor(link.peer)) continue;
+      const rank = isStuck ? Number.MAX_VALUE : providerOf(link.peer).rankAt(now);
       if (rank >= bestRank) continue;
       best = link;
       bestRank = rank;
@@ -393,14 +406,18 @@ export class SongFetch {
     return best !== undefined && (!mustHaveRoom || this.#environment.providerOf(best.peer).hasRoom) ? best : undefined;
   }
 
+  #isWaitingFor(provider: PeerId): boolean {
+    return [...this.#wanted.values()].some(({ requests }) => [...requests].some(({ peer }) => peer === provider));
+  }
+
   async #ask(wanted: Wanted, link: ChunkLink): Promise<void> {
     const { payload, payloadBytes } = this.#song;
     const { index } = wanted;
     const { peer } = link;
     const provider = this.#environment.providerOf(peer);
     const distant = link.distant === true;
-    const request: Request = { peer, distant, provider, askedAt: this.#now, stop: new AbortController() };
     const urgency: Urgency = wanted.readers > 0 ? 'soon' : this.#hasListener ? 'later' : 'background';
+    const request: Request = { peer, distant, provider, urgency, askedAt: this.#now, stop: new AbortController() };
     wanted.requests.add(request);
     provider.asked(request.askedAt);
     let arrived = 0;
@@ -410,6 +427,8 @@ export class SongFetch {
         timeoutMs: REQUEST_TIMEOUT_MS,
       });
       arrived = bytes.byteLength;
+      provider.delivered(request.askedAt);
+      this.#stuck.delete(peer);
       const manifest = await this.#manifest;
       if (arrived === chunkLength(payloadBytes, index) && isChunk(manifest, index, bytes))
         this.#arrived(wanted, bytes, request);
@@ -420,11 +439,12 @@ export class SongFetch {
       }
     } catch (error) {
       if (!request.stop.signal.aborted) {
+        if (isDiskAway(error)) wanted.cause = error;
         wanted.refusedAt = this.#now;
         wanted.refusals.set(peer, this.#now + (isFinal(codeOf(error)) ? FINAL_REFUSAL_MS : REFUSAL_MS));
       }
     } finally {
-      provider.answered(arrived, this.#now);
+      if (!request.isStuck) provider.answered(arrived, this.#now);
       wanted.requests.delete(request);
     }
     this.#pump();
@@ -467,7 +487,13 @@ export class SongFetch {
     if (wanted.bytes !== undefined) return;
     const last = [...wanted.requests].at(-1);
     const patience = 3 ** (wanted.requests.size - 1) * (wanted.readers > 0 ? 1 : FILL_PATIENCE);
-    for (const { distant, provider, askedAt } of wanted.requests) {
+    for (const request of wanted.requests) {
+      const { peer, distant, provider, urgency, askedAt } = request;
+      if (urgency !== 'background' && !request.isStuck && provider.hasPassedOver(askedAt)) {
+        request.isStuck = true;
+        provider.answered(0, now);
+        this.#stuck.add(peer);
+      }
       // A copy may wait behind other people's music, which is no sign of a fault.
       if (!distant && this.#hasListener) provider.stillWaiting(askedAt, now);
     }
@@ -484,6 +510,6 @@ export class SongFetch {
     const aloneMs = isAlone ? now - Math.max(wanted.awaitedAt, this.#aloneSince ?? 0, wanted.refusedAt) : 0;
     if (aloneMs < PROVIDERS_WAIT_MS && now - Math.max(wanted.awaitedAt, this.#progressAt) < STALL_MS) return;
     wanted.awaitedAt = undefined;
-    for (const { reject } of wanted.waiting.splice(0)) reject(new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT));
+    for (const { reject } of wanted.waiting.splice(0)) reject(unavailable(wanted.cause));
   }
 }

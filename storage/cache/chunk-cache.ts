@@ -112,6 +112,10 @@ export class ChunkCache {
     return this.#songs.bytes;
   }
 
+  get folder(): string {
+    return this.#files.pathOf('');
+  }
+
   get songs(): number {
     return this.#songs.all.size;
   }

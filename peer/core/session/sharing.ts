@@ -54,6 +54,7 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
   const companions = new CompanionReader({
     files: new CompanionFiles(machine.files),
     store: cache.companions,
+    storeFolder: cache.folder,
     providers: sources,
     onLiar,
     onSent: (bytes) => stats.gaveOthers(bytes),

@@ -12,6 +12,7 @@ import { EdgePieces } from './edge-pieces.ts';
 import { diskAway, firstToRead, onDisk, type Race } from './first-to-read.ts';
 import { open } from './gate/fs.ts';
 import { type OpenFiles, readAt } from './open-files.ts';
+import { isAway } from './read-failure.ts';
 
 /** A file of one's own as the last scan saw it. */
 export interface StoredFile {

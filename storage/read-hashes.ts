@@ -63,8 +63,9 @@ async function eachBlock(
       await pace(block.byteLength);
     }
   } finally {
-    await next?.catch(() => undefined);
-    spareBuffers.push(filling, other);
+    // A read that was given up may still fill its buffer, which would make another file look damaged.
+    const [last] = await Promise.allSettled([next]);
+    if (last.status === 'fulfilled') spareBuffers.push(filling, other);
   }
 }
 

@@ -31,16 +31,21 @@ export async function replaceDamagedFile(
     } finally {
       await handle.close();
     }
-    await keepAside(target);
-    await putInPlace(temporary, target);
+    const aside = await keepAside(target);
+    await putInPlace(temporary, target).catch(async (error: unknown) => {
+      // Without its name, the song would count as deleted.
+      if (!(await exists(target))) await rename(aside, target);
+      throw error;
+    });
   } finally {
     await rm(temporary, { force: true });
   }
 }
 
-async function keepAside(path: Buffer): Promise<void> {
+async function keepAside(path: Buffer): Promise<Buffer> {
   let aside = withEnding(path, '.damaged');
   for (let number = 2; await exists(aside); number++) aside = withEnding(path, `.damaged-${number}`);
   // With a link, the song's name is never missing. FAT disks and some network drives have no links.
   await link(path, aside).catch(() => rename(path, aside));
+  return aside;
 }

@@ -5,49 +5,51 @@ import { CHUNK_BYTES } from '../lib/limits.ts';
 import { payloadIdOf } from '../lib/music/content.ts';
 import type { FileDescription } from '../lib/music/song.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
+import { ctimeChange, lacksCtime, looksUntouched } from './file-times.ts';
 import { open, stat } from './gate/fs.ts';
+import { isAway } from './read-failure.ts';
 import { hashOfPart, isFileError, manifestOfPart, type Pace } from './read-hashes.ts';
 import { isPlaceholderFile } from './scanner/folders/folder.ts';
 import type { KnownFile } from './scanner/known-file.ts';
 
-/** `changed`: the file was edited since its scan. `online-only`: reading it would download it from a cloud drive. */
-export type OriginalVerdict = 'intact' | 'damaged' | 'changed' | 'unreadable' | 'online-only';
+/** `changed`: the file was edited since its scan. `online-only`: reading it would download it from a cloud drive.
+ *  `away`: its whole disk or share hangs or fails. */
+export type OriginalVerdict = 'intact' | 'damaged' | 'changed' | 'unreadable' | 'online-only' | 'away';
 
 export type Original = KnownFile & { readonly description: FileDescription };
 
 export const isOriginal = (file: KnownFile | undefined): file is Original => Boolean(file?.description);
 
-type Stamp = Pick<KnownFile, 'mtimeMs' | 'sizeBytes'>;
-
-/** Whether a file has kept its size and time. Programs that put the time back round it to milliseconds or seconds. */
-export const looksUntouched = (before: Stamp, after: Stamp): boolean =>
-  after.sizeBytes === before.sizeBytes &&
-  (Math.abs(after.mtimeMs - before.mtimeMs) <= 1 || after.mtimeMs === Math.floor(before.mtimeMs / 1_000) * 1_000);
-
-/** The file could be opened, so its disk is still there. */
-const isBadSector = (error: unknown): boolean =>
+const isReadError = (error: unknown): boolean =>
   codeOf(error) === 'EIO' && (error as NodeJS.ErrnoException).syscall === 'read';
 
-/** @throws whatever `pace` throws */
+/** @returns `other-tags` if only reading the tags can tell an edit from damage @throws whatever `pace` throws */
 export async function verifyOriginal(
   file: Original,
   pace: Pace,
   platform = process.platform,
-): Promise<OriginalVerdict> {
+): Promise<OriginalVerdict | 'other-tags'> {
   const path = pathOnDisk(file.path);
   const isEdited = ({ size, mtimeMs }: Stats): boolean => !looksUntouched(file, { sizeBytes: size, mtimeMs });
   try {
     const before = await stat(path);
     if (isEdited(before)) return 'changed';
     if ((platform === 'win32' || platform === 'darwin') && isPlaceholderFile(before)) return 'online-only';
-    const { isAudioIntact, areEdgesIntact } = await compareWithScan(file, pace);
+    const { isAudioIntact, areEdgesIntact } = await compareWithScan(file, pace).catch((error: unknown) => {
+      // A share that reconnects fails once, and a bad sector every time.
+      if (isReadError(error)) return compareWithScan(file, pace);
+      throw error;
+    });
     if (isAudioIntact && areEdgesIntact) return 'intact';
     const after = await stat(path);
-    // Some tag editors keep a file's size and time. The scanner notices that by the ctime, and reads the tags again.
-    const isRetagged = isAudioIntact && file.ctimeMs > 0 && after.ctimeMs > file.ctimeMs;
-    return isEdited(after) || isRetagged ? 'changed' : 'damaged';
+    if (isEdited(after)) return 'changed';
+    if (!isAudioIntact) return 'damaged';
+    if (!file.isDamaged && (await lacksCtime(file.path, after))) return 'other-tags';
+    // The scanner notices a new ctime, and reads the tags again.
+    return file.ctimeMs > 0 && ctimeChange(file, after) > 0 ? 'changed' : 'damaged';
   } catch (error) {
-    if (isBadSector(error)) return 'damaged';
+    if (await isAway(file.path, error)) return 'away';
+    if (isReadError(error)) return 'damaged';
     if (isFileError(error)) return 'unreadable';
     throw error;
   }

@@ -1,7 +1,7 @@
 // Plays songs one after the other. The peer is told which one comes next, so that it is here before this one ends.
 // One mpv plays as many songs in a row as it can, without gaps. Other players are started once for each song.
 import type { SongJson } from '../../lib/api/songs.ts';
-import { codeOf, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
+import { codeOf, DISK_IS_AWAY, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
 import { systemClock } from '../../lib/time.ts';
 import type { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
@@ -101,9 +101,9 @@ export async function playSongs(
       }
       failures += 1;
       const isLast = failures === FAILURES_MAX || (!hasPlayed && (await upcoming.peek(0)) === undefined);
-      const isPlayerToBlame = await isReadable(client, song);
-      if (isLast && isPlayerToBlame) throw error;
-      leaveOut(song, isPlayerToBlame ? messageOf(error) : NO_MACHINE_HAS_IT);
+      const reason = await whyUnreadable(client, song);
+      if (isLast && reason === undefined) throw error;
+      leaveOut(song, reason ?? messageOf(error));
       if (isLast) return;
     } finally {
       recorder.tell(current.song.id, 'stopped');
@@ -121,13 +121,14 @@ async function isHere(client: Client, { id }: SongJson): Promise<boolean> {
   }
 }
 
-/** Tells whether any machine gives the first bytes. A machine still lists the songs of a disk that was unplugged. */
-async function isReadable(client: Client, { id }: SongJson): Promise<boolean> {
+/** Undefined if any machine gives the first bytes. A machine still lists the songs of a disk that was unplugged. */
+async function whyUnreadable(client: Client, { id }: SongJson): Promise<string | undefined> {
   try {
     (await client.download('GET /api/songs/:id/audio', { params: { id } })).destroy();
-    return true;
+    return undefined;
   } catch (error) {
-    if (['SONG_UNAVAILABLE', 'FILE_CHANGED'].includes(codeOf(error) ?? '')) return false;
+    if (messageOf(error) === DISK_IS_AWAY) return DISK_IS_AWAY;
+    if (['SONG_UNAVAILABLE', 'FILE_CHANGED'].includes(codeOf(error) ?? '')) return NO_MACHINE_HAS_IT;
     throw error;
   }
 }

@@ -70,7 +70,8 @@ export async function sendTranscoding(
   const { core, request, reply } = call;
   const signal = goneSignal(reply);
   const transcoder = await transcoderFor(core, transcoding);
-  const encoding = found((await (await core.session()).streaming.encoding(id, { signal })) ?? null, 'song');
+  const { streaming } = await core.session();
+  const encoding = found((await streaming.encoding(id, { signal })) ?? null, 'song');
   const { durationMs } = found(await core.songs.get(encoding.id), 'song');
   if (durationMs > 0 && transcoding.fromMs > durationMs)
     throw new PeerError('BAD_USAGE', `fromMs is past the end of the song, which lasts ${durationMs} ms`);
@@ -79,7 +80,7 @@ export async function sendTranscoding(
   const headers = { 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': contentType };
   if (request.method === 'HEAD') return reply.headers(headers).send(Readable.from([]));
   core.awake.served(durationMs);
-  const input = { url: (): string => inputUrlOf(call, encoding.id) };
+  const input = { url: (): string => inputUrlOf(call, encoding.id), ready: streaming.readinessOf(encoding) };
   if (transcoding.fromMs === 0 && waitsForFile(request, durationMs)) {
     const original = { ...input, song: audioIdOf(encoding.shown.description), durationMs };
     const file = transcoder.file(original.song, transcoding) ?? (await transcoder.whole(original, transcoding, signal));

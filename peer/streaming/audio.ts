@@ -73,13 +73,13 @@ export async function fetchSong(song: Song, signal: AbortSignal, means: FetchMea
 
 /** Reads the first byte of a song's audio, to find out whether any computer delivers it.
  *  @throws PeerError SONG_UNAVAILABLE, CANCELLED */
-export async function probeSong(song: Song, signal: AbortSignal, means: FetchMeans): Promise<void> {
+export async function probeSong(song: Song, signal: AbortSignal, means: FetchMeans, { isDamageAllowed = false } = {}): Promise<void> {
   const { files, chosen, sources } = means;
   const release = sources.want(song);
   try {
     const file = chosen.of(song, { original: false });
     const start = file.prefixBytes;
-    for await (const _ of files.open({ file, start, end: start + 1, aheadBytes: 0, signal })) return;
+    for await (const _ of files.open({ file, start, end: start + 1, aheadBytes: 0, isDamageAllowed, signal })) return;
   } finally {
     release();
   }

@@ -2,6 +2,7 @@
 // and continues with the same file later, also after a restart.
 import type { Background } from '../../lib/background.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
+import { unlessAborted } from '../sharing/waiting.ts';
 import type { Progress, ProgressStore } from './progress-store.ts';
 import type { Item, StoredAudio } from './stored-audio.ts';
 
@@ -14,6 +15,8 @@ export const IDLE_MS: Millis = 6 * 3_600_000;
 const BYTES_PER_MS = 8_000;
 /** Asking for the power source starts a program on some systems. */
 const BATTERY_MS: Millis = 60_000;
+/** A disk that is away gets an hour to return. Then its files are skipped, so that the others are still checked. */
+const AWAY_WAITS_MAX = 3;
 
 export type PauseReason = 'music' | 'scan' | 'battery';
 
@@ -36,6 +39,7 @@ export class MonthlyCheck {
   #abort = new AbortController();
   #work: Promise<void> = Promise.resolve();
   #cancelTimer: (() => void) | undefined;
+  #awayWaits = 0;
   #batteryCheckedAt: Millis = -Infinity;
 
   constructor(options: MonthlyCheckOptions) {
@@ -70,6 +74,7 @@ export class MonthlyCheck {
   /** All files have just been verified, so the next pass is due in a month. */
   finish(skipped: number): Promise<void> {
     if (this.#state !== 'running') this.#state = 'idle';
+    this.#awayWaits = 0;
     return this.#save({ finished: { atMs: Math.round(this.#options.clock.wall()), skipped } });
   }
 
@@ -82,7 +87,7 @@ export class MonthlyCheck {
 
   async #wake(signal: AbortSignal): Promise<void> {
     const { background, onError } = this.#options;
-    let pause: PauseReason | undefined;
+    let pause: PauseReason | 'away' | undefined;
     try {
       if (this.#isDue) {
         this.#state = 'running';
@@ -92,7 +97,7 @@ export class MonthlyCheck {
       if (!signal.aborted) onError(error);
     }
     if (signal.aborted) return;
-    this.#state = pause ?? 'idle';
+    this.#state = pause === undefined || pause === 'away' ? 'idle' : pause;
     this.#schedule(pause ? DELAY_MS : IDLE_MS, signal);
   }
 
@@ -104,7 +109,7 @@ export class MonthlyCheck {
   }
 
   /** @returns why it was paused; undefined if it has reached the end */
-  async #pass(signal: AbortSignal): Promise<PauseReason | undefined> {
+  async #pass(signal: AbortSignal): Promise<PauseReason | 'away' | undefined> {
     const { audio, busyWith } = this.#options;
     let skipped = this.#progress.current?.skipped ?? 0;
     // During a scan, the list of files may still be incomplete.
@@ -114,7 +119,8 @@ export class MonthlyCheck {
       signal.throwIfAborted();
       const verdict = (await this.#pauseReason()) ?? (await this.#verify(item, signal));
       if (verdict === 'music' || verdict === 'scan' || verdict === 'battery') return verdict;
-      if (verdict === 'skipped') skipped += 1;
+      if (verdict === 'away' && this.#awayWaits++ < AWAY_WAITS_MAX) return verdict;
+      if (verdict !== 'read') skipped += 1;
       await this.#save({ ...this.#progress, current: { last: item, skipped } });
     }
     await this.finish(skipped);
@@ -131,15 +137,18 @@ export class MonthlyCheck {
   }
 
   /** A pause closes the file, so that its disk can be ejected. It is read from its start next time. */
-  async #verify(item: Item, signal: AbortSignal): Promise<'read' | 'skipped' | PauseReason> {
+  async #verify(item: Item, signal: AbortSignal): Promise<'read' | 'skipped' | 'away' | PauseReason> {
     const { clock, audio, busyWith } = this.#options;
     let pause: PauseReason | undefined;
     try {
-      const verdict = await audio.verify(item, async (bytes) => {
+      const verifying = audio.verify(item, async (bytes) => {
         await sleep(clock, bytes / BYTES_PER_MS, signal);
         pause = busyWith();
         if (pause) throw new Error('paused');
       });
+      const verdict = await unlessAborted(verifying, signal);
+      if (verdict === 'away') return verdict;
+      if (verdict === 'intact') this.#awayWaits = 0;
       return verdict === 'intact' || verdict === 'damaged' || verdict === 'absent' ? 'read' : 'skipped';
     } catch (error) {
       if (pause) return pause;

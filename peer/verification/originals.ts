@@ -31,6 +31,7 @@ export class Originals {
   /** @throws whatever `pace` throws */
   async verify(file: Original, pace: Pace): Promise<OriginalVerdict> {
     const found = await verifyOriginal(file, pace);
+    if (found === 'other-tags') return this.#judgeTags(file);
     const verdict = found === 'changed' && (await this.#isTruncated(file, pace)) ? 'damaged' : found;
     if (verdict === (file.isDamaged ? 'intact' : 'damaged')) await this.#scanner.setDamaged(file, !file.isDamaged);
     return verdict;
@@ -58,6 +59,16 @@ export class Originals {
   /** Makes the file's current bytes the song. Its previous audio counts as deleted. @throws if it can't be read */
   accept(file: Original): Promise<void> {
     return this.#scanner.scanAgain(file, { isAccepted: true });
+  }
+
+  /** The scanner accepts readable tags, and marks the file as damaged otherwise. */
+  async #judgeTags(file: Original): Promise<OriginalVerdict> {
+    try {
+      await this.#scanner.scanAgain(file);
+    } catch {
+      return 'unreadable';
+    }
+    return (await this.#files.get(file.path))?.isDamaged ? 'damaged' : 'changed';
   }
 
   /** The scanner may not have seen the shorter file yet, as on a network drive. */

@@ -3,6 +3,7 @@
 import type { RepairFailure } from '../../lib/api/recovery.ts';
 import type { PayloadId, SongId } from '../../lib/ids.ts';
 import type { FileStore } from '../../storage/file-store.ts';
+import { isDiskFault } from '../../storage/gate/presence.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { isFileError, type Pace } from '../../storage/read-hashes.ts';
 import { isOriginal, type Original, type OriginalVerdict } from '../../storage/verify-original.ts';
@@ -27,6 +28,11 @@ export interface StoredAudioOptions {
     readonly catalog: Pick<Catalog, 'complete' | 'recordings' | 'songs'>;
     readonly copies: CachedCopies;
   }>;
+}
+
+function verdictOfFailure(error: unknown): Verdict {
+  if (!isFileError(error)) throw error;
+  return isDiskFault(error) ? 'away' : 'unreadable';
 }
 
 export class StoredAudio {
@@ -75,14 +81,11 @@ export class StoredAudio {
       const file = await files.get(item.path);
       return isOriginal(file) ? originals.verify(file, pace) : 'absent';
     }
-    return (await network()).copies.verify(item.payload, pace).catch((error: unknown) => {
-      if (isFileError(error)) return 'unreadable';
-      throw error;
-    });
+    return (await network()).copies.verify(item.payload, pace).catch(verdictOfFailure);
   }
 
-  async replace(payload: PayloadId, signal: AbortSignal): ReturnType<CachedCopies['replace']> {
-    return (await this.#options.network()).copies.replace(payload, signal);
+  async replace(payload: PayloadId, signal: AbortSignal): Promise<Verdict | 'replaced'> {
+    return (await this.#options.network()).copies.replace(payload, signal).catch(verdictOfFailure);
   }
 
   async repair(path: string, signal: AbortSignal): Promise<'repaired' | 'absent' | RepairFailure> {

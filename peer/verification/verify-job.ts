@@ -3,6 +3,7 @@ import { REPAIR_FAILURES, type RepairFailure, type VerifyJson } from '../../lib/
 import { messageOf } from '../../lib/errors.ts';
 import { VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
 import { displayPath } from '../../lib/path-bytes.ts';
+import { unlessAborted } from '../sharing/waiting.ts';
 import type { Item, StoredAudio, Verdict } from './stored-audio.ts';
 
 type Problem = VerifyJson['damagedFiles'][number];
@@ -28,9 +29,10 @@ export class VerifyJob {
   readonly #fixed = { repaired: 0, accepted: 0 };
   readonly #problems = { damaged: [] as Problem[], unreadable: [] as Problem[] };
   #state: VerifyJson['state'] = 'running';
+  #wasDiskAway = false;
   #error: string | null = null;
 
-  /** @param onDone called after the last item */
+  /** @param onDone called after the last item, unless a disk was away */
   constructor(audio: StoredAudio, task: VerifyTask, onDone: (result: VerifyJson) => Promise<void>) {
     this.#audio = audio;
     this.#onDone = onDone;
@@ -71,7 +73,7 @@ export class VerifyJob {
         counts.total = Math.max(counts.total, counts.done);
       }
       counts.total = counts.done;
-      await this.#onDone(this.progress);
+      if (!this.#wasDiskAway) await this.#onDone(this.progress);
       this.#state = 'done';
     } catch (error) {
       this.#state = signal.aborted ? 'cancelled' : 'failed';
@@ -88,10 +90,11 @@ export class VerifyJob {
   }
 
   async #verify(item: Item, action: VerifyTask['action'], signal: AbortSignal): Promise<Outcome> {
-    const verdict = await this.#audio.verify(item, (bytes) => {
+    const verifying = this.#audio.verify(item, (bytes) => {
       this.#counts.bytes += bytes;
       signal.throwIfAborted();
     });
+    const verdict = await unlessAborted(verifying, signal);
     if (verdict !== 'damaged') return verdict;
     if (item.kind === 'copy') return this.#audio.replace(item.payload, signal);
     if (action === 'repair') return this.#audio.repair(item.path, signal);
@@ -99,6 +102,10 @@ export class VerifyJob {
   }
 
   async #count(item: Item, outcome: Outcome): Promise<void> {
+    if (outcome === 'away') {
+      this.#wasDiskAway = true;
+      return this.#count(item, 'unreadable');
+    }
     const [result, reason] = isFailure(outcome) ? (['damaged', outcome] as const) : [outcome, null];
     if (result === 'absent') return;
     if (result === 'repaired' || result === 'accepted') this.#fixed[result] += 1;

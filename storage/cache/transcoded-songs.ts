@@ -108,6 +108,10 @@ export class TranscodedSongs implements Extras {
 
   // --- reading
 
+  get folder(): string {
+    return this.#folder;
+  }
+
   /** @returns undefined if the song isn't cached */
   bytesOf(name: string): number | undefined {
     return this.#kept.get(name)?.bytes;

@@ -4,9 +4,11 @@ import { codeOf } from '../../lib/errors.ts';
 import { HASH_BYTES } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { ctimeChange, lacksCtime, looksUntouched } from '../file-times.ts';
 import { stat } from '../gate/fs.ts';
+import { isAway } from '../read-failure.ts';
 import { isFileError } from '../read-hashes.ts';
-import { compareWithScan, isTruncated, looksUntouched, type Original } from '../verify-original.ts';
+import { compareWithScan, isTruncated, type Original } from '../verify-original.ts';
 import { isAlike } from './folders/file-index.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
 
@@ -28,7 +30,7 @@ export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefine
     if (await isOutdated(rescan)) return before;
     if (!isDamaged) return undefined;
   } catch (error) {
-    if (codeOf(error) === 'ENOENT') return before;
+    if (codeOf(error) === 'ENOENT' || (await isAway(before.path, error))) return before;
     // A file that can't be read a second time is not trusted either.
     if (!isFileError(error)) throw error;
   }
@@ -52,8 +54,8 @@ async function isDamage({ before, after, manifest, store }: Rescan): Promise<boo
 
   const hasSameAudio = found?.song === good.song;
   if (looksUntouched(before, after)) {
-    // Some tag editors keep a file's size and time, but they can't keep its ctime.
-    const mayBeRetagged = hasSameAudio && !wasDamaged && after.ctimeMs !== before.ctimeMs;
+    const mayBeRetagged =
+      hasSameAudio && !wasDamaged && (ctimeChange(before, after) !== 0 || (await lacksCtime(before.path, after)));
     if (mayBeRetagged && !(before.readAs === after.readAs && isGarbled(good, found))) return false;
     // A new release may find other boundaries in the same bytes, so different ids are no proof.
     const { isPrefixIntact, isAudioIntact, areEdgesIntact } = await compareWithScan(before, unpaced);

@@ -84,6 +84,11 @@ export class Streaming {
     shutdown.add(() => this.transcoder.close());
   }
 
+  /** @returns a function that waits until this encoding can be read, or throws SONG_UNAVAILABLE */
+  readinessOf(encoding: Song): (signal: AbortSignal) => Promise<void> {
+    return (signal) => probeSong(encoding, signal, this.#prepare(encoding), { isDamageAllowed: true });
+  }
+
   /** @returns null when there is no such song @throws PeerError NOT_FOUND when it has no such file */
   async audio(id: SongId, request: AudioRequest): Promise<AudioSource | null> {
     const song = await this.#options.catalog.songStartingWith(id);

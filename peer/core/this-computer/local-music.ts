@@ -244,6 +244,7 @@ export class OwnMusic implements MachineMusic {
 
   /** Looks again at a file that is not what the last scan saw. */
   #fileChanged(path: string, change: FileChange): void {
+    if (change === 'away') return void this.lookForFolders().catch((error: unknown) => this.#cannotRead(error));
     this.#options.log('file-changed', { path });
     const looked = change === 'unseen' ? this.#checkForDamage(path) : this.#scanner.rescan();
     looked.catch((error: unknown) => this.#cannotRead(error));

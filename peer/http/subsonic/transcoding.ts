@@ -38,12 +38,16 @@ interface Wish {
 }
 
 /** The encoding of a song that is sent. It is chosen first, because its format decides whether to transcode. */
-type Source = SongJson & { readonly audio: SongId };
+type Source = SongJson & Pick<Original, 'ready'> & { readonly audio: SongId };
 
 async function sourceOf({ peer, reply }: Call, id: SongId, stream: StreamRequest): Promise<Source> {
   const { streaming } = await peer.session();
   const encoding = found((await streaming.encoding(id, { ...stream, signal: goneSignal(reply) })) ?? null, 'song');
-  return { ...found(await peer.songs.get(encoding.id), 'song'), audio: audioIdOf(encoding.shown.description) };
+  return {
+    ...found(await peer.songs.get(encoding.id), 'song'),
+    audio: audioIdOf(encoding.shown.description),
+    ready: streaming.readinessOf(encoding),
+  };
 }
 
 const sendAsItIs = (call: Call, { id }: Source): Promise<null> =>
@@ -60,8 +64,8 @@ function targetFor(song: SongJson, { format, kbpsMax }: Wish, able: ReadonlySet<
 }
 
 /** The original as ffmpeg reads it: at a temporary address of this machine. */
-function originalOf(call: Call, { id, audio, durationMs }: Source): Original {
-  return { song: audio, durationMs, url: () => inputUrlOf(call, id as SongId) };
+function originalOf(call: Call, { id, audio, durationMs, ready }: Source): Original {
+  return { song: audio, durationMs, ready, url: () => inputUrlOf(call, id as SongId) };
 }
 
 async function sendTranscoded(call: Call, song: Source, target: Target): Promise<null> {

@@ -1,6 +1,7 @@
 // Transcodes one song with ffmpeg into a file, which any number of listeners can read meanwhile at their own pace.
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedFile } from '../../../storage/cache/transcoded-songs.ts';
+import { unlessStalled } from '../../../storage/first-to-read.ts';
 
 /** Beyond this fraction, the job runs to completion even without listeners. */
 const NEARLY_DONE = 0.8;
@@ -9,6 +10,7 @@ const SHORTER_MS: Millis = 1_000;
 
 interface TranscodeJobOptions {
   readonly file: TranscodedFile;
+  readonly folder: string;
   readonly durationMs: Millis;
   readonly expectedBytes: number;
   /** Runs ffmpeg until it finishes or the signal aborts. */
@@ -16,7 +18,7 @@ interface TranscodeJobOptions {
 }
 
 /**
- * `kept`: the whole song is cached. `noRoom`: only part of it was written, because the disk or the cache is full.
+ * `kept`: the whole song is cached. `noRoom`: only part of it was written, because the cache is full or its disk has stalled.
  * `short`: everything readable was written, but it is too short to cache.
  */
 export type Outcome = 'kept' | 'noRoom' | 'short';
@@ -46,15 +48,19 @@ export class TranscodeJob {
     return !this.#isOver && !this.#stop.signal.aborted;
   }
 
+  get bytes(): number {
+    return this.#options.file.bytes;
+  }
+
   async #transcode(): Promise<Outcome> {
-    const { file, durationMs, run } = this.#options;
+    const { file, folder, durationMs, run } = this.#options;
     const output = run(this.#stop.signal);
     for (;;) {
       const { done, value } = await output.next();
       // If the provider goes offline mid-song, the result is too short to cache.
       if (done && value < durationMs - SHORTER_MS) return 'short';
       if (done) return (await file.keep()) ? 'kept' : 'short';
-      if (!(await file.write(value))) {
+      if (!(await unlessStalled(folder, file.write(value)))) {
         await output.return(0);
         return 'noRoom';
       }

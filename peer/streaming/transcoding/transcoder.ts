@@ -3,6 +3,7 @@
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
+import { isStalled, unlessStalled } from '../../../storage/first-to-read.ts';
 import type { AudioSource } from '../audio-source.ts';
 import { Ffmpeg } from '../ffmpeg/ffmpeg.ts';
 import {
@@ -23,6 +24,8 @@ export interface Original {
   readonly durationMs: Millis;
   /** Makes an http address that ffmpeg reads it from. It has to seek: some files have their index at the end. */
   readonly url: () => string;
+  /** Waits until it can be read, so that songs on a hung disk don't occupy the few ffmpeg processes. */
+  readonly ready?: (signal: AbortSignal) => Promise<void>;
 }
 
 export class Transcoder {
@@ -44,7 +47,7 @@ export class Transcoder {
   file(song: SongId, target: Target): AudioSource | undefined {
     const name = nameOf(song, target);
     const bytes = this.#kept.bytesOf(name);
-    if (bytes === undefined) return undefined;
+    if (bytes === undefined || isStalled(this.#kept.folder)) return undefined;
     return {
       bytes,
       contentType: FORMATS[target.format].contentType,
@@ -65,9 +68,9 @@ export class Transcoder {
       }
       if (signal.aborted) return;
       const outcome = await job.outcome;
+      if (outcome !== 'noRoom' && given === job.bytes) return;
       const file = outcome === 'kept' ? this.file(original.song, target) : undefined;
-      if (file && given < file.bytes) yield* file.read(given, file.bytes, signal);
-      if (outcome !== 'noRoom') return;
+      if (file) return yield* file.read(given, file.bytes, signal);
     }
     // the same bytes again, of which the first ones were given
     for await (const part of this.part(original, { fromSeconds: 0, output: transcoded(target) }, signal)) {
@@ -87,27 +90,40 @@ export class Transcoder {
 
   /** A song from somewhere on, for one listener. @throws PeerError UNREADABLE */
   async *part(
-    { url }: Pick<Original, 'url'>,
+    original: Pick<Original, 'url' | 'ready'>,
     from: { readonly fromSeconds: number; readonly output: Output },
     signal: AbortSignal,
   ): AsyncGenerator<Uint8Array, void> {
-    yield* this.#ffmpeg.run(ffmpegArguments({ input: url(), ...from }), signal);
+    yield* this.#run(original, from, signal);
+  }
+
+  async *#run(...[{ url, ready }, from, signal]: Parameters<Transcoder['part']>): AsyncGenerator<Uint8Array, Millis> {
+    await ready?.(signal);
+    return yield* this.#ffmpeg.run(ffmpegArguments({ input: url(), ...from }), signal);
+  }
+
+  /** @returns null if the cache has no room, or its disk stalls */
+  async #create(name: string, bytes: number): ReturnType<TranscodedSongs['create']> {
+    const creating = this.#kept.create(name, bytes);
+    const file = await unlessStalled(this.#kept.folder, creating);
+    if (!file) creating.then((late) => late?.close()).catch(() => undefined);
+    return file;
   }
 
   /** @returns undefined where there is no room to keep the result */
-  async #startJob({ song, durationMs, url }: Original, target: Target): Promise<TranscodeJob | undefined> {
+  async #startJob({ song, durationMs, ...input }: Original, target: Target): Promise<TranscodeJob | undefined> {
     const name = nameOf(song, target);
     const expectedBytes = estimatedBytes(target, durationMs);
     const open = (): TranscodeJob | undefined => (this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined);
-    const file = open() ? null : await this.#kept.create(name, expectedBytes);
+    const file = open() ? null : await this.#create(name, expectedBytes);
     const other = open();
     if (other || file === null) {
       await file?.close();
       return other;
     }
     const run = (signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> =>
-      this.#ffmpeg.run(ffmpegArguments({ input: url(), fromSeconds: 0, output: transcoded(target) }), signal);
-    const job = new TranscodeJob({ file, durationMs, expectedBytes, run });
+      this.#run(input, { fromSeconds: 0, output: transcoded(target) }, signal);
+    const job = new TranscodeJob({ file, folder: this.#kept.folder, durationMs, expectedBytes, run });
     this.#jobs.set(name, job);
     const forget = (): void => {
       if (this.#jobs.get(name) === job) this.#jobs.delete(name);

@@ -5,6 +5,7 @@ import { AWAY_FOLDERS } from './away-folders.ts';
 import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
 import { STARTUP_FAULTS } from './startup.ts';
+import { STALLED_READS } from './stalled-reads.ts';
 import { TRASH_FAULTS } from './trash.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
@@ -526,6 +527,7 @@ const BYSTANDERS: readonly Mutation[] = [
 export const FAULTS: readonly Mutation[] = [
   ...RECOVERY,
   ...STARTUP_FAULTS,
+  ...STALLED_READS,
   ...TRASH_FAULTS,
   ...AWAY_FOLDERS,
   ...PROTECTION,

@@ -20,6 +20,7 @@ class Computer {
   isOnBattery = false;
   busyWith: 'music' | 'scan' | undefined;
   unreadable = '';
+  away = '';
 
   async start(): Promise<MonthlyCheck> {
     const check = new MonthlyCheck({
@@ -32,6 +33,7 @@ class Computer {
         verify: async (item, pace) => {
           const path = item.kind === 'original' ? item.path : '';
           if (path === this.unreadable) return 'unreadable';
+          if (path === this.away) return 'away';
           await pace(BLOCK_BYTES);
           await pace(BLOCK_BYTES);
           this.read.push(path);
@@ -62,6 +64,19 @@ t.test('the check waits after a start, reads slowly, and repeats after a month',
   t.strictSame(it.read, PATHS);
   await it.clock.advance(IDLE_MS);
   t.strictSame(it.read, [...PATHS, ...PATHS]);
+});
+
+t.test('it resumes when a disk returns, and skips one that stays away', async (t) => {
+  for (const returns of [true, false]) {
+    const it = new Computer();
+    it.away = 'b';
+    const check = await it.start();
+    await it.clock.advance(2 * DELAY_MS);
+    t.strictSame([it.read, check.finished], [['a'], undefined]);
+    if (returns) it.away = '';
+    await it.clock.advance(IDLE_MS);
+    t.strictSame([it.read, check.finished?.skipped], returns ? [PATHS, 0] : [['a', 'c'], 1]);
+  }
 });
 
 t.test('it pauses within a file for music or a scan, and does not start on battery', async (t) => {

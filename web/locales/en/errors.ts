@@ -28,7 +28,7 @@ export const errors = {
   NOT_FOUND: 'Couldn’t find that. It may have been removed.',
   ROLE_UNAVAILABLE: 'The computer that handles this isn’t available. Try again in a moment.',
   SLOW_CONNECTION: 'Couldn’t load this song because the connection is too slow. Check your network and try again.',
-  SONG_UNAVAILABLE: 'This song is unavailable. The computers that have it may be offline.',
+  SONG_UNAVAILABLE: 'This song is unavailable. The computers or disks that have it may be offline.',
   INTERNET_FAILED: 'Couldn’t reach that address. Check it and your internet connection.',
   LOCAL_ADDRESS: 'Only an owner can add a local address.',
   SPEAKER_FAILED: 'Couldn’t control the speaker. Check that it’s switched on and connected.',

@@ -25,7 +25,8 @@ export const errors: Texts['errors'] = {
   ROLE_UNAVAILABLE: 'El ordenador que se encarga de esto no está disponible. Vuelve a intentarlo en un momento.',
   SLOW_CONNECTION:
     'No se ha podido cargar la canción porque la conexión es demasiado lenta. Comprueba la red y vuelve a intentarlo.',
-  SONG_UNAVAILABLE: 'Esta canción no está disponible. Puede que los ordenadores que la tienen estén sin conexión.',
+  SONG_UNAVAILABLE:
+    'Esta canción no está disponible. Puede que los ordenadores o discos que la tienen estén sin conexión.',
   INTERNET_FAILED: 'No se ha podido acceder a esa dirección. Compruébala y revisa tu conexión a internet.',
   LOCAL_ADDRESS: 'Solo un propietario puede añadir una dirección local.',
   SPEAKER_FAILED: 'No se ha podido controlar el altavoz. Comprueba que esté encendido y conectado.',

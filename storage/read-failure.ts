@@ -1,7 +1,13 @@
 // Decides whether a failed read says anything about the file.
+import { codeOf } from '../lib/errors.ts';
 import { NotResponding } from './gate/gate.ts';
+import { gateOf } from './gate/gates.ts';
 import { isDiskFault, isPresent } from './gate/presence.ts';
 
-/** Whether the file's whole disk or share has failed. Whether a missing file was deleted is left to the scanner. */
-export const isAway = async (path: string, error: unknown): Promise<boolean> =>
-  error instanceof NotResponding || (isDiskFault(error) && !(await isPresent(path)));
+/** Whether the file's whole disk or share has failed. */
+export async function isAway(path: string, error: unknown): Promise<boolean> {
+  if (error instanceof NotResponding) return true;
+  // A FAT32 disk that was pulled reports its files as missing.
+  const mayBePulled = codeOf(error) === 'ENOENT' && gateOf(path) !== undefined;
+  return (mayBePulled || isDiskFault(error)) && !(await isPresent(path));
+}

@@ -342,9 +342,9 @@ t.test(
     process.env['BROKEN'] = 'yes';
     const unplugged = await run('play', old, '--data', here.data);
     delete process.env['BROKEN'];
-    t.equal(
+    t.match(
       unplugged.stderr,
-      'spotify-peer: Ben Arlt - Old: no computer that has it is online\n',
+      /^spotify-peer: Ben Arlt - Old: (no computer that has it is online|the disk .* is not responding.*)\n$/,
       'no player is to blame',
     );
     t.equal(unplugged.code, 1);

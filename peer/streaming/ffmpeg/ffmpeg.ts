@@ -9,6 +9,8 @@ import { FORMATS, type FormatName } from './formats.ts';
 
 /** A listener who takes this long for one part plays it, and the process sleeps most of the time. */
 const PLAYS_MS: Millis = 1_000;
+/** A process that falls silent for this long is waiting for a disk or a computer, and needs no core. */
+const SILENT_MS: Millis = 2_000;
 /** Of what ffmpeg says, its progress included. */
 const SAID_CHARACTERS = 4_096;
 const ENCODERS_TIMEOUT_MS: Millis = 10_000;
@@ -71,8 +73,10 @@ export class Ffmpeg {
     this.#children.add(child);
     let said = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-SAID_CHARACTERS)));
+    let silence: NodeJS.Timeout | undefined;
     try {
       for await (const part of child.stdout) {
+        silence = silence?.refresh() ?? setTimeout(release, SILENT_MS).unref();
         const plays = setTimeout(release, PLAYS_MS).unref();
         yield part as Buffer;
         clearTimeout(plays);
@@ -85,6 +89,7 @@ export class Ffmpeg {
       if (stop.aborted) throw cancelled(cause);
       throw new PeerError('UNREADABLE', `ffmpeg cannot read this song: ${(cause as Error).message}`, { cause });
     } finally {
+      clearTimeout(silence);
       stop.removeEventListener('abort', kill);
       kill();
       release();

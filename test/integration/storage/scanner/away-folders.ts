@@ -61,23 +61,25 @@ t.test('a hung folder is named, holds up no other, and is scanned when it return
   t.strictSame([missing(scanner), lost], [[], []]);
 });
 
-for (const hung of ['nas', 'link'])
-  t.test(`a linked music folder loses nothing if the ${hung} hangs at the start`, async (t) => {
-    const { top, nas, usb, lost, open } = house(t);
-    const folders = [join(top, 'link'), usb];
-    symlinkSync(nas, folders[0]!, 'junction');
-    const first = open(folders);
-    await first.start();
-    await first.close();
-    rmSync(join(nas, 'b'), { recursive: true });
-    const resume = hang(t, join(top, hung));
-    const scanner = open(folders);
-    await scanner.start();
-    t.strictSame([missing(scanner).length, lost], [1, []]);
-    resume();
-    await eventually(async () => lost, ['2.flac']);
-    t.strictSame([missing(scanner), await scanner.roots()], [[], [nas, usb]]);
-  });
+async function startWhileHanging(t: Test, hung: string) {
+  const { top, nas, usb, lost, open } = house(t);
+  const folders = [join(top, 'link'), usb];
+  symlinkSync(nas, folders[0]!, 'junction');
+  const first = open(folders);
+  await first.start();
+  await first.close();
+  rmSync(join(nas, 'b'), { recursive: true });
+  const resume = hang(t, join(top, hung));
+  const scanner = open(folders);
+  await scanner.start();
+  t.strictSame([missing(scanner).length, lost], [1, []]);
+  resume();
+  await eventually(async () => lost, ['2.flac']);
+  t.strictSame([missing(scanner), await scanner.roots()], [[], [nas, usb]]);
+}
+
+t.test('a linked music folder loses nothing if its share hangs at the start', (t) => startWhileHanging(t, 'nas'));
+t.test('a linked music folder loses nothing if the link hangs at the start', (t) => startWhileHanging(t, 'link'));
 
 t.test('closing does not wait for a hung folder', async (t) => {
   const { nas, open } = house(t);

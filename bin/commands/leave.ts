@@ -6,7 +6,7 @@ import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { leavingText, stuckText, withdrawnText } from '../output/copies.ts';
-import { handedOverText, NOT_HANDED_OVER } from '../output/leaving.ts';
+import { handedOverText, missingFolderLines, NOT_HANDED_OVER } from '../output/leaving.ts';
 import { program } from '../program.ts';
 import { onStopSignal } from '../stop-signals.ts';
 import { LeaveWait } from './leave-wait.ts';
@@ -37,6 +37,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
   const left = await network();
   const wait = new LeaveWait();
   let told = '';
+  let hasAdvised = false;
   let restMs = POLL_MS;
   let leaving = await client.api('POST /api/leave', { body: { leaving: true, successor: successor?.id } });
   if (successor && !json) process.stdout.write(await successorLine(client, successor));
@@ -59,6 +60,11 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
     const text = leavingText(leaving);
     if (text !== told && !json) process.stdout.write(`${text}\n`);
     told = text;
+    if (leaving.foldersMissing.length > 0 && !hasAdvised && !json) {
+      hasAdvised = true;
+      const { unreadable } = await client.api('GET /api/safe');
+      for (const line of missingFolderLines(leaving.foldersMissing, unreadable)) process.stdout.write(`${line}\n`);
+    }
     await setTimeout(restMs, undefined, { signal: stop.signal }).catch(() => undefined);
     const askedAt = performance.now();
     leaving = await client.api('GET /api/leave');

@@ -1,10 +1,11 @@
 // The last words of `leave`: whether everything was handed over, and the steps that remain.
-import type { LeavingJson } from '../../lib/api/copies.ts';
+import type { LeavingJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
+import { shortId } from '../../lib/ids.ts';
 import { program } from '../program.ts';
 import { doneText } from './copies.ts';
 import { RESTORE_COPIES } from './recovery.ts';
-import { plural } from './text.ts';
+import { plural, printable } from './text.ts';
 
 export const STILL_LEAVING = `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} leave --cancel`;
 
@@ -29,4 +30,17 @@ export function handedOverText(leaving: LeavingJson, status: Pick<StatusJson, 'c
   ]
     .filter((line) => line !== false)
     .join('\n');
+}
+
+/** A computer confirms no copies while one of its music folders is missing, even if its disk has only moved. */
+export function missingFolderLines(
+  computers: LeavingJson['foldersMissing'],
+  unreadable: readonly UnreadableJson[] = [],
+): string[] {
+  return computers.map(({ id, name }) => {
+    const names = unreadable.find((each) => each.id === id)?.folderNames ?? [];
+    const folders = names.map((folder) => `"${printable(folder)}"`).join(', ') || 'the missing folder';
+    const remove = `If it has moved, add its new path there, and then run: ${program} folders remove OLD-PATH`;
+    return `On ${printable(name) || shortId(id)}, connect the disk with ${folders}. ${remove}`;
+  });
 }

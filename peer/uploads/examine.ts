@@ -8,9 +8,10 @@ import { AudioNames, readSheet, withoutFolders } from '../../storage/scanner/cue
 import { LYRICS, PICTURE } from '../../storage/scanner/folders/folder.ts';
 import { isAudioExtension } from '../../storage/scanner/formats/formats.ts';
 import { unsupportedFormatOf } from '../../storage/scanner/formats/unsupported.ts';
-import { ScanPool } from '../../storage/scanner/pool.ts';
+import { AWAY, ScanPool } from '../../storage/scanner/pool.ts';
 import { readUpTo } from '../../storage/scanner/tags/beside-music.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
+import { inboxMissing } from './disk.ts';
 import type { StagedFile } from './unzip.ts';
 
 /** Booklets and the logs of CD rippers. */
@@ -42,6 +43,7 @@ async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePag
   // For untagged songs, an archive's name says as much as a folder's, unless it has folders of its own.
   const name = path.replace(/\.zip(?=\/[^/]*$)/i, '').replace(/^.*\.zip\//i, '');
   const [scanned] = (await pool.run([{ path: staged, name, tagEncoding }])).results;
+  if (scanned && 'error' in scanned && scanned.error === AWAY.error) throw inboxMissing();
   if (scanned && 'description' in scanned)
     return { ...file, kind: 'song', audio: { description: scanned.description, tracks: scanned.cue?.tracks ?? [] } };
   const isAudio = isAudioExtension(extname(staged).slice(1)) || unsupportedFormatOf(staged) !== undefined;

@@ -2,6 +2,7 @@
 import pc from 'picocolors';
 import t from 'tap';
 import { LeaveWait, SLOW_MS } from '../../../bin/commands/leave-wait.ts';
+import { missingFolderLines } from '../../../bin/output/leaving.ts';
 import { STUCK_MS } from '../../../lib/hand-over.ts';
 import { copiesLines, isSafe, leavingText, pinsText, safeText, stuckText } from '../../../bin/output/copies.ts';
 import { eventLine } from '../../../bin/output/event-line.ts';
@@ -138,4 +139,13 @@ t.test('a machine is found by its name or the start of its id, if it is one', as
   t.throws(() => findPeer(peers, 'abcd'), { code: 'BAD_USAGE' });
   t.throws(() => findPeer(peers, 'tv'), { code: 'BAD_USAGE' });
   t.throws(() => findPeer(peers, 'abc'), { code: 'NOT_FOUND' });
+});
+
+t.test('a folder that blocks leaving is named with its computer and the way out', async (t) => {
+  const nas = { id: 'a'.repeat(32), name: 'nas' };
+  const unreadable = [{ ...nas, songs: 0, folders: 1, folderNames: ['usb'] }];
+  t.match(missingFolderLines([nas, { id: 'b'.repeat(32), name: 'attic' }], unreadable), [
+    /^On nas, connect the disk with "usb"\. .*folders remove/,
+    /^On attic, connect the disk with the missing folder/,
+  ]);
 });

@@ -81,7 +81,8 @@ export async function add(typed: string, options: AddOptions): Promise<void> {
   const saved = await client.api('POST /api/alarms', { body: { profile, time, ...settings, music, device, fallback } });
   const alarm = (await client.api('GET /api/alarms', { query: { profile } })).find(({ id }) => id === saved.id);
   const next = alarm?.nextAtMs ? when(alarm.nextAtMs, alarm) : time;
-  tellWritten(options, { ...alarm, ...saved }, `Alarm set for ${next} (${settings.timeZone})`);
+  const notice = "A sleeping computer can't ring an alarm, so leave one awake that can play on this speaker.";
+  tellWritten(options, { ...alarm, ...saved }, `Alarm set for ${next} (${settings.timeZone})\n${notice}`);
 }
 
 export async function list(options: ProfileOptions): Promise<void> {

@@ -11,6 +11,7 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   await visit(page, `${peer.httpUrl}/alarms`, 'Anna');
   await click('Add alarm');
+  await page.getByText('A sleeping computer can’t ring').waitFor();
   await click('Mon');
   await page.getByRole('combobox', { name: 'Music' }).selectOption({ label: 'Album: Something' });
   await click('Save');

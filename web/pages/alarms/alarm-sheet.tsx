@@ -120,6 +120,7 @@ export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
           <input type="range" min={1} value={volume} onInput={(event) => set({ volume: +event.currentTarget.value })} />
         </label>
         {select(words.fade, fade(fadeSeconds), [0, 15, 30, 60, 120, 300].map(fade), (s) => set({ fadeSeconds: +s }))}
+        <p class="soft small">{words.staysAwake}</p>
         {fault}
         <div class="line">
           <Button type="submit" class="main" disabled={!device} aria-disabled={isBusy}>

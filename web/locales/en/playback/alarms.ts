@@ -31,6 +31,7 @@ export const alarms = {
   station: 'Station',
   volume: (percent: number) => `Volume: ${percent}%`,
   fade: 'Fade-in',
+  staysAwake: 'A sleeping computer can’t ring an alarm, so leave one awake that can play on this speaker.',
   needsSpeaker: 'No speaker is online. Switch on a network speaker, or use a computer as a speaker.',
   noSpeaker: 'This alarm can’t ring right now: no online computer can reach its speaker.',
   usesFallback: 'Its speaker is offline, so it will ring on the fallback speaker.',

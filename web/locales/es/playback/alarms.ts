@@ -33,6 +33,7 @@ export const alarms: Texts['alarms'] = {
   station: 'Emisora',
   volume: (percent: number) => `Volumen: ${percent} %`,
   fade: 'Aumento gradual',
+  staysAwake: 'Un ordenador en suspensión no puede hacer sonar la alarma. Deja activo uno que llegue a este altavoz.',
   needsSpeaker: 'No hay altavoces conectados. Enciende un altavoz de red o usa un ordenador como altavoz.',
   noSpeaker: 'Esta alarma no puede sonar ahora: ningún ordenador conectado llega a su altavoz.',
   usesFallback: 'Su altavoz está desconectado, así que sonará en el de reserva.',

@@ -19,6 +19,7 @@ import { rolesShown } from '../coordination/shown.ts';
 import { Imports } from '../imports/imports.ts';
 import { Internet, type InternetOptions } from '../internet/internet.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
+import { RequestedScans } from '../library/requested-scans.ts';
 import { SongLookup } from '../library/song-lookup.ts';
 import { AutoBookmarks } from '../playback/auto-bookmarks.ts';
 import { House } from '../playback/house.ts';
@@ -94,6 +95,7 @@ export class Core {
   readonly awake: StayAwake;
   readonly computer: ComputerSettings;
   readonly folders: MusicFolders;
+  readonly requestedScans: RequestedScans;
   /** The addresses at which other devices can open the web app, the most likely first. */
   readonly lanUrls: () => readonly string[];
   readonly speakerExchanges: () => readonly SpeakerLogJson[];
@@ -155,6 +157,14 @@ export class Core {
       music,
       onChange: () => this.emit('scan'),
     });
+    this.requestedScans = new RequestedScans({
+      rescan: () =>
+        this.folders.rescan().catch((error) => log('trouble', { what: 'cannot scan', why: messageOf(error) })),
+      isReadingFiles: music.scanning,
+      members: async () => (await session()).members,
+      clock,
+    });
+    shutdown.add(() => this.requestedScans.stop());
     this.#startedAt = clock.now();
     this.eventLog = new EventLogApi({ session, nameOf });
     this.songs = new SongLookup(session);
@@ -354,6 +364,7 @@ export class Core {
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
     session.neighbours.serve(this.stations.handlers());
+    session.neighbours.serve(this.requestedScans.handlers());
     session.replica.listen({
       changed: (_, winners) => {
         this.eventLog.applied(winners, () => session.settledTime);

@@ -51,8 +51,9 @@ function getUser(call: Call): { readonly user: object } {
 }
 
 const scanStatus: Endpoints[string] = async ({ peer }) => {
+  const scanning = await peer.requestedScans.isScanning();
   const { catalog } = await peer.status({ copies: false });
-  return { scanStatus: { scanning: catalog.scanning, count: catalog.songs } };
+  return { scanStatus: { scanning, count: catalog.songs } };
 };
 
 export const system: Endpoints = {
@@ -68,7 +69,10 @@ export const system: Endpoints = {
   getUser,
   getUsers: (call) => ({ users: { user: [userNamed(call.who.name, call)] } }),
   getScanStatus: scanStatus,
-  // Machines detect changed files on their own, so no scan is started.
-  startScan: scanStatus,
+  startScan: async (call) => {
+    // Guests only get the status, because an error could end their app's sync.
+    if (call.who.app?.account.rank !== 'guest') await call.peer.requestedScans.start();
+    return scanStatus(call);
+  },
   getMusicFolders: () => ({ musicFolders: { musicFolder: [FOLDER] } }),
 };

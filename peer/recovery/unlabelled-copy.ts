@@ -8,10 +8,10 @@ import { chunksName, edgesName } from '../../storage/cache/folder.ts';
 import { readStoredCompanion, type StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { ignoreUnlessAway } from '../../storage/disks/away.ts';
 import type { ByteSource } from '../../storage/scanner/byte-source.ts';
+import { withSource } from '../../storage/scanner/loaded-source.ts';
 import { readNamingTags } from '../../storage/scanner/scan-file.ts';
 import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
-import { withSource } from './loaded-source.ts';
 import type { SidecarFacts } from './sidecars.ts';
 
 const joined = (parts: readonly (readonly [source: ByteSource, start: number, bytes: number])[]): ByteSource => ({

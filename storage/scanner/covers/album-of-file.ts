@@ -1,10 +1,12 @@
 // The album that a music file's tags name, for deciding which of the pictures next to it is its cover.
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
+import { isMainThread } from 'node:worker_threads';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
-import { FileSource } from '../byte-source.ts';
+import { type ByteSource, FileSource } from '../byte-source.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';
 import { leadingTags } from '../formats/layout-tags.ts';
 import { findLayout } from '../formats/layout.ts';
+import { withSource } from '../loaded-source.ts';
 import { readId3v2 } from '../tags/id3v2.ts';
 import { parseTags } from '../tags/parse-tags.ts';
 import { readPlainText } from '../tags/plain-text.ts';
@@ -16,19 +18,25 @@ export interface AlbumOfFile {
   readonly artist: string;
 }
 
+async function albumIn(source: ByteSource): Promise<AlbumOfFile | undefined> {
+  const layout = findLayout(source);
+  if (layout === undefined) return undefined;
+  const start = leadingTags(source).end;
+  const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
+  const options = { start, id3v2: readId3v2(source), decode: readPlainText };
+  const { common } = await parseTags({ source, layout, stream }, options);
+  return { album: wordsOf(common.album ?? ''), artist: wordsOf(common.albumartist ?? common.artist ?? '') };
+}
+
 /** @returns undefined if the file is not a readable song. Its own scan reports why. */
 export async function albumOfFile(path: string): Promise<AlbumOfFile | undefined> {
   let descriptor: number | undefined;
   try {
+    // A share that hangs may block a worker, but never the main thread.
+    if (isMainThread) return await withSource(path, albumIn);
     descriptor = openSync(pathOnDisk(path), constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
     const source = new FileSource(descriptor, fstatSync(descriptor).size);
-    const layout = findLayout(source);
-    if (layout === undefined) return undefined;
-    const start = leadingTags(source).end;
-    const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
-    const options = { start, id3v2: readId3v2(source), decode: readPlainText };
-    const { common } = await parseTags({ source, layout, stream }, options);
-    return { album: wordsOf(common.album ?? ''), artist: wordsOf(common.albumartist ?? common.artist ?? '') };
+    return await albumIn(source);
   } catch {
     return undefined;
   } finally {

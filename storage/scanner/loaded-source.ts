@@ -1,16 +1,17 @@
 // Runs the scanner's synchronous parsers on a file without blocking this thread on its disk. A parser that asks for
 // bytes that aren't loaded yet is run again once they are.
-import { readFromDisk } from '../../storage/disks/away.ts';
-import { open } from '../../storage/gate/fs.ts';
-import { readAt } from '../../storage/open-files.ts';
-import type { ByteSource } from '../../storage/scanner/byte-source.ts';
+import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { readFromDisk } from '../disks/away.ts';
+import { constants, open } from '../gate/fs.ts';
+import { readAt } from '../open-files.ts';
+import type { ByteSource } from './byte-source.ts';
 
 /** Doubles with each run, so that a parser that walks through the whole file needs few of them. */
 const FIRST_READ_BYTES = 64 * 1024;
 const READ_BYTES_MAX = 4 * 1024 * 1024;
 
 async function load(path: string, start: number, length: number) {
-  const file = await open(path);
+  const file = await open(pathOnDisk(path), constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
   try {
     return { start, end: start + length, size: (await file.stat()).size, bytes: await readAt(file, start, length) };
   } finally {

@@ -7,6 +7,7 @@ import { BACKUP_DISK } from './backup-disk.ts';
 import { STARTUP_FAULTS } from './startup.ts';
 import { STALLED_READS } from './stalled-reads.ts';
 import { TRASH_FAULTS } from './trash.ts';
+import { HUNG_START } from './hung-start.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
 
@@ -534,6 +535,7 @@ export const FAULTS: readonly Mutation[] = [
   ...BACKUP_DISK,
   ...PRIVACY,
   ...PEOPLE,
+  ...HUNG_START,
   ...MERGING,
   ...TRUST,
   ...BYSTANDERS,

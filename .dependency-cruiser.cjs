@@ -67,9 +67,39 @@ const PURE = Object.entries({
   ],
 }).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}.ts`));
 
+/** Files of peer/ and storage/ that may use node:fs. The others use storage/gate/fs.ts, because a share can hang. */
+const UNGATED = [
+  // These use it only on the data folder.
+  'peer/core/disk-recovery.ts',
+  'peer/imports/read-export.ts',
+  'peer/imports/readers/records-file.ts',
+  'peer/imports/readers/zip.ts',
+  'storage/aside.ts',
+  'storage/cache/heads.ts',
+  'storage/library/snapshot/snapshot-file.ts',
+  'storage/uploads.ts',
+  // These use it only on the system's files and the program's own.
+  'peer/doctor/firewall.ts',
+  'peer/doctor/this-computer.ts',
+  'peer/http/server/page.ts',
+  'peer/recommendations/battery.ts',
+  'peer/speakers/mpv/mpv-socket.ts',
+  // These block only a worker or a child process.
+  'storage/scanner/byte-source.ts',
+  'storage/scanner/covers/album-of-file.ts',
+  'storage/scanner/covers/folder-covers.ts',
+  'storage/scanner/folders/list-worker.ts',
+  'storage/scanner/ratings/tag-rating.ts',
+  'storage/scanner/scan-file.ts',
+  'storage/scanner/tags/folder-facts.ts',
+  'storage/sound/pieces.ts',
+  // A watch can't pass through a gate. On Linux, shares are watched from a worker.
+  'storage/scanner/folders/folder-watch.ts',
+];
+
 // A file that moves would otherwise drop out of the rules without a word.
 const { existsSync, readdirSync } = require('node:fs');
-const missing = PURE.filter((path) => !existsSync(`${__dirname}/${path}`));
+const missing = [...PURE, ...UNGATED].filter((path) => !existsSync(`${__dirname}/${path}`));
 if (missing.length > 0) throw new Error(`.dependency-cruiser.cjs lists files that don't exist: ${missing.join(', ')}`);
 const unlisted = readdirSync(`${__dirname}/peer`).filter(
   (name) => /^[\w-]+(\.ts)?$/.test(name) && name !== 'peer.ts' && !PEER_ORDER.includes(name),
@@ -109,6 +139,11 @@ const rules = [
     from: { path: '^(bin|peer|discovery|storage|lib)/' },
     // `sharp` is optional, and unknown where it could not be installed.
     to: { dependencyTypes: ['npm-no-pkg', 'unknown'], dependencyTypesNot: ['type-only'], pathNot: '^sharp$' },
+  },
+  {
+    name: 'file-calls-pass-through-gates',
+    from: { path: '^(peer|storage)/', pathNot: `^storage/gate/|^(${UNGATED.join('|')})$` },
+    to: { path: '^(node:)?fs(/promises)?$', dependencyTypesNot: ['type-only'] },
   },
   {
     name: 'protocols-are-pure',

@@ -17,7 +17,7 @@ t.test('a peer that misses the first request is still running', async (t) => {
   t.teardown(() => void server.close());
   const http = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const data = t.testdir({ token: 'secret', 'running.json': JSON.stringify({ pid: process.pid, http }) });
-  t.equal((await Client.local(data)).url, http);
+  t.equal(await Client.local(data).then(({ url }) => url, String), http);
   server.close().closeAllConnections();
   await t.rejects(Client.local(data), { code: 'NO_PEER' }, 'unlike one whose port is closed');
 });

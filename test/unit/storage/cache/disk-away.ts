@@ -40,8 +40,8 @@ t.test('a disk that is away loses no copy', async (t) => {
     const fault = failWith(code, disk);
     t.equal(await cache.read(song.payload, 0), null);
     t.equal(await cache.readEdge(edges.file, 'prefix'), null);
-    await t.rejects(verify(), { folder: disk });
-    if (code !== 'ENOENT') await t.rejects(readLabel(folder, song.payload), { folder: disk });
+    await t.rejects(verify(), { message: /cannot use .*usb / });
+    if (code !== 'ENOENT') await t.rejects(readLabel(folder, song.payload), { message: /cannot use .*usb / });
     fault.resume();
     t.strictSame([await verify(), cache.filesOf(song.payload)], ['intact', [edges.file]], code);
   }

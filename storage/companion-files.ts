@@ -3,7 +3,7 @@
 import { dirname } from 'node:path';
 import { isCompanion } from '../lib/music/sidecars.ts';
 import type { FileId } from '../lib/ids.ts';
-import { firstToRead, onDisk, type Race } from './first-to-read.ts';
+import { firstToRead, diskSource, type Race } from './first-to-read.ts';
 import type { LocalIndex } from './local-files.ts';
 import { FolderCovers } from './scanner/covers/folder-covers.ts';
 import { lyricsFor, namesIn } from './scanner/tags/beside-music.ts';
@@ -19,7 +19,7 @@ export class CompanionFiles {
   /** @returns null where nothing of that id lies beside that file here */
   async read(id: string, file: FileId, race?: Race): Promise<Uint8Array | null> {
     const sources = (await this.#index.pathsOfFile(file)).map(({ path }) =>
-      onDisk(path, async () => {
+      diskSource(path, async () => {
         for await (const bytes of besides(path)) if (isCompanion(id, bytes)) return bytes;
         return null;
       }),

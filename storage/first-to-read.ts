@@ -65,7 +65,7 @@ export function firstToRead<T>(sources: readonly ReadSource<T>[], outer?: Race):
 export const isStalled = (path: string): boolean => (gateOf(path)?.presence ?? 'present') !== 'present';
 
 /** A source that reads at this path. */
-export function onDisk<T>(path: string | undefined, read: () => Promise<T | null>): ReadSource<T> {
+export function diskSource<T>(path: string | undefined, read: () => Promise<T | null>): ReadSource<T> {
   const gate = path === undefined ? undefined : gateOf(path);
   if (!gate) return read;
   return async (race) => {
@@ -88,7 +88,7 @@ export function onDisk<T>(path: string | undefined, read: () => Promise<T | null
 }
 
 /** Waits for work that a listener can do without. @returns null as soon as its disk stalls; the work continues */
-export function unlessStalled<T>(path: string | undefined, work: Promise<T>): Promise<T | null> {
+export function skipIfSlow<T>(path: string | undefined, work: Promise<T>): Promise<T | null> {
   const gate = path === undefined ? undefined : gateOf(path);
   if (!gate) return work;
   return new Promise((resolve, reject) => {

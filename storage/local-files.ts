@@ -9,10 +9,10 @@ import type { FileId, PayloadId } from '../lib/ids.ts';
 import { CHUNK_BYTES, MANIFESTS_CACHED_BYTES } from '../lib/limits.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
 import { EdgePieces } from './edge-pieces.ts';
-import { diskAway, firstToRead, onDisk, type Race } from './first-to-read.ts';
+import { diskAway, firstToRead, diskSource, type Race } from './first-to-read.ts';
 import { open } from './gate/fs.ts';
 import { type OpenFiles, readAt } from './open-files.ts';
-import { isAway } from './read-failure.ts';
+import { isDiskToBlame } from './read-failure.ts';
 
 /** A file of one's own as the last scan saw it. */
 export interface StoredFile {
@@ -118,13 +118,13 @@ export class LocalFiles {
         if (bytes !== null) return bytes;
       } catch (error) {
         cause = error;
-        change = (await isAway(file.path, error)) ? 'away' : 'seen';
+        change = (await isDiskToBlame(file.path, error)) ? 'away' : 'seen';
       }
       this.#onChanged(file.path, change);
       if (change === 'away') throw diskAway(cause);
       throw new PeerError('FILE_CHANGED', 'a file has changed since it was scanned', { cause });
     };
-    const sources = files.map((file) => onDisk(file.path, () => readOrReport(file)));
+    const sources = files.map((file) => diskSource(file.path, () => readOrReport(file)));
     return firstToRead(sources, race);
   }
 

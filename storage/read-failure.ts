@@ -5,7 +5,7 @@ import { gateOf } from './gate/gates.ts';
 import { isDiskFault, isPresent } from './gate/presence.ts';
 
 /** Whether the file's whole disk or share has failed. */
-export async function isAway(path: string, error: unknown): Promise<boolean> {
+export async function isDiskToBlame(path: string, error: unknown): Promise<boolean> {
   if (error instanceof NotResponding) return true;
   // A FAT32 disk that was pulled reports its files as missing.
   const mayBePulled = codeOf(error) === 'ENOENT' && gateOf(path) !== undefined;

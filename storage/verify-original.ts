@@ -7,7 +7,7 @@ import type { FileDescription } from '../lib/music/song.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
 import { ctimeChange, lacksCtime, looksUntouched } from './file-times.ts';
 import { open, stat } from './gate/fs.ts';
-import { isAway } from './read-failure.ts';
+import { isDiskToBlame } from './read-failure.ts';
 import { hashOfPart, isFileError, manifestOfPart, type Pace } from './read-hashes.ts';
 import { isPlaceholderFile } from './scanner/folders/folder.ts';
 import type { KnownFile } from './scanner/known-file.ts';
@@ -48,7 +48,7 @@ export async function verifyOriginal(
     // The scanner notices a new ctime, and reads the tags again.
     return file.ctimeMs > 0 && ctimeChange(file, after) > 0 ? 'changed' : 'damaged';
   } catch (error) {
-    if (await isAway(file.path, error)) return 'away';
+    if (await isDiskToBlame(file.path, error)) return 'away';
     if (isReadError(error)) return 'damaged';
     if (isFileError(error)) return 'unreadable';
     throw error;

@@ -10,7 +10,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { CompanionStore } from '../../storage/cache/companion-store.ts';
 import type { CompanionFiles } from '../../storage/companion-files.ts';
-import { firstToRead, onDisk, type Race, unlessStalled } from '../../storage/first-to-read.ts';
+import { firstToRead, diskSource, type Race, skipIfSlow } from '../../storage/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
@@ -66,7 +66,7 @@ export class CompanionReader {
     );
     this.#lately.set(id, bytes);
     // Its machine may not return. A song of this machine's cache keeps its cover.
-    await unlessStalled(this.#options.storeFolder, this.#options.store.keep(description, id, bytes));
+    await skipIfSlow(this.#options.storeFolder, this.#options.store.keep(description, id, bytes));
     return bytes;
   }
 
@@ -82,7 +82,7 @@ export class CompanionReader {
 
   async #readHere(id: string, file: FileId, outer?: Race): Promise<Uint8Array | null> {
     const { files, store, storeFolder } = this.#options;
-    const stored = onDisk(storeFolder, () => store.read(id));
+    const stored = diskSource(storeFolder, () => store.read(id));
     return this.#lately.get(id) ?? firstToRead([(race) => files.read(id, file, race), stored], outer);
   }
 

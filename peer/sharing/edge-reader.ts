@@ -15,7 +15,7 @@ import {
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import { firstToRead, onDisk, type Race } from '../../storage/first-to-read.ts';
+import { firstToRead, diskSource, type Race } from '../../storage/first-to-read.ts';
 import type { Edge, LocalFiles } from '../../storage/local-files.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
@@ -100,7 +100,7 @@ export class EdgeReader {
       bytes && isEdge(file, edge, bytes) ? bytes : null;
     const own = (race: Race): Promise<Uint8Array | null> =>
       assemble(file, edge, (offset) => local.readEdge(file.file, edge, offset, race)).then(verified, skipUnlessAway);
-    const copied = onDisk(cache.folder, () => cache.readEdge(file.file, edge).then(verified));
+    const copied = diskSource(cache.folder, () => cache.readEdge(file.file, edge).then(verified));
     return firstToRead(cache.filesOf(file.payload).includes(file.file) ? [own, copied] : [own], outer);
   }
 

@@ -7,7 +7,7 @@ import { chunkCount } from '../../lib/music/content.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import { isStalled, onDisk, type Race, unlessStalled } from '../../storage/first-to-read.ts';
+import { isStalled, diskSource, type Race, skipIfSlow } from '../../storage/first-to-read.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
@@ -249,13 +249,13 @@ export class PayloadReader {
       if (isSlow || !this.#cache.hasChunk(payload, ahead)) await reading.want(ahead);
     }
     if (!this.#cache.hasChunk(payload, index) || (reading.wants(index) && !reading.hasCacheStalled)) return null;
-    const chunk = await onDisk(folder, () => this.#cache.read(payload, index))(race);
+    const chunk = await diskSource(folder, () => this.#cache.read(payload, index))(race);
     return chunk && { source: reading.isFetching ? 'peers' : 'cache', chunk };
   }
 
   async #join(payload: PayloadId, payloadBytes: number, reach?: Reach): Promise<SongFetch> {
     const manifest =
-      (await unlessStalled(this.#cache.folder, this.#cache.manifestOf(payload)).catch(() => null)) ??
+      (await skipIfSlow(this.#cache.folder, this.#cache.manifestOf(payload)).catch(() => null)) ??
       (await this.#local.manifestOf(payload).catch(() => null));
     let shared = this.#fetches.get(payload);
     if (shared === undefined || shared.fetch.hasFailed) {

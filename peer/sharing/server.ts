@@ -5,7 +5,7 @@ import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import { firstToRead, onDisk, type Race } from '../../storage/first-to-read.ts';
+import { firstToRead, diskSource, type Race } from '../../storage/first-to-read.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import {
   CHUNK_METHOD,
@@ -57,7 +57,7 @@ export function chunkHandlers({
   const queue = new UploadQueue(clock);
 
   const cached = (isThere: boolean, read: () => Promise<Uint8Array | null>) =>
-    isThere ? [onDisk(cache.folder, read)] : [];
+    isThere ? [diskSource(cache.folder, read)] : [];
 
   const manifest: ByteHandler = async (params, { signal }) => {
     const { payload, number: offset } = parsePayloadParams(params);

@@ -6,7 +6,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import { ctimeChange, lacksCtime, looksUntouched } from '../file-times.ts';
 import { stat } from '../gate/fs.ts';
-import { isAway } from '../read-failure.ts';
+import { isDiskToBlame } from '../read-failure.ts';
 import { isFileError } from '../read-hashes.ts';
 import { compareWithScan, isTruncated, type Original } from '../verify-original.ts';
 import { isAlike } from './folders/file-index.ts';
@@ -30,7 +30,7 @@ export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefine
     if (await isOutdated(rescan)) return before;
     if (!isDamaged) return undefined;
   } catch (error) {
-    if (codeOf(error) === 'ENOENT' || (await isAway(before.path, error))) return before;
+    if (codeOf(error) === 'ENOENT' || (await isDiskToBlame(before.path, error))) return before;
     // A file that can't be read a second time is not trusted either.
     if (!isFileError(error)) throw error;
   }

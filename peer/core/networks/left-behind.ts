@@ -13,7 +13,8 @@ import { type CacheFileSystem, edgesName, loadFolder } from '../../../storage/ca
 import { CACHE_NAME, hasCompleteCopy } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, type NetworkCacheOptions, sweepNetworkCaches } from '../../../storage/cache/network-cache.ts';
 import { type Fate, USED_FILE } from '../../../storage/cache/other-caches.ts';
-import { answerUnlessSlow } from '../../../storage/disks/patience.ts';
+import { isStalled } from '../../../storage/first-to-read.ts';
+import { unlessStalled } from '../../../storage/gate/look-up.ts';
 import { exists, isReachable } from '../../../storage/durable.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import * as fileSystem from '../../../storage/gate/fs.ts';
@@ -185,7 +186,8 @@ export class LeftBehind {
       const paths = await this.#ownFiles.pathsOfFile(description.file);
       // A start doesn't wait for a music folder that hangs. The copy is then kept until the next one.
       for (const { path } of paths)
-        if (!damaged.has(path) && (await answerUnlessSlow(path, () => isReachable(pathOnDisk(path))))) return true;
+        if (!damaged.has(path) && !isStalled(path) && (await unlessStalled(isReachable(pathOnDisk(path)))) === true)
+          return true;
     }
     const cache = join(cachesFolder(this.#caches), current);
     for (const file of song.edges.keys())

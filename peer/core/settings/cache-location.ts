@@ -5,7 +5,8 @@ import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { interrupted } from '../../../storage/disks/away.ts';
 import { diskProblem } from '../../../storage/disks/disk-error.ts';
-import { answerUnlessSlow } from '../../../storage/disks/patience.ts';
+import { isStalled } from '../../../storage/first-to-read.ts';
+import { unlessStalled } from '../../../storage/gate/look-up.ts';
 import { makeFolder } from '../../../storage/durable.ts';
 import { writeNote } from '../../../storage/cache/disk-note.ts';
 import { cachesFolder } from '../../../storage/cache/network-cache.ts';
@@ -140,8 +141,8 @@ export class CacheLocation {
         left.add(this.folder);
       }
       this.#held = this.#holdGate();
-      const check = (): Promise<boolean> => this.isConnected({ thorough: true });
-      const isConnected = await (this.#isStarting ? answerUnlessSlow(this.chosenFolder, check) : check());
+      const delaysStart = (): boolean => this.#isStarting && isStalled(this.chosenFolder);
+      const isConnected = (await unlessStalled(this.isConnected({ thorough: true }), delaysStart)) === true;
       this.#isStarting = false;
       // A mount point without its disk is an empty folder on the system disk, which must not be filled.
       this.folder = isConnected ? this.chosenFolder : fallback;

@@ -1,7 +1,7 @@
 // Transcodes one song with ffmpeg into a file, which any number of listeners can read meanwhile at their own pace.
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedFile } from '../../../storage/cache/transcoded-songs.ts';
-import { unlessStalled } from '../../../storage/first-to-read.ts';
+import { skipIfSlow } from '../../../storage/first-to-read.ts';
 
 /** Beyond this fraction, the job runs to completion even without listeners. */
 const NEARLY_DONE = 0.8;
@@ -60,7 +60,7 @@ export class TranscodeJob {
       // If the provider goes offline mid-song, the result is too short to cache.
       if (done && value < durationMs - SHORTER_MS) return 'short';
       if (done) return (await file.keep()) ? 'kept' : 'short';
-      if (!(await unlessStalled(folder, file.write(value)))) {
+      if (!(await skipIfSlow(folder, file.write(value)))) {
         await output.return(0);
         return 'noRoom';
       }

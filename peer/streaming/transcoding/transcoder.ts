@@ -3,7 +3,7 @@
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
-import { isStalled, unlessStalled } from '../../../storage/first-to-read.ts';
+import { isStalled, skipIfSlow } from '../../../storage/first-to-read.ts';
 import type { AudioSource } from '../audio-source.ts';
 import { Ffmpeg } from '../ffmpeg/ffmpeg.ts';
 import {
@@ -105,7 +105,7 @@ export class Transcoder {
   /** @returns null if the cache has no room, or its disk stalls */
   async #create(name: string, bytes: number): ReturnType<TranscodedSongs['create']> {
     const creating = this.#kept.create(name, bytes);
-    const file = await unlessStalled(this.#kept.folder, creating);
+    const file = await skipIfSlow(this.#kept.folder, creating);
     if (!file) creating.then((late) => late?.close()).catch(() => undefined);
     return file;
   }

@@ -5,7 +5,7 @@ export const STALLED_READS: readonly Mutation[] = [
   {
     name: 'away-counts-as-damaged',
     why: 'A share that drops marks its files as damaged.',
-    patches: [{ file: 'storage/verify-original.js', find: 'await isAway(file.path, error)', replace: 'false' }],
+    patches: [{ file: 'storage/verify-original.js', find: 'await isDiskToBlame(file.path, error)', replace: 'false' }],
     trace: { file: 'verification/faulty-disks', claim: 'a read error is damage only while the folder works' },
   },
   {

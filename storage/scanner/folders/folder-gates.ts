@@ -6,7 +6,7 @@ import { callInPool } from '../../gate/calls.ts';
 import type { Gate } from '../../gate/gate.ts';
 import { gateOf, type HeldGate, holdGate } from '../../gate/gates.ts';
 import { mountOf, mountPoints } from '../../gate/mounts.ts';
-import { isBelow } from './folder-look.ts';
+import { isBelow } from './is-below.ts';
 
 /** Reads a link through a chosen gate, because a link is not on the disk that it leads to. */
 export async function targetOf(link: string, gate: Gate | undefined): Promise<string> {

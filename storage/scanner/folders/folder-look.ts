@@ -10,6 +10,7 @@ import { deviceOf, DISK_AWAY, identityOf, isSkippedName, isUnresponsive, reasonO
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
 import type { FolderGates } from './folder-gates.ts';
+import { isBelow } from './is-below.ts';
 import { FolderLister } from './folder-lister.ts';
 import type { LeftOut } from './left-out.ts';
 
@@ -55,7 +56,7 @@ export interface FoundFolder {
 
 export const ONLINE_ONLY = 'is stored only in the cloud';
 
-export const isBelow = (path: string, folder: string): boolean => path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+export { isBelow };
 
 /** Whether a path is one of `folders` or below one. */
 export function isWithin(path: string, folders: ReadonlySet<string>): boolean {

@@ -20,8 +20,8 @@ if (process.argv[2] === 'start') {
     dgram.Socket.prototype.send = (...args) => {
       if (typeof args.at(-1) === 'function') setImmediate(args.at(-1), error('EHOSTUNREACH'));
     };
-    const { opendir } = fs.promises;
-    fs.promises.opendir = (path, how) => (/songs$/.test(path) ? Promise.reject(error('EPERM')) : opendir(path, how));
+    const { readdir } = fs.promises;
+    fs.promises.readdir = (path, how) => (/songs$/.test(path) ? Promise.reject(error('EPERM')) : readdir(path, how));
   }
   syncBuiltinESMExports();
 }`;

@@ -5,6 +5,7 @@ import { COMPUTER_ACTIONS } from './actions/computers.ts';
 import { DEPARTURE_ACTIONS } from './actions/departures.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
+import { OUTAGE_ACTIONS } from './actions/outages.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
 import { SHARED_FOLDER_ACTIONS } from './actions/shared-folders.ts';
 import { SPARE_ACTIONS } from './actions/spares.ts';
@@ -67,4 +68,4 @@ export const PEOPLE_ACTIONS: Actions = {
 
 export const PRIVACY_ACTIONS: Actions = { ...PEOPLE_ACTIONS, ...APART_ACTIONS, ...PARTIAL_RESTORE_ACTIONS };
 
-export const ACTIONS: Actions = { ...DISK_ACTIONS, ...SONG_ACTIONS, ...PRIVACY_ACTIONS };
+export const ACTIONS: Actions = { ...DISK_ACTIONS, ...SONG_ACTIONS, ...OUTAGE_ACTIONS, ...PRIVACY_ACTIONS };

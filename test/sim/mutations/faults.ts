@@ -8,6 +8,7 @@ import { STARTUP_FAULTS } from './startup.ts';
 import { STALLED_READS } from './stalled-reads.ts';
 import { TRASH_FAULTS } from './trash.ts';
 import { HUNG_START } from './hung-start.ts';
+import { STAYING_AWAKE } from './staying-awake.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
 
@@ -537,6 +538,7 @@ export const FAULTS: readonly Mutation[] = [
   ...PEOPLE,
   ...HUNG_START,
   ...MERGING,
+  ...STAYING_AWAKE,
   ...TRUST,
   ...BYSTANDERS,
   ...BACKUP_FAULTS,

@@ -5,7 +5,7 @@ import { isId, type SongId } from '../../lib/ids.ts';
 import { stationAsSong } from '../../lib/playback/station-id.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
-import type { Station } from '../user-data/station.ts';
+import type { Station } from '../user-data/stations/station.ts';
 import { type SongDetail, type SongJsonOptions, toSongJson, toSongsJson } from './song-json.ts';
 
 export interface LookupSession {

@@ -6,7 +6,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { STATION_ADDRESSES_MAX, STATION_PLAYLIST_BYTES_MAX } from '../../lib/limits.ts';
 import { failure, type Internet, type InternetResponse, parseUrl } from '../internet/internet.ts';
 import { transcoded } from '../streaming/ffmpeg/formats.ts';
-import type { Station } from '../user-data/station.ts';
+import type { Station } from '../user-data/stations/station.ts';
 import { addressesIn, hlsSegments, isMediaPlaylist } from './hls.ts';
 import { type OnTitle, watchOggComments, withoutIcyBlocks } from './titles.ts';
 

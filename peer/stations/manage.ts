@@ -5,7 +5,7 @@ import type { SongId } from '../../lib/ids.ts';
 import { STATION_NAME_CHARACTERS_MAX, STATIONS_MAX } from '../../lib/limits.ts';
 import { tidy } from '../../lib/music/playlist-syntax.ts';
 import { type Internet, parseUrl } from '../internet/internet.ts';
-import { noSuchStation, type Station, type StationActions, stationIdOf } from '../user-data/station.ts';
+import { noSuchStation, type Station, type StationActions, stationIdOf } from '../user-data/stations/station.ts';
 import { stationsIn } from './station-file.ts';
 
 interface Host {

@@ -9,7 +9,7 @@ import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import { failure, type Internet } from '../internet/internet.ts';
 import type { Members } from '../members/members.ts';
 import type { Handler } from '../transport/stream/connection.ts';
-import type { Station } from '../user-data/station.ts';
+import type { Station } from '../user-data/stations/station.ts';
 import { connectTo, type StationAudio, type StationFormat } from './connection.ts';
 
 export interface RelayOptions {

@@ -26,8 +26,8 @@ import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
 import { links } from './scrobbling-links.ts';
 import { stars } from './star.ts';
-import { stationBackup } from './station-backup.ts';
-import { stations } from './station.ts';
+import { stationBackup } from './stations/station-backup.ts';
+import { stations } from './stations/station.ts';
 
 export const KINDS = {
   profiles,

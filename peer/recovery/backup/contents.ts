@@ -4,7 +4,7 @@ import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
-import { isRedacted } from '../../user-data/station-secrets.ts';
+import { isRedacted } from '../../user-data/stations/station-secrets.ts';
 import { type BackupFile, decodeBackup, type PrivateHouse } from './file.ts';
 import { backupOf, hasOwner, type KindRecord, ownerOf, type SongRecord } from './records.ts';
 

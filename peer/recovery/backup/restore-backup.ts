@@ -4,7 +4,7 @@ import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { MergeTarget, SongTags } from '../../user-data/base/backup.ts';
-import { isRedacted } from '../../user-data/station-secrets.ts';
+import { isRedacted } from '../../user-data/stations/station-secrets.ts';
 import { currentNameOf, readContents } from './contents.ts';
 import type { UserData } from './export.ts';
 import { type BackupFile, decodeBackup } from './file.ts';

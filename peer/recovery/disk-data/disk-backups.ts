@@ -15,7 +15,7 @@ import { SerialQueue } from '../../../lib/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
 import { type Database, type Section, section, written } from '../../../storage/database.ts';
 import { exists } from '../../../storage/durable.ts';
-import { redactStation } from '../../user-data/station-secrets.ts';
+import { redactStation } from '../../user-data/stations/station-secrets.ts';
 import type { DatabaseHealth } from '../database-health.ts';
 import { backupName, backupsFolder, backupsIn, CHECK_MS, saveDated } from '../backup/automatic.ts';
 import { type BackupSession, userDataOf } from '../backup/backups.ts';

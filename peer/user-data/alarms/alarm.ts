@@ -13,8 +13,8 @@ import { type Backup, type Fields, parse } from '../base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister } from '../base/kind.ts';
 import { isDeleted, newest, setOrDelete } from '../base/merge.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
-import { redactStation } from '../station-secrets.ts';
-import type { Station, StationActions } from '../station.ts';
+import { redactStation } from '../stations/station-secrets.ts';
+import type { Station, StationActions } from '../stations/station.ts';
 import { encodeRing, fieldsOf, mergeRings, type Ring, within } from './ring.ts';
 import { dueTimes, offsetAt } from './schedule.ts';
 

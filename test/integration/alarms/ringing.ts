@@ -7,7 +7,7 @@ import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { mpvSpeaker } from '../../../peer/speakers/mpv/mpv-speaker.ts';
-import { stationIdOf } from '../../../peer/user-data/station.ts';
+import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';

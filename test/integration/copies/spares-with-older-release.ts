@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import fc from 'fast-check';
 import t, { type Test } from 'tap';
 import type { PayloadId } from '../../../lib/ids.ts';
-import { usableRoom } from '../../../peer/copies/compat/double-counted-spares.ts';
+import { usableRoom } from '../../../peer/copies/double-counted-spares.ts';
 import { roomOf } from '../../../peer/copies/departure.ts';
 import * as judge from '../../../peer/copies/judge.ts';
 import * as retention from '../../../peer/copies/retention.ts';

@@ -5,7 +5,7 @@ import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { STATION_RENEWAL_MS } from '../../../peer/playback/position.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { stationIdOf } from '../../../peer/user-data/station.ts';
+import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { Computer, mpvMissing } from '../../fixtures/computers.ts';

@@ -11,7 +11,7 @@ import { Internet, type InternetOptions } from '../../../peer/internet/internet.
 import { isLocalAddress } from '../../../peer/internet/local-address.ts';
 import { StationRelay } from '../../../peer/stations/relay.ts';
 import { ICY_INTERVAL, withIcyBlocks, withoutIcyBlocks } from '../../../peer/stations/titles.ts';
-import { stationIdOf } from '../../../peer/user-data/station.ts';
+import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { file, head, redirect, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
 import { until } from '../../lab/until.ts';

@@ -1,7 +1,7 @@
 // What is left of a station's addresses on a backup disk.
 import t from 'tap';
-import { redactAddress, redactStation } from '../../../peer/user-data/station-secrets.ts';
-import { stationIdOf } from '../../../peer/user-data/station.ts';
+import { redactAddress, redactStation } from '../../../peer/user-data/stations/station-secrets.ts';
+import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 
 const HOST = 'https://radio.example:8000';
 

@@ -13,7 +13,7 @@ import { parseCorrectionKey } from '../../../user-data/correction.ts';
 import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
 import { movedPart } from '../../../user-data/imports/past-imports.ts';
 import { REGISTERS } from '../../../user-data/kinds.ts';
-import { stationChange } from '../../../user-data/station.ts';
+import { stationChange } from '../../../user-data/stations/station.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
 import type { Arrival } from './arrivals.ts';

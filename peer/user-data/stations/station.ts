@@ -1,17 +1,17 @@
 // Internet radio stations, which belong to the whole house. Last write wins, including removals.
 //
 // `station/<id>` -> [name, stream URL, home page URL or '', 1 if an owner has allowed its local address, …]
-import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
-import { PeerError } from '../../lib/errors.ts';
-import { contentId, isId, type SongId } from '../../lib/ids.ts';
-import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { isStationId, STATION_PREFIX } from '../../lib/playback/station-id.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
-import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Change } from '../replication/transaction.ts';
-import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
-import { newest, setOrDelete } from './base/merge.ts';
+import { checker } from '../../../lib/check.ts';
+import { decode, encode } from '../../../lib/codec.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { contentId, isId, type SongId } from '../../../lib/ids.ts';
+import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { isStationId, STATION_PREFIX } from '../../../lib/playback/station-id.ts';
+import type { Value } from '../../../lib/protocol/operation.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { type ActionsOf, defineKind, defineRegister } from '../base/kind.ts';
+import { newest, setOrDelete } from '../base/merge.ts';
 
 export interface Station {
   readonly id: SongId;

@@ -1,8 +1,8 @@
 // Backs up stations. Anyone could have written a backup, so it can't allow a local address.
-import type { SongId } from '../../lib/ids.ts';
-import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { isStationId } from '../../lib/playback/station-id.ts';
-import { type Backup, parse } from './base/backup.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { isStationId } from '../../../lib/playback/station-id.ts';
+import { type Backup, parse } from '../base/backup.ts';
 import { isRedacted, redactStation } from './station-secrets.ts';
 import { type Station, type StationActions, stationChange } from './station.ts';
 

@@ -1,5 +1,5 @@
 // Removes whatever may be a key, token or password from a station's addresses, for the backup disk.
-import { URL_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { URL_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type Station, stationIdOf } from './station.ts';
 
 const MARK = 'REDACTED';

@@ -97,9 +97,18 @@ const UNGATED = [
   'storage/scanner/folders/folder-watch.ts',
 ];
 
+/** These start programs only on Windows and macOS, or from a child process. The others use lib/launcher/spawn.ts. */
+const SPAWNING = [
+  'discovery/routers.ts',
+  'lib/powershell.ts',
+  'peer/recommendations/battery.ts',
+  'storage/disks/system.ts',
+  'storage/sound/decode-by-ffmpeg.ts',
+];
+
 // A file that moves would otherwise drop out of the rules without a word.
 const { existsSync, readdirSync } = require('node:fs');
-const missing = [...PURE, ...UNGATED].filter((path) => !existsSync(`${__dirname}/${path}`));
+const missing = [...PURE, ...UNGATED, ...SPAWNING].filter((path) => !existsSync(`${__dirname}/${path}`));
 if (missing.length > 0) throw new Error(`.dependency-cruiser.cjs lists files that don't exist: ${missing.join(', ')}`);
 const unlisted = readdirSync(`${__dirname}/peer`).filter(
   (name) => /^[\w-]+(\.ts)?$/.test(name) && name !== 'peer.ts' && !PEER_ORDER.includes(name),
@@ -144,6 +153,11 @@ const rules = [
     name: 'file-calls-pass-through-gates',
     from: { path: '^(peer|storage)/', pathNot: `^storage/gate/|^(${UNGATED.join('|')})$` },
     to: { path: '^(node:)?fs(/promises)?$', dependencyTypesNot: ['type-only'] },
+  },
+  {
+    name: 'programs-start-through-the-launcher',
+    from: { path: '^(peer|storage|discovery|lib)/', pathNot: `^lib/launcher/|^(${SPAWNING.join('|')})$` },
+    to: { path: '^(node:)?child_process$', dependencyTypesNot: ['type-only'] },
   },
   {
     name: 'protocols-are-pure',

@@ -1,5 +1,5 @@
 // Keeps the computer from falling asleep for lack of use. A closed lid still puts it to sleep.
-import { spawn } from 'node:child_process';
+import { spawn } from './launcher/spawn.ts';
 import { powerShellCommand } from './powershell.ts';
 import { type Clock, type Millis, systemClock } from './time.ts';
 

@@ -2,11 +2,13 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { hostName } from '../../discovery/instance.ts';
 import { setCommand } from '../../lib/command.ts';
+import { startLauncher } from '../../lib/launcher/spawn.ts';
 import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
 import { inhibitSleep } from '../../lib/stay-awake.ts';
 import { Peer } from '../../peer/peer.ts';
 import { allGates } from '../../storage/gate/gates.ts';
+import { onShareFound } from '../../storage/gate/presence.ts';
 import { endProcess } from '../end-process.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
@@ -44,6 +46,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
   if (missing) log('trouble', { what: missing });
   let onStopRequest = (): void => undefined;
   const stopRequested = new Promise<void>((resolve) => (onStopRequest = resolve));
+  onShareFound(startLauncher);
   const peer = await Peer.start({
     ...parsed,
     defaultFolder: musicFolder,

@@ -1,7 +1,7 @@
 // Opens one connection to a station. With ffmpeg, every station becomes MP3, which all players accept and which can be
 // joined to the next connection after a dropout.
-import { spawn } from 'node:child_process';
 import { pipeline } from 'node:stream/promises';
+import { spawn } from '../../lib/launcher/spawn.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { STATION_ADDRESSES_MAX, STATION_PLAYLIST_BYTES_MAX } from '../../lib/limits.ts';
 import { failure, type Internet, type InternetResponse, parseUrl } from '../internet/internet.ts';

@@ -14,6 +14,13 @@ const DISK_FAULTS: ReadonlySet<string | undefined> = new Set([
 /** Linux's numbers for FUSE, NFS, CIFS, SMB2, 9P, Ceph and VirtualBox's shared folders. */
 const SHARE_TYPES = new Set([0x65735546, 0x6969, 0xff534d42, 0xfe534d42, 0x01021997, 0x00c36400, 0x786f4256]);
 
+let onShare = (): void => undefined;
+
+/** Calls `listener` whenever a check of a folder finds a share, which is before any file on it is opened. */
+export function onShareFound(listener: () => void): void {
+  onShare = listener;
+}
+
 /** Whether an error comes from a disk or server, and so says nothing about what is stored there. */
 export const isDiskFault = (error: unknown): boolean => DISK_FAULTS.has(codeOf(error));
 
@@ -26,7 +33,7 @@ export async function probe(folder: string): Promise<void> {
   if (blockDevices.wasPulled(dev))
     throw Object.assign(new Error('the disk was unplugged'), { code: 'ENODEV', syscall: 'stat' });
   // Shares answer `stat` from a cache, but pass this call on to the server. Not all of them support it.
-  await statfs(pathOnDisk(folder)).catch((error: unknown) => {
+  await isShare(folder).catch((error: unknown) => {
     if (isDiskFault(error) && codeOf(error) !== 'EIO') throw error;
   });
 }
@@ -56,7 +63,9 @@ export async function isPresent(path: string): Promise<boolean> {
 /** Whether a server or another program answers for this folder. Only Linux tells. */
 export async function isShare(folder: string): Promise<boolean> {
   const { type } = await statfs(pathOnDisk(folder), { bigint: true });
-  return SHARE_TYPES.has(Number(BigInt.asUintN(32, type)));
+  if (!SHARE_TYPES.has(Number(BigInt.asUintN(32, type)))) return false;
+  onShare();
+  return true;
 }
 
 /** Whether songs have vanished from a place because nothing is behind its mount, rather than by being deleted. */

@@ -1,7 +1,6 @@
 // Asks mpv for this computer's audio outputs.
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
 import type { SoundCardJson } from '../../../lib/api/computer.ts';
+import { outputOf } from '../../../lib/launcher/spawn.ts';
 import type { Millis } from '../../../lib/time.ts';
 
 const TIMEOUT_MS: Millis = 10_000;
@@ -17,9 +16,5 @@ export function parseSoundCards(help: string): SoundCardJson[] {
 }
 
 export async function soundCards(mpv: string): Promise<SoundCardJson[]> {
-  const options = { timeout: TIMEOUT_MS, windowsHide: true };
-  return promisify(execFile)(mpv, ['--no-config', '--audio-device=help'], options).then(
-    ({ stdout }) => parseSoundCards(stdout),
-    () => [],
-  );
+  return outputOf(mpv, ['--no-config', '--audio-device=help'], TIMEOUT_MS).then(parseSoundCards, () => []);
 }

@@ -1,9 +1,9 @@
 // Runs ffmpeg, which a machine may have or not. Its processes are few, and end with whoever reads them.
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
-import { promisify } from 'node:util';
 import { PeerError } from '../../../lib/errors.ts';
+import { outputOf, spawn } from '../../../lib/launcher/spawn.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { FORMATS, type FormatName } from './formats.ts';
 
@@ -36,9 +36,7 @@ export class Ffmpeg {
   async formats(): Promise<ReadonlySet<FormatName>> {
     if (this.#formats) return this.#formats;
     try {
-      const { stdout } = await promisify(execFile)('ffmpeg', ['-hide_banner', '-encoders'], {
-        timeout: ENCODERS_TIMEOUT_MS,
-      });
+      const stdout = await outputOf('ffmpeg', ['-hide_banner', '-encoders'], ENCODERS_TIMEOUT_MS);
       const encoders = new Set(stdout.split('\n').map((line) => line.trim().split(/\s+/)[1]));
       this.#formats = new Set(
         (Object.keys(FORMATS) as FormatName[]).filter((name) => encoders.has(FORMATS[name].encoder)),

@@ -93,6 +93,9 @@ t.test(
       t.ok(await plays(here, copied), 'other songs start from their copies');
       t.ok(await plays(there, ['Local']), 'the healthy folder is still served');
       t.match(await run('status'), { code: 0, stderr: /^$/ }, 'status answers');
+      // bindfs doesn't block when a file is closed, so the launcher is checked directly.
+      const children = await host.exec('ps', ['-ww', '-o', 'args=', '--ppid', String(peer.process.pid)]);
+      t.match(children.stdout, /launcher-process/, 'programs are started without the open files of the share');
       t.match(await run('playlist', 'create', 'Mix'), { code: 0 }, 'the database is written');
       t.match(await run('folders', 'add', extra), { code: 0 }, 'a folder is browsed and added');
       t.match(await run('folders', 'remove', extra), { code: 0 }, 'and removed');

@@ -14,6 +14,8 @@ export type PathCall = Lookup | 'link' | 'mkdir' | 'mkdtemp' | 'rename' | 'rmdir
 export interface Call {
   readonly name: PathCall | (typeof BY_DESCRIPTOR)[number];
   readonly args: readonly unknown[];
+  /** Whether it may wait for earlier writes to reach the disk. */
+  readonly isFlush?: boolean;
 }
 
 type Functions = Record<string, (...args: unknown[]) => unknown>;

@@ -14,7 +14,6 @@ export const SLOW_MS: Millis = 800;
 export const AWAY_MS: Millis = 20_000;
 /** Flushing a long recording to a cheap USB stick can take minutes. */
 const FLUSH_MS: Millis = 180_000;
-const FLUSHING: ReadonlySet<string> = new Set(['fsync', 'fdatasync', 'close']);
 const TICK_MS: Millis = 100;
 
 /** Has the fields of the system's errors, so that callers treat it like a soft mount's timeout. */
@@ -101,7 +100,7 @@ export class Gate {
       return;
     }
     for (const job of this.#running) job.ageMs += ms;
-    if ([...this.#running].some(({ call, ageMs }) => ageMs >= (FLUSHING.has(call.name) ? FLUSH_MS : AWAY_MS)))
+    if ([...this.#running].some(({ call, ageMs }) => ageMs >= (call.isFlush ? FLUSH_MS : AWAY_MS)))
       return this.giveUp();
     this.#judge();
     this.#startWaiting();

@@ -13,6 +13,7 @@ export class GatedFile {
   readonly #gate: Pick<Gate, 'run'>;
   readonly #descriptor: number;
   readonly #pending = new Set<Promise<unknown>>();
+  #hasWritten = false;
   #closing: Promise<void> | undefined;
 
   constructor(gate: Pick<Gate, 'run'>, descriptor: number) {
@@ -77,13 +78,15 @@ export class GatedFile {
   /** Waits for the calls in progress, because the system gives a closed descriptor's number to the next file. */
   close(): Promise<void> {
     return (this.#closing ??= Promise.allSettled(this.#pending).then(async () => {
-      await this.#gate.run({ name: 'close', args: [this.#descriptor] });
+      await this.#gate.run({ name: 'close', args: [this.#descriptor], isFlush: this.#hasWritten });
     }));
   }
 
   async #call<T>(name: Call['name'], ...args: unknown[]): Promise<T> {
     if (this.#closing) throw Object.assign(new Error('file closed'), { code: 'EBADF', syscall: name });
-    const result = this.#gate.run({ name, args: [this.#descriptor, ...args] });
+    this.#hasWritten ||= name === 'write';
+    const isFlush = name === 'fsync' || name === 'fdatasync';
+    const result = this.#gate.run({ name, args: [this.#descriptor, ...args], isFlush });
     this.#pending.add(result);
     try {
       return (await result) as T;

@@ -93,3 +93,21 @@ t.test('a data folder inside a place, and a folder with a longer name, work whil
   t.equal(gateOf(`${folder}2`), undefined);
   disk.resume();
 });
+
+t.test('closing a file only gets extra time if it was written to', async (t) => {
+  for (const [contents, presence] of [
+    ['song', 'slow'],
+    ['', 'away'],
+  ] as const) {
+    const { folder, gate } = place(t);
+    const file = await fs.open(join(folder, 'song'), 'w');
+    await file.appendFile(contents);
+    const disk = stall(folder);
+    const closed = file.close().catch(() => undefined);
+    await eventually(async () => gate.isIdle, false);
+    disk.skip();
+    t.equal(gate.presence, presence);
+    disk.resume();
+    await closed;
+  }
+});

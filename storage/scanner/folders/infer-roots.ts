@@ -4,6 +4,9 @@
 // but only where that shares no music that wasn't shared before.
 import { homedir } from 'node:os';
 import { dirname } from 'node:path';
+import { PeerError } from '../../../lib/errors.ts';
+import { displayPath } from '../../../lib/path-bytes.ts';
+import { gateOf, withGate } from '../../gate/gates.ts';
 import { isBelow } from './folder-look.ts';
 import { deviceOf, entriesOf, identityOf, listFolder, type Listing, statOf } from './folder.ts';
 
@@ -16,7 +19,8 @@ interface Cover {
   readonly isComplete: boolean;
 }
 
-/** @param withFiles absolute paths of the folders that directly hold known files */
+/** @param withFiles absolute paths of the folders that directly hold known files
+ *  @throws PeerError TIMED_OUT */
 export async function inferRoots(withFiles: readonly string[], home: string = homedir()): Promise<string[]> {
   const leaves = new Set(withFiles);
   const children = new Map<string, Set<string>>();
@@ -29,7 +33,8 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
   }
 
   const cover = async (folder: string): Promise<Cover> => {
-    const listing = await list(folder);
+    const isTooWide = folder === home || isBelow(home, folder) || dirname(folder) === folder;
+    const listing = isTooWide ? undefined : await list(folder);
     // Sharing is recursive, so everything below a known file's folder was shared. An empty one may be an unmounted disk.
     if (leaves.has(folder))
       return {
@@ -40,15 +45,11 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
     const covers: Cover[] = [];
     for (const child of known) covers.push(await cover(child));
     const roots = covers.flatMap((each) => each.roots);
-    const isTooWide = folder === home || isBelow(home, folder) || dirname(folder) === folder;
-    if (!listing || isTooWide || listing.files.length > 0 || !covers.every((each) => each.isComplete))
+    if (!listing || listing.files.length > 0 || !covers.every((each) => each.isComplete))
       return { roots, isComplete: false };
 
     const others = listing.folders.map(({ path }) => path).filter((path) => !known.has(path));
-    const device = await statOf(folder).then(
-      (stats) => deviceOf(identityOf(stats)),
-      () => undefined,
-    );
+    const device = await lookAt(folder, async () => deviceOf(identityOf(await statOf(folder))));
     // A folder of mount points, such as /mnt, would share the next disk that is plugged in.
     const hasMounts = listing.folders.some(({ identity, link }) => !link && deviceOf(identity) !== device);
     if (hasMounts || (await mayHoldMusic(others))) return { roots, isComplete: false };
@@ -62,10 +63,20 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
   return roots.sort();
 }
 
+/** A share that hangs ends the start, because a guess at its music folders would be remembered for good.
+ *  @returns undefined after any other error */
+const lookAt = <T>(folder: string, read: () => Promise<T>): Promise<T | undefined> =>
+  withGate(folder, async () => {
+    const found = await read().catch(() => undefined);
+    if (gateOf(folder)?.presence !== 'away') return found;
+    throw new PeerError(
+      'TIMED_OUT',
+      `a disk or network share at ${displayPath(folder)} is not responding; reconnect it, or name all your music folders after "start"`,
+    );
+  });
+
 const list = (path: string): Promise<Listing | undefined> =>
-  entriesOf(path)
-    .then((entries) => listFolder({ path, identity: '', disk: '' }, entries, statOf))
-    .catch(() => undefined);
+  lookAt(path, async () => listFolder({ path, identity: '', disk: '' }, await entriesOf(path), statOf));
 
 async function mayHoldMusic(folders: readonly string[]): Promise<boolean> {
   const queue = [...folders];

@@ -6,6 +6,7 @@ import { expandHome } from '../../../lib/home-path.ts';
 import type { StartSettings } from '../../../peer/core/settings/settings-format.ts';
 import { planStart, type StartRequest } from '../../../peer/core/startup/start-plan.ts';
 import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
+import { stall } from '../../fixtures/faulty-disk.ts';
 
 /** A disk with music files, of which `shared` are known from an earlier run. */
 function computer(t: Test, shared: readonly string[], unshared: readonly string[] = []) {
@@ -160,4 +161,13 @@ t.test('a leading tilde is the home folder', async (t) => {
     ['~', '~/Music', '~ann/Music', 'a/~/b'].map((path) => expandHome(path, home)),
     [home, join(home, 'Music'), '~ann/Music', 'a/~/b'],
   );
+});
+
+t.test('music folders are not guessed while their share hangs', async (t) => {
+  const { at, inferred } = computer(t, ['nas/a/1.mp3', 'nas/b/2.mp3']);
+  const share = stall(at('nas'));
+  const skipping = setInterval(() => share.skip(), 10);
+  await t.rejects(inferred(), { code: 'TIMED_OUT', message: /nas is not responding/ });
+  clearInterval(skipping);
+  share.resume();
 });

@@ -44,9 +44,11 @@ export interface AudioMeans {
   readonly now: () => Millis;
   /** Whether no other computer has the song. If its file is damaged, a glitch is then better than silence. */
   readonly isOnlyHere?: boolean;
+  /** Rethrows a reader's error with the reason that the catalog knows. */
+  readonly explain?: (error: unknown) => Promise<never>;
 }
 
-interface FetchMeans {
+interface FetchMeans extends Pick<AudioMeans, 'explain'> {
   readonly files: Pick<FileReader, 'fetch' | 'open'>;
   readonly chosen: Pick<ChosenFiles, 'of'>;
   readonly cueTracks: Pick<CueTracks, 'open'>;
@@ -80,6 +82,9 @@ export async function probeSong(song: Song, signal: AbortSignal, means: FetchMea
     const file = chosen.of(song, { original: false });
     const start = file.prefixBytes;
     for await (const _ of files.open({ file, start, end: start + 1, aheadBytes: 0, isDamageAllowed, signal })) return;
+  } catch (error) {
+    await means.explain?.(error);
+    throw error;
   } finally {
     release();
   }
@@ -91,14 +96,14 @@ export async function audioOf(song: Song, request: AudioRequest, means: AudioMea
   const { files, chosen, cueTracks, sources, prefetch, guard, stats, now } = means;
   const { original } = wish;
   const letGo = sources.want(song);
-  const stored = await chosen.begin(song, wish).finally(letGo);
+  const stored = await chosen.begin(song, wish).finally(letGo).catch(means.explain);
   const { description } = song.shown;
   const opening = basicWav
     ? cueTracks.openBasic(description, stored, { ...basicWav, signal: wish.signal })
     : format === 'wav' && !description.excerpt
       ? cueTracks.openWhole(stored, wish.signal)
       : cueTracks.open(description, stored, wish.signal);
-  const track = await opening.finally(sources.want(song));
+  const track = await opening.finally(sources.want(song)).catch(means.explain);
   const file = track?.file ?? stored;
   const foundAfterMs = now() - askedAt;
   const whole = { start: 0, end: sizeOf(file) };
@@ -135,6 +140,7 @@ export async function audioOf(song: Song, request: AudioRequest, means: AudioMea
         }
       } catch (error) {
         if (meter && !signal.aborted) stats.failed();
+        await means.explain?.(error);
         throw error;
       } finally {
         if (signal.aborted) reading?.left();

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { pipeline } from 'node:stream/promises';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { hintAtNewProfile, profileOf } from '../../options/profile.ts';
@@ -61,7 +61,10 @@ async function write(client: Client, song: SongJson, output: string, file: strin
     else await writeOutput(output, { open, suggest: async () => fileNameOf(await open()) });
   } catch (cause) {
     if (cause instanceof PeerError && cause.code !== 'SONG_UNAVAILABLE') throw cause;
-    const why = cause instanceof PeerError ? cause.message : `the download was interrupted; ${NO_MACHINE_HAS_IT}`;
+    const why =
+      cause instanceof PeerError
+        ? cause.message
+        : 'the download was interrupted; check the computer and the disk that have it';
     throw new PeerError('SONG_UNAVAILABLE', `${titleOf(song)}: ${why}`, { cause });
   }
 }

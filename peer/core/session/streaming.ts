@@ -1,5 +1,6 @@
 // Streams the songs of one network: chooses an encoding, reads it from the computers that have it, and prefetches the
 // next song in the queue.
+import { DISK_IS_AWAY, messageOf, NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Trouble } from '../../../lib/log.ts';
 import type { Shutdown } from '../../../lib/shutdown.ts';
@@ -128,6 +129,15 @@ export class Streaming {
     );
   }
 
+  /** The reason to give for a song that no computer delivers. */
+  async whyUnavailable(id: SongId): Promise<string> {
+    const { catalog, sharing } = this.#options;
+    const { unreadable = [] } = (await catalog.song(id)) ?? {};
+    const missingFolders = catalog.current?.holders.unreadable.folders;
+    const isDiskAway = unreadable.some((peer) => missingFolders?.has(peer) && sharing.sources.reaches(peer));
+    return isDiskAway ? DISK_IS_AWAY : NO_MACHINE_HAS_IT;
+  }
+
   /** Downloads a song into the cache. */
   async #fetch(id: SongId, signal: AbortSignal): Promise<void> {
     const song = await this.#options.catalog.song(id);
@@ -155,6 +165,18 @@ export class Streaming {
       guard.touch();
       awake.served(song.shown.description.durationMs);
     };
-    return { ...readers, prefetch: this.#prefetch, guard: { touch }, stats, isOnlyHere, now: () => clock.now() };
+    const explain = async (cause: unknown): Promise<never> => {
+      if (messageOf(cause) !== NO_MACHINE_HAS_IT) throw cause;
+      throw new PeerError('SONG_UNAVAILABLE', await this.whyUnavailable(song.id), { cause });
+    };
+    return {
+      ...readers,
+      explain,
+      prefetch: this.#prefetch,
+      guard: { touch },
+      stats,
+      isOnlyHere,
+      now: () => clock.now(),
+    };
   }
 }

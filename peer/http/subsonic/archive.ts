@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { makeZip } from 'client-zip';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { FILE_STEM_BYTES_MAX } from '../../../lib/limits.ts';
 import { disposition, goneSignal } from '../audio.ts';
@@ -58,11 +58,18 @@ async function* filesOf({ peer }: Call, archive: Archive, gone: AbortSignal) {
 
 /** @throws PeerError SONG_UNAVAILABLE rather than send an archive with songs missing */
 export async function sendArchive(call: Call, archive: Archive): Promise<null> {
-  const { request, reply } = call;
+  const { peer, request, reply } = call;
+  const { streaming } = await peer.session();
   const offline = archive.songs.find(({ machines }) => machines === 0);
-  if (offline)
-    throw new PeerError('SONG_UNAVAILABLE', `cannot download the song ${offline.title}: ${NO_MACHINE_HAS_IT}`);
+  if (offline) {
+    const why = await streaming.whyUnavailable(offline.id as SongId);
+    throw new PeerError('SONG_UNAVAILABLE', `cannot download the song ${offline.title}: ${why}`);
+  }
   const gone = goneSignal(reply);
+  // Once the header is sent, it is too late to give a reason.
+  const [first] = archive.songs;
+  if (first && request.method !== 'HEAD')
+    await streaming.readinessOf(found(await streaming.encoding(first.id as SongId, {}), 'song'))(gone);
   reply.headers({
     'accept-ranges': 'none',
     'content-disposition': disposition('attachment', `${safeStem(archive.name)}.zip`),

@@ -1,6 +1,6 @@
 // Calls that send music, covers and lyrics.
 import type { LyricsJson } from '../../../lib/api/artwork.ts';
-import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { pictureTypeOf } from '../../library/picture-type.ts';
@@ -35,9 +35,9 @@ export async function sendOriginal(
   const gone = goneSignal(reply);
   const { machines, providers } = found(await peer.songs.get(song), 'song');
   // `machines` also counts computers that only have another encoding.
-  const { members } = await peer.session();
+  const { members, streaming } = await peer.session();
   const isOnline = machines !== 0 && (!exact || providers.some((provider) => members.isOnline(provider as PeerId)));
-  if (!isOnline) throw new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT);
+  if (!isOnline) throw new PeerError('SONG_UNAVAILABLE', await streaming.whyUnavailable(song));
   const source = found(await peer.audio(song, { ...streamOfCall(call), original: true, exact, signal: gone }), 'song');
   await sendAudio(request, reply, source, { download, gone });
   return null;

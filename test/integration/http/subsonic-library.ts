@@ -3,13 +3,16 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import t from 'tap';
+import { DISK_IS_AWAY } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { ChangeTimes } from '../../../peer/library/change-times.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { failWith } from '../../fixtures/faulty-disk.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
 import { flacFile } from '../../fixtures/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 
 const MBID = '01234567-89ab-cdef-0123-456789abcdef';
 const DAY = {
@@ -126,6 +129,21 @@ t.test('on an open network', async (t) => {
       t.match(await newcomer.ask('getUser', { username }), { user: { streamRole: true } });
     t.match(await newcomer.ask('getUser', { username: 'Nobody' }), { error: { code: 50 } });
   });
+});
+
+t.test('a failed disk is given as the reason, before and after it is known to be missing', async (t) => {
+  const folders = await home(t);
+  await writeFile(join(folders.music, '0.flac'), FILES[0]!);
+  const peer = await startPeerOf(t, folders);
+  const app = await MusicApp.of(peer);
+  const [{ id, albumId }] = await app.songs(1);
+  t.teardown(failWith('EIO', folders.music).resume);
+  const failure = { error: { message: DISK_IS_AWAY } };
+  t.match(await app.ask('download', { id: albumId }), failure);
+  const read = () => peer.core.songs.get(id.slice('so-'.length));
+  await until('the folder is missing', 60_000, read, (song) => song?.machines === 0);
+  t.match(await app.ask('download', { id: albumId }), failure);
+  t.match(await app.ask('stream', { id }), failure);
 });
 
 t.test('private listening stays out of what other people see', async (t) => {

@@ -1,6 +1,6 @@
 // How a command reaches a peer: the one that runs on the same data folder, else one that is found on the LAN. Requests go by
 // node:http, because loading fetch() takes longer than everything else that a command does.
-import { readFile } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { type IncomingMessage, request, type RequestOptions } from 'node:http';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
@@ -22,7 +22,8 @@ import type { SearchJson } from '../lib/api/search.ts';
 import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
 import { type ErrorCode, messageOf, PeerError } from '../lib/errors.ts';
-import { type Running, RUNNING_FILE } from '../peer/core/running.ts';
+import { systemClock } from '../lib/time.ts';
+import { type Running, RUNNING_FILE, STARTING_FILE } from '../peer/core/running.ts';
 import { isAlive } from './is-alive.ts';
 import { printable } from './output/text.ts';
 import { program } from './program.ts';
@@ -32,6 +33,8 @@ const BROWSE_MS = 1_500;
 const ANSWER_MS = 2_000;
 /** How much longer a peer gets if its process exists. */
 const BUSY_MS = 15_000;
+/** An older mark of a start was left by a killed process, whose id may have been reused. */
+const STARTING_MS = 10 * 60_000;
 /** The server's own bound on one page of songs. */
 const PAGE_SONGS = 1_000;
 /** And on one page of events. */
@@ -69,6 +72,7 @@ export class Client {
   static async local(dataFolder: string): Promise<Client> {
     const client = await Client.#running(dataFolder);
     if (client) return client;
+    await failIfStarting(dataFolder);
     throw new PeerError('NO_PEER', `not running on this computer; start it with: ${program} start`);
   }
 
@@ -77,6 +81,7 @@ export class Client {
   static async any(dataFolder: string, browse: Browse = () => browseOnce(BROWSE_MS)): Promise<Client> {
     const client = await Client.#running(dataFolder);
     if (client) return client;
+    await failIfStarting(dataFolder);
     for (const { host, httpPort, name } of await browse()) {
       const found = new Client(`http://${host}:${httpPort}`);
       if ((await found.#health(ANSWER_MS)) !== 'ok') continue;
@@ -231,6 +236,15 @@ export class Client {
       error?.message ?? `the request failed with HTTP status ${answer.statusCode}`,
     );
   }
+}
+
+/** @throws PeerError NO_PEER */
+export async function failIfStarting(dataFolder: string): Promise<void> {
+  const path = join(dataFolder, STARTING_FILE);
+  const pid = Number(await readFile(path, 'utf8').catch(() => ''));
+  const stats = await stat(path).catch(() => undefined);
+  if (pid > 0 && stats && systemClock.wall() - stats.mtimeMs < STARTING_MS && (await isAlive(pid)))
+    throw new PeerError('NO_PEER', `still starting as process ${pid}; try again in a moment`);
 }
 
 async function readRunning(dataFolder: string): Promise<Running & { readonly token: string }> {

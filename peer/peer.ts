@@ -28,6 +28,7 @@ import { NetworkMigration, hashOf } from './core/networks/migration.ts';
 import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
 import { type Session, startSession } from './core/session/session.ts';
+import { unmarkStarting } from './core/starting.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server/server.ts';
@@ -177,7 +178,7 @@ export class Peer {
     await this.#current.start();
     this.core.house.time.start();
     this.core.scrobbling.start();
-    await this.#writeRunning();
+    await Promise.all([this.#writeRunning(), unmarkStarting(this.#options.data)]);
     // Saved last, so that a start that fails changes nothing for the next one.
     await this.#machine.settings.saveStart(this.plan.settings);
     this.#machine.health.start();

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { type Running, RUNNING_FILE } from '../../peer/core/running.ts';
-import { Client } from '../client.ts';
+import { Client, failIfStarting } from '../client.ts';
 import { isAlive } from '../is-alive.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 
@@ -48,6 +48,9 @@ export async function stopPeer(data: string): Promise<boolean> {
 }
 
 export async function stop(options: DataOptions): Promise<void> {
-  if (!(await stopPeer(dataFolder(options)))) throw new PeerError('NO_PEER', 'not running on this computer');
+  if (!(await stopPeer(dataFolder(options)))) {
+    await failIfStarting(dataFolder(options));
+    throw new PeerError('NO_PEER', 'not running on this computer');
+  }
   process.stdout.write('Stopped spotify-peer on this computer.\n');
 }

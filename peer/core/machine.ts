@@ -14,6 +14,7 @@ import { FormerNetworks } from './networks/former.ts';
 import { hashOf } from './networks/migration.ts';
 import type { PeerOptions } from './options.ts';
 import { Settings } from './settings/settings.ts';
+import { markStarting, unmarkStarting } from './starting.ts';
 import { networkFromKeyFile, networkFromTypedKey } from './startup/key-input.ts';
 import { planStart, type StartPlan } from './startup/start-plan.ts';
 
@@ -34,6 +35,8 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   const { data, port, tagEncoding, log, clock = systemClock } = options;
   const database = await openDatabase(data);
   shutdown.add(() => database.close());
+  await markStarting(data);
+  shutdown.add(() => unmarkStarting(data));
   const health = await DatabaseHealth.check({ data, database, clock, log });
   shutdown.add(() => health.close());
   const settings = await Settings.open(data);

@@ -1,6 +1,7 @@
 // What a running peer leaves in its data folder, so that commands find it.
 
 export const RUNNING_FILE = 'running.json';
+export const STARTING_FILE = 'starting.pid';
 
 export interface Running {
   readonly pid: number;

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { runPeer } from '../../../bin/service/supervisor.ts';
+import { markStarting, unmarkStarting } from '../../../peer/core/starting.ts';
 
 const END_PROCESS = new URL('../../../bin/end-process.js', import.meta.url).href;
 
@@ -20,6 +21,17 @@ t.test('a peer that misses the first request is still running', async (t) => {
   t.equal(await Client.local(data).then(({ url }) => url, String), http);
   server.close().closeAllConnections();
   await t.rejects(Client.local(data), { code: 'NO_PEER' }, 'unlike one whose port is closed');
+});
+
+t.test('a starting peer is reported as starting', async (t) => {
+  const data = t.testdir();
+  await markStarting(data);
+  await t.rejects(
+    Client.any(data, async () => []),
+    { code: 'NO_PEER', message: /^still starting/ },
+  );
+  await unmarkStarting(data);
+  await t.rejects(Client.local(data), { message: /^not running/ });
 });
 
 const skip = process.platform === 'win32' && 'Windows has no FIFOs';

@@ -24,6 +24,7 @@ function longSteps(suite, count) {
 /** @type {readonly Step[]} */
 export const STEPS = [
   { name: 'emulated', command: ['scripts/test.mjs', 'release'], env: { CI: 'true', TAP_TIMEOUT: '2400' } },
+  { name: 'machines', command: ['build/test/package/release/machines/main.js'] },
   { name: 'mutants', command: ['scripts/mutants.mjs'] },
   ...Array.from({ length: STORIES / STORIES_PER_STEP }, (_, i) => ({
     name: `household-${i + 1}`,

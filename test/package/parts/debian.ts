@@ -20,10 +20,18 @@ function unpack(packages: string, root: string): void {
     execFileSync('dpkg-deb', ['--extract', join(packages, name), root]);
 }
 
-/** Unpacks the kernel that Debian builds for virtual machines into `root`. */
-export function fetchKernel(root: string): void {
-  const kernel = /Depends: (linux-image-\S+)/.exec(apt('apt-cache', ['depends', 'linux-image-cloud-amd64']))?.[1];
-  if (kernel === undefined) throw new Skip("needs Debian's cloud kernel; run apt-get update");
+/** The first Debian mirror in this computer's apt configuration. */
+export function debianMirror(): { readonly mirror: string; readonly suite: string } {
+  const targets = apt('apt-get', ['indextargets', '--format', '$(REPO_URI) $(CODENAME)', 'Label: Debian']);
+  const [mirror, suite] = targets.split(/\s/);
+  if (!mirror || !suite) throw new Skip('needs a Debian mirror; run apt-get update');
+  return { mirror, suite };
+}
+
+/** Unpacks a kernel into `root`, by default the one that Debian builds for virtual machines. */
+export function fetchKernel(root: string, name = 'linux-image-cloud-amd64'): void {
+  const kernel = /Depends: (linux-image-\S+)/.exec(apt('apt-cache', ['depends', name]))?.[1];
+  if (kernel === undefined) throw new Skip(`needs Debian's ${name}; run apt-get update`);
   mkdirSync(root);
   apt('apt-get', ['download', kernel], root);
   unpack(root, root);
@@ -31,8 +39,7 @@ export function fetchKernel(root: string): void {
 
 /** Unpacks Debian's arm64 Node and everything it depends on, including the C library, into `root`. */
 export function fetchArm64System(root: string): void {
-  const [mirror] = apt('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Label: Debian']).split('\n');
-  if (!mirror) throw new Skip('needs a Debian mirror; run apt-get update');
+  const { mirror } = debianMirror();
   const state = `${root}-apt`;
   for (const folder of ['lists/partial', 'archives/partial']) mkdirSync(join(state, folder), { recursive: true });
   writeFileSync(join(state, 'status'), '');

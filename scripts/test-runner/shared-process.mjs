@@ -19,6 +19,11 @@ registerHooks?.({
   },
 });
 
+// Without those hooks, files get the root itself, and tap ends a root that has a teardown as soon as it is idle.
+/** @type {(() => unknown)[]} */
+const teardowns = [];
+if (!registerHooks) root.teardown = (teardown) => void teardowns.unshift(teardown);
+
 for (const file of files) {
   root.jobs = 1;
   root.setTimeout(timeout);
@@ -29,5 +34,7 @@ for (const file of files) {
     });
   } else await import(file);
   // Tap runs this after all tests of the file.
-  await root.test('end of file', async () => undefined);
+  await root.test('end of file', async () => {
+    for (const teardown of teardowns.splice(0)) await teardown();
+  });
 }

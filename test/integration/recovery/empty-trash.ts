@@ -73,6 +73,12 @@ t.test('a song that is deleted while the question is open stays in the trash', a
   t.strictSame(await trashOf(laptop.api), ['Scales']);
 });
 
+/** A computer's changes arrive in order, so all earlier ones have arrived once a new playlist has. */
+async function changesArrive(from: Listener, to: Listener, name: string): Promise<void> {
+  await from.act('playlists', { name, songs: [] });
+  await eventually(async () => JSON.stringify(await to.get('playlists')).includes(name), true);
+}
+
 for (const [release, left] of [
   [FOURTH, ['Heron', 'Punt']],
   [THIRD, ['Diary', 'Heron', 'Punt']],
@@ -82,13 +88,14 @@ for (const [release, left] of [
     const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     const old = new Listener((await startProgram(t, releasedProgram(release), args)).http, nas);
     const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
+    // Release 0.3 may answer a deletion with a record of its own, and an emptying only covers records that have arrived.
+    await eventually(() => trashOf(old), ['Diary', 'Heron', 'Punt']);
+    await changesArrive(old, laptop.api, 'Before');
     t.match(JSON.parse((await laptop.run('empty-trash', 'diary', '--json')).stdout), {
       removed: 1,
       songs: [{ title: 'Diary' }],
     });
-    // A computer's changes arrive in order, so the emptying has arrived once this playlist has.
-    await laptop.api.act('playlists', { name: 'Later', songs: [] });
-    await eventually(async () => JSON.stringify(await old.get('playlists')).includes('Later'), true);
+    await changesArrive(laptop.api, old, 'Later');
     t.strictSame(...(await eventually(() => trashOf(old), left)));
     t.equal(...(await eventually(() => copiesIn(nas), left.length + 1)));
     await checkAlbumRestores();

@@ -113,7 +113,8 @@ t.test('a spare on an unplugged disk is listed in the trash, and plays after mis
   await protectionIs(first, { songs: 3 });
   await first.peer.stop();
   await rename(usb, `${usb} unplugged`);
-  let nas = await computer(t, 'nas', first);
+  // Otherwise the NAS would make new copies in its data folder.
+  let nas = await computer(t, 'nas', first, { background: new BackgroundControl().hold('copies') });
   await retag();
   await rm(join(laptop.music, 'wind.flac'));
   await laptop.run('folders', 'rescan');

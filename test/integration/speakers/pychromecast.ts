@@ -15,19 +15,20 @@ import { SOON_MS, until } from '../../lab/until.ts';
 
 /** Debian installs its packages for this interpreter only. */
 const PYTHON = '/usr/bin/python3';
+/** It runs in one thread, because pychromecast's own thread would share the TLS socket without a lock. */
 const SENDER = `
-import json, sys, time
+import json, sys
 from pychromecast.socket_client import SocketClient
 port, first, second = json.loads(sys.argv[1])
 client = SocketClient('127.0.0.1', port, cast_type='audio', tries=1)
 device, player = client.receiver_controller, client.media_controller
 def until(holds):
-    while not holds(): time.sleep(0.02)
+    while not holds(): client.run_once(0.02)
 def load(song, **more):
     tags = dict(metadataType=3, artist=song['artist'], albumName=song['album'])
     player.play_media(song['url'], song['contentType'], title=song['title'], thumb=song['coverUrl'], metadata=tags,
                       media_info=dict(duration=song['durationMs'] / 1000), **more)
-client.start(); until(lambda: device.status)
+client.initialize_connection(); until(lambda: device.status)
 load(first); until(lambda: player.status.player_is_playing)
 print(json.dumps([player.status.title, player.status.artist, player.status.images[0].url]))
 load(second, enqueue=True)

@@ -8,6 +8,7 @@ import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 const SCRIPT = join(import.meta.dirname, '../../../../scripts/release-check.mjs');
 const BUILD_TOOLS = ['node_modules/typescript-7/bin/tsc', 'node_modules/vite/bin/vite.js', 'scripts/bundle.mjs'];
 const HOUSEHOLD = 'build/test/household/main.js';
+const MACHINES = 'build/test/package/release/machines/main.js';
 const importOf = (name: string): string => `import { ${name} } from '../fixtures/effort.ts';`;
 
 /** A repository whose checks only print their arguments. */
@@ -30,7 +31,7 @@ function project(t: Test) {
   };
   write('.gitignore', 'build');
   for (const tool of BUILD_TOOLS) write(tool, '');
-  for (const script of ['scripts/test.mjs', 'scripts/mutants.mjs', 'scripts/bench.mjs', HOUSEHOLD])
+  for (const script of ['scripts/test.mjs', 'scripts/mutants.mjs', 'scripts/bench.mjs', HOUSEHOLD, MACHINES])
     write(script, `console.log('given', ...process.argv.slice(2))`);
   git('init');
   commit();
@@ -45,17 +46,17 @@ t.test('a second run repeats only what failed, and a new commit starts again', a
   write(HOUSEHOLD, '');
   const second = check();
   t.strictSame([second.status, second.ran], [0, ['household-2']]);
-  t.match(second.stdout, '9 of 9 steps have passed on this commit');
+  t.match(second.stdout, '10 of 10 steps have passed on this commit');
   commit();
-  t.match(check('--status').stdout, /^speed +passed on [\da-f]{8} in 1 min\n0 of 9 steps/m);
+  t.match(check('--status').stdout, /^speed +passed on [\da-f]{8} in 1 min\n0 of 10 steps/m);
   t.strictSame(check().ran, first.ran);
 });
 
 t.test('a pass is not recorded for changed files, and a later failure withdraws it', async (t) => {
   const { write, check } = project(t);
-  t.match(check('household-1', 'speed').stdout, '2 of 9');
+  t.match(check('household-1', 'speed').stdout, '2 of 10');
   write(HOUSEHOLD, 'process.exitCode = 1');
-  t.match(check('household-1').stdout, '1 of 9');
+  t.match(check('household-1').stdout, '1 of 10');
   write(HOUSEHOLD, `require('node:fs').writeFileSync('edited-meanwhile', '')`);
   t.match(check('household-1').stdout, /^household-1 +not passed/m);
   t.match(check('mutants').stdout, /^mutants +not passed/m);

@@ -34,6 +34,6 @@ export async function endProcess(code: number, graceMs = GRACE_MS): Promise<neve
 }
 
 /** Keeps a blocked file call from holding up a command that has failed. */
-export function endIfBlocked(): void {
-  setTimeout(() => hasFileCalls() && void endProcess(Number(process.exitCode)), GRACE_MS).unref();
+export function endIfBlocked(): NodeJS.Timeout {
+  return setTimeout(() => hasFileCalls() && void endProcess(Number(process.exitCode)), GRACE_MS).unref();
 }

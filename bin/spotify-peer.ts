@@ -12,11 +12,13 @@ process.stdout.on('error', (error) => process.exit(codeOf(error) === 'EPIPE' ? 0
 
 setCommand(name);
 const program = createCommandLine();
+/** Set after a failure. A process that goes on to other commands has to clear it. */
+export let deadline: NodeJS.Timeout | undefined;
 
 try {
   await program.parseAsync();
 } catch (error) {
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : USAGE;
   else fail(error, { debug: Boolean(program.opts()['debug']) });
-  endIfBlocked();
+  deadline = endIfBlocked();
 }

@@ -1,4 +1,4 @@
-// What a peer and its launcher say to each other about one child process, and the pipes that they relay.
+// The messages between a peer and its launcher about a child process, and the pipes that they relay.
 import type { Serializable, SpawnOptions } from 'node:child_process';
 import { Duplex } from 'node:stream';
 

@@ -1,4 +1,4 @@
-// What is mounted where, found out without asking any disk or server.
+// Lists mount points without touching any disk or server.
 import { readFileSync } from 'node:fs';
 import { dirname, parse, sep } from 'node:path';
 import { pathFromBytes } from '../../lib/path-bytes.ts';

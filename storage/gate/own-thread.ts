@@ -21,7 +21,7 @@ export class OwnThread {
     return this.#onReply !== undefined;
   }
 
-  /** One call at a time. */
+  /** Makes a call in the thread. Calls must not overlap. */
   async run({ name, args }: Call): Promise<unknown> {
     const worker = (this.#worker ??= this.#start());
     // Sending a view would copy the whole buffer behind it.

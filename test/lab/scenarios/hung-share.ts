@@ -53,9 +53,14 @@ t.test(
     const eventually = (claim: string, holds: () => Promise<unknown>) => until(claim, PATIENCE_MS, holds, Boolean);
     const run = (...args: string[]) => command(peer, args);
     const idOf = (title: string): string => songs.find((song) => song.title === title)!.id;
-    const plays = async (api: Api, wanted: readonly string[]): Promise<boolean> => {
+    /** Says what went wrong with each song that doesn't play. */
+    const failures = async (api: Api, wanted: readonly string[]): Promise<string[]> => {
       const played = await Promise.all(wanted.map((title) => api.audio(idOf(title), { timeoutMs: PATIENCE_MS })));
-      return played.every(({ complete, bytes }, at) => complete && soundOf(bytes).equals(sounds.get(wanted[at]!)!));
+      return played.flatMap(({ status, complete, bytes }, at) =>
+        complete && soundOf(bytes).equals(sounds.get(wanted[at]!)!)
+          ? []
+          : `${wanted[at]}: status ${status}, ${bytes.length} bytes`,
+      );
     };
     const isFound = (title: string) => eventually(`${title} is found`, async () => (await there.search(title)).length);
     const hasProblem = async () => (await here.get<FolderJson[]>('/api/folders')).some(({ problem }) => problem);
@@ -69,14 +74,15 @@ t.test(
       share.resume();
       await isFound(newTitle);
       await eventually('the share is back', async () => !(await hasProblem()));
-      t.ok(await plays(here, single), 'songs without a copy play again');
+      t.same(await failures(here, single), [], 'songs without a copy play again');
       await checkTrash();
     };
 
-    t.ok(await plays(there, [...copied, 'Long', 'Spare']), 'the other computer caches some of the songs');
+    t.same(await failures(there, [...copied, 'Long', 'Spare']), [], 'the other computer caches some of the songs');
+    // A song lists a provider once the audio is cached. The file's header is only stored in the next pause.
     await eventually('its copies are known here', async () => {
       const known = await here.catalog();
-      return known.filter(({ providers }) => providers.length > 1).length === copied.length + 2;
+      return known.filter(({ files }) => files[0]!.providers.length > 1).length === copied.length + 2;
     });
 
     await t.test('during playback, a scan and a verification', { timeout: TEST_MS }, async (t) => {
@@ -90,8 +96,8 @@ t.test(
       const pending = Promise.all(single.map((title) => here.audio(idOf(title), { timeoutMs: PATIENCE_MS })));
 
       t.ok(soundOf(await buffer(playing)).equals(sounds.get('Long')!), 'the song continues from its copy');
-      t.ok(await plays(here, copied), 'other songs start from their copies');
-      t.ok(await plays(there, ['Local']), 'the healthy folder is still served');
+      t.same(await failures(here, copied), [], 'other songs start from their copies');
+      t.same(await failures(there, ['Local']), [], 'the healthy folder is still served');
       t.match(await run('status'), { code: 0, stderr: /^$/ }, 'status answers');
       // bindfs doesn't block when a file is closed, so the launcher is checked directly.
       const children = await host.exec('ps', ['-ww', '-o', 'args=', '--ppid', String(peer.process.pid)]);
@@ -123,9 +129,9 @@ t.test(
         peer = await start(folders);
         t.same([peer.port, peer.http], [before.port, before.http], 'it starts on the same ports');
         t.match(await run('status'), { code: 0, stderr: /^$/ }, 'status answers');
-        t.ok(await plays(here, ['Local']), 'the healthy folder plays');
+        t.same(await failures(here, ['Local']), [], 'the healthy folder plays');
       }
-      await eventually('a song plays from its copy', () => plays(here, ['Spare']));
+      await eventually('a song plays from its copy', async () => (await failures(here, ['Spare'])).length === 0);
     });
     await checkRecovery('Overnight');
     t.match(await run('verify', '--all'), { code: 0 }, 'every file is intact');

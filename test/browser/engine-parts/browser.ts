@@ -5,7 +5,7 @@ import type { Test } from 'tap';
 import { findShell } from '../../fixtures/chromium.ts';
 import { MusicServer } from './server.ts';
 
-const FLAGS = [
+export const FLAGS = [
   '--no-sandbox',
   '--disable-dev-shm-usage',
   '--disable-gpu',

@@ -4,7 +4,8 @@ import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataCh
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { LISTENING_TOPICS } from '../../lib/user-data-kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
-import { fetchWithFailover } from './machines.ts';
+import { isConnected, isUnreachable, until } from './connection.ts';
+import { connection, fetchWithFailover } from './machines.ts';
 import { hasAccess, openSession, permanentName } from './session.ts';
 import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
 import { device, deviceType, isPlayerTab, playerTabChosen } from './this-device.ts';
@@ -64,13 +65,13 @@ export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_TO
   });
 }
 
-/** Whether any computer is responding. */
-export const isConnected = signal(true);
+export { isConnected };
 
 /** Counts reconnections, so that failed requests can be retried. */
 export const reconnections = signal(0);
 
 /** The peer sends a keep-alive every 5 s. */
+const KEEP_ALIVE_MS = 5_000;
 const SILENCE_MS = 8_000;
 const PAUSE_MS = 1_000;
 const FORBIDDEN = 403;
@@ -92,7 +93,7 @@ function apply(update: StreamUpdate): void {
     else changes[update.kind].value += 1;
     return;
   }
-  isConnected.value = update !== 'unreachable';
+  if (isConnected.peek() === (update === 'unreachable')) void connection.check();
   if (update === 'connected') refresh();
   // The network was made private, or the login has expired, so the page has to show the login form.
   if (update === 'forbidden') openSession().catch(console.warn);
@@ -139,15 +140,23 @@ async function nextStream(): Promise<string> {
 async function follow(answer: Response, url: string): Promise<void> {
   const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
   if (reader === undefined) return;
-  const stop = (): void => void reader.cancel();
-  const end = effect(() => void (wantedStream.value !== url && stop()));
+  const stop = (): void => void reader.cancel().catch(() => undefined);
+  const end = effect(() => void ((wantedStream.value !== url || isUnreachable.value) && stop()));
   let text = '';
   let kind: ApiEventKind | undefined;
   try {
     for (;;) {
       const silence = setTimeout(stop, SILENCE_MS);
-      const { done, value } = await reader.read().finally(() => clearTimeout(silence));
+      // A missing keep-alive is how an idle page notices that it is away, without polling.
+      let stopExpecting = (): void => undefined;
+      const due = setTimeout(() => (stopExpecting = connection.expectResponse()), KEEP_ALIVE_MS);
+      const { done, value } = await reader.read().finally(() => {
+        for (const timer of [silence, due]) clearTimeout(timer);
+        stopExpecting();
+      });
       if (done) return;
+      // After a sleep, this may be old data from a network that the device has left.
+      if (!connection.hasSlept) connection.hear();
       relay();
       const lines = (text + value).split('\n');
       text = lines.pop() ?? '';
@@ -162,15 +171,25 @@ async function follow(answer: Response, url: string): Promise<void> {
   }
 }
 
+/** The stream can outlive a short absence, during which views were answered from the downloads. */
+function refreshOnReturn(): void {
+  let wasConnected = true;
+  isConnected.subscribe((isNow) => {
+    if (isNow && !wasConnected) refresh();
+    wasConnected = isNow;
+  });
+}
+
 /** Listens for as long as the page is open. Whatever ends the stream, the next machine is asked at once. */
 export async function listen(): Promise<never> {
+  void connection.watch();
+  refreshOnReturn();
   followOtherTabs();
   await playerTabChosen;
   for (;;) {
     const url = await nextStream();
     relay();
     const answer = await fetchWithFailover(url, { isStream: true }).catch(() => undefined);
-    isConnected.value = answer !== undefined;
     if (answer === undefined) relay('unreachable');
     else if (answer.status === FORBIDDEN) publish('forbidden');
     else if (answer.ok) {
@@ -181,6 +200,6 @@ export async function listen(): Promise<never> {
       await follow(answer, url).catch(() => undefined);
       if (wantedStream.peek() !== url || performance.now() - since > PAUSE_MS) continue;
     }
-    await sleep(PAUSE_MS);
+    await (isConnected.peek() ? sleep(PAUSE_MS) : until(isConnected));
   }
 }

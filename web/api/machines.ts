@@ -1,5 +1,6 @@
 // Failover between the computers that can serve this page, starting with the one that it was loaded from.
 import { signal } from '@preact/signals';
+import { Connection, isConnected, isUnreachable } from './connection.ts';
 import { offline } from './offline.ts';
 import { RequestTracker, SIGN } from './requests.ts';
 import { store, storedJson } from './stored.ts';
@@ -24,6 +25,8 @@ const REMEMBERED = 16;
 /** How many other computers are tried when the current one responds with 503. */
 const HELPERS = 2;
 const UNAVAILABLE = 503;
+/** How long a request waits for a probe before it fails. */
+const QUICK_CHECK_MS = 300;
 
 const STORED = 'machines';
 
@@ -46,7 +49,33 @@ const silent = new Set<string>();
 export const networkTags = signal<readonly string[]>([]);
 const unchecked = new Set<string>();
 
-const questions = new RequestTracker();
+function distrustAddresses(): void {
+  for (const { url } of machines.peek()) unchecked.add(url);
+}
+
+/** Throws unless a computer responds at this address, and one of this network if the address is unchecked. */
+async function identify(url: string, ask: (options: RequestInit) => Promise<Response>): Promise<void> {
+  // Without cookies, a stranger learns nothing, and the request doesn't queue behind the page's six connections.
+  let response = await ask({ cache: 'no-store', credentials: 'omit', redirect: 'manual' });
+  // A reverse proxy may have a login of its own.
+  if (!response.ok && url === here.url) response = await ask({ cache: 'no-store' });
+  const { open, networkTags: theirs } = (await response.json()) as { open?: boolean; networkTags?: string[] };
+  if (open === undefined) throw new Error('not a spotify-peer');
+  const ours = networkTags.peek();
+  // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
+  if (unchecked.has(url) && ours.length > 0 && theirs?.some((tag) => ours.includes(tag)) === false)
+    throw new Error('another network');
+  unchecked.delete(url);
+}
+
+export const connection: Connection = new Connection((signal) => {
+  if (!isConnected.peek() || connection.hasSlept) distrustAddresses();
+  const probe = ({ url }: Machine): Promise<void> =>
+    identify(url, (options) => fetch(url + SIGN, { ...options, signal }));
+  return Promise.any(machines.peek().map(probe));
+});
+
+const questions = new RequestTracker((url) => isConnected.peek() && !unchecked.has(url) && connection.hear());
 
 /** Updates the list of computers, keeping the current one first. */
 export function learnMachines(known: readonly Machine[]): void {
@@ -106,17 +135,14 @@ async function askOne(
   { headers, ...question }: FailoverRequest & { readonly isLast: boolean },
 ): Promise<Response> {
   const isElsewhere = url !== location.origin;
-  if (unchecked.has(url) && networkTags.peek().length > 0) {
-    // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
-    const { networkTags: theirs } = (await (await questions.ask(url, SIGN, { isLast: question.isLast })).json()) as {
-      networkTags?: string[];
-    };
-    if (theirs?.some((tag) => networkTags.peek().includes(tag)) === false) throw new Error('another network');
-    unchecked.delete(url);
-  }
+  if (unchecked.has(url) && networkTags.peek().length > 0)
+    await identify(url, (options) =>
+      questions.ask(url, SIGN, { ...options, signal: question.signal, isLast: question.isLast }),
+    );
   const login: Record<string, string> =
     isElsewhere && accessToken.peek() !== null ? { authorization: `Bearer ${accessToken.peek()}` } : {};
-  return questions.ask(url, path, { ...question, headers: { ...headers, ...login } });
+  const onResponse = (tookMs: number): void => connection.hear(tookMs);
+  return questions.ask(url, path, { ...question, onResponse, headers: { ...headers, ...login } });
 }
 
 const isSilence = (error: unknown): boolean => error instanceof DOMException && error.name === 'TimeoutError';
@@ -132,10 +158,7 @@ function nextAfter(asked: ReadonlySet<string>): Machine | undefined {
 
 /** Sends a request to the current computer, then to the others in turn. Throws NoResponseError if none responds. A
  *  POST isn't retried after a timeout, because it may have been applied. */
-export async function fetchWithFailover(
-  path: string,
-  { isUnable, preferred, ...question }: FailoverRequest = {},
-): Promise<Response> {
+async function askInTurn(path: string, { isUnable, preferred, ...question }: FailoverRequest): Promise<Response> {
   const asked = new Set<string>();
   let refusal: Response | undefined;
   let inability: Response | undefined;
@@ -161,6 +184,7 @@ export async function fetchWithFailover(
       failure = error;
       markUnresponsive(machine.url);
       if (question.method === 'POST' && isSilence(error)) throw new NoResponseError(error);
+      if (isUnreachable.peek()) break;
     }
   }
   if (refusal !== undefined) return refusal;
@@ -168,7 +192,59 @@ export async function fetchWithFailover(
   // This device is probably offline, so the next request starts with the current computer again.
   silent.clear();
   for (const url of asked) unchecked.add(url);
-  const stored = await offline.respond?.(path);
-  if (stored) return stored;
   throw new NoResponseError(failure);
+}
+
+const checkQuickly = (): Promise<unknown> =>
+  Promise.race([connection.check(), new Promise((resolve) => setTimeout(resolve, QUICK_CHECK_MS))]);
+
+async function askComputers(path: string, request: FailoverRequest): Promise<Response> {
+  if (connection.hasSlept) distrustAddresses();
+  const stopExpecting = connection.expectResponse();
+  try {
+    const response = await askInTurn(path, request);
+    stopExpecting();
+    return response;
+  } catch (error) {
+    if (error instanceof NoResponseError && isConnected.peek()) {
+      // One request can fail for reasons of its own, so the probes decide whether the page is away.
+      void connection.check().then(stopExpecting);
+      await checkQuickly();
+    } else stopExpecting();
+    throw error;
+  }
+}
+
+/** Answers a request from a computer or, while away, from what this browser has stored.
+ *  @throws NoResponseError if neither has an answer */
+export async function fetchWithFailover(path: string, request: FailoverRequest = {}): Promise<Response> {
+  const isRead = (request.method ?? 'GET') === 'GET';
+  const readStored = async (): Promise<Response | undefined> =>
+    isRead && !isConnected.peek() ? offline.respond?.(path) : undefined;
+
+  if (!isConnected.peek()) {
+    const stored = await readStored();
+    if (stored?.ok) return stored;
+    // Reads are repeated on return, but a write would be lost if the computer came back since the last probe.
+    await (!isRead && isUnreachable.peek() ? checkQuickly() : connection.settled());
+    request.signal?.throwIfAborted();
+    if (!isConnected.peek()) return stored ?? Promise.reject(new NoResponseError(undefined));
+  }
+
+  let stopWatching = (): void => undefined;
+  const storedOnLeaving = new Promise<Response>((resolve) => {
+    stopWatching = isConnected.subscribe(() => {
+      readStored().then((stored) => stored?.ok && resolve(stored), console.warn);
+    });
+  });
+  try {
+    // The request stays open either way, since a late response brings the page back.
+    return await Promise.race([askComputers(path, request), storedOnLeaving]);
+  } catch (error) {
+    const stored = error instanceof NoResponseError && (await readStored());
+    if (stored) return stored;
+    throw error;
+  } finally {
+    stopWatching();
+  }
 }

@@ -18,9 +18,23 @@ interface Asked extends RequestInit {
   readonly isStream?: boolean;
   /** Whether no other machine could answer. */
   readonly isLast?: boolean;
+  /** Called when the computer begins to respond. */
+  readonly onResponse?: (tookMs: number) => void;
 }
 
 const silence = (): DOMException => new DOMException('the machine is silent', 'TimeoutError');
+
+const GATEWAY_TIMEOUT = 504;
+/** Statuses that only a proxy or a Wi-Fi login page sends. */
+const GATEWAY_STATUSES = [502, GATEWAY_TIMEOUT, 511];
+/** Statuses with which they send a page of their own. The API never responds with a page. */
+const PAGE_STATUSES = [200, 403, 404, 405, 503];
+
+const isIntercepted = ({ status, headers }: Response): boolean =>
+  GATEWAY_STATUSES.includes(status) ||
+  (PAGE_STATUSES.includes(status) && /^text\/html/.test(headers.get('content-type') ?? ''));
+
+const mayBeCached = ({ headers }: Response): boolean => /max-age=[1-9]/.test(headers.get('cache-control') ?? '');
 
 /** The pending requests to one computer. */
 class Waiting {
@@ -39,12 +53,18 @@ class Waiting {
 
 export class RequestTracker {
   readonly #machines = new Map<string, Waiting>();
+  readonly #onAlive: (url: string) => void;
+
+  /** @param onAlive called when an address responds to a probe */
+  constructor(onAlive: (url: string) => void) {
+    this.#onAlive = onAlive;
+  }
 
   /** Sends a request to one computer. Throws a TimeoutError if it doesn't respond. */
   async ask(
     url: string,
     path: string,
-    { signal, isStream = false, isLast = false, ...question }: Asked,
+    { signal, isStream = false, isLast = false, onResponse, ...question }: Asked,
   ): Promise<Response> {
     signal?.throwIfAborted();
     const waiting = this.#machines.get(url) ?? new Waiting();
@@ -62,7 +82,15 @@ export class RequestTracker {
     }, PATIENCE_MS);
     try {
       const answer = await fetch(url === location.origin ? path : url + path, { ...question, signal: end.signal });
+      // The caller judges the response to a probe, which may be a redirect that can't be read.
+      if (path === SIGN && question.credentials === 'omit' && !answer.ok) return answer;
+      if (isIntercepted(answer)) {
+        // After a proxy's timeout, as after our own, the request may have been applied.
+        end.abort(answer.status === GATEWAY_TIMEOUT ? silence() : new Error('a proxy or a login page responded'));
+        throw end.signal.reason;
+      }
       waiting.hear();
+      if (!mayBeCached(answer)) onResponse?.(performance.now() - askedAt);
       if (isStream) return answer;
       const whole = new Response(await answer.arrayBuffer(), answer);
       waiting.hear();
@@ -87,12 +115,14 @@ export class RequestTracker {
       credentials: 'omit',
       signal: AbortSignal.timeout(SIGN_MS),
     }).then(
-      () => true,
+      ({ status }) => !GATEWAY_STATUSES.includes(status),
       () => false,
     );
     waiting.isChecked = false;
-    if (isAlive) waiting.hear();
-    else if (waiting.heardAt < from) waiting.missing += 1;
+    if (isAlive) {
+      waiting.hear();
+      this.#onAlive(url);
+    } else if (waiting.heardAt < from) waiting.missing += 1;
     for (const [question, signs] of waiting.open) if (waiting.missing >= signs) question.abort(silence());
   }
 }

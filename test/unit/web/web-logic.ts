@@ -166,7 +166,7 @@ t.test('a change is sent to one machine only, since it may have been made before
     Reflect.deleteProperty(globalThis, 'location');
   });
   Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
-  const { fetchWithFailover, learnMachines, machines } = await webModule('api/machines.ts');
+  const { connection, fetchWithFailover, learnMachines, machines } = await webModule('api/machines.ts');
   learnMachines(['a', 'b'].map((name) => ({ name, url: `http://${name}` })));
   const asked: unknown[] = [];
   globalThis.fetch = async (url) => {
@@ -174,7 +174,9 @@ t.test('a change is sent to one machine only, since it may have been made before
     throw new DOMException('', 'TimeoutError');
   };
   await t.rejects(fetchWithFailover('/api/plays', { method: 'POST' }));
-  t.same(asked, ['/api/plays']);
+  t.same(asked, ['/api/plays', 'http://a/api/session', 'http://b/api/session']);
+
+  connection.hear();
 
   const urls = (): string[] => machines.value.map(({ url }: { url: string }) => url);
   learnMachines([{ id: 'c', name: 'c', url: 'http://lan' }]);

@@ -5,7 +5,7 @@ import { followKeys } from './widgets/layout/keys.tsx';
 import './api/theme.ts';
 import { listen } from './api/live.ts';
 import { arriveFromMove } from './state/player/move.ts';
-import { waitForAccess, openSession } from './api/session.ts';
+import { waitForAccess, openSession, session } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
 import { lazyModule, preloadModules } from './components/lazy-module.ts';
 import { restorePlace } from './state/player/now.ts';
@@ -21,15 +21,9 @@ const FIRST_PAGE_MS = 300;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Finds out who is here, as soon as a machine answers. */
+/** Finds out who is here, as soon as a computer answers. The stored app knows already. */
 async function start(): Promise<void> {
-  while (
-    !(await openSession().then(
-      () => true,
-      () => false,
-    ))
-  )
-    await sleep(PAUSE_MS);
+  while (session.peek() === undefined) await openSession().catch(() => sleep(PAUSE_MS));
   await waitForAccess();
   restorePlace();
   await sleep(FIRST_PAGE_MS);

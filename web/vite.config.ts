@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import { notices } from '../scripts/notices.mjs';
+import { APP_END } from './storage/launch.ts';
 
 const PEER = process.env['SPOTIFY_PEER_URL'] ?? 'http://127.0.0.1:7700';
 
@@ -15,26 +16,43 @@ const BROWSERS = ['chrome109', 'firefox115', 'safari16'];
 const TARGETS = { target: ['es2022', ...BROWSERS], cssTarget: BROWSERS };
 const oxc = { jsx: { runtime: 'automatic', importSource: 'preact' } } as const;
 
+/** All builds share this plugin, so that LICENSES.txt covers the stored app too. */
+const licences = notices();
+
 /** Bundles a module of offline/ into a script that needs no other file. */
-async function standalone(name: string): Promise<string> {
+async function standalone(name: string, define: Record<string, string> = {}): Promise<string> {
   const entry = fileURLToPath(new URL(`offline/${name}`, import.meta.url));
   const [{ output }] = (await build({
     configFile: false,
     logLevel: 'warn',
     oxc,
-    build: { ...TARGETS, write: false, lib: { entry, formats: ['es'] }, rolldownOptions: { output: { minify: true } } },
+    define,
+    plugins: [licences],
+    build: {
+      ...TARGETS,
+      write: false,
+      lib: { entry, formats: ['es'], cssFileName: 'unused' },
+      rolldownOptions: { output: { minify: true, codeSplitting: false } },
+    },
   })) as [Rolldown.RolldownOutput];
   return output[0].code;
 }
 
 const offlineFiles: Plugin = {
   name: 'offline-files',
-  async generateBundle() {
+  enforce: 'post',
+  async generateBundle(_options, bundle) {
+    // The stored app gets the page's own style sheets, `first` before `rest`, so that the same rules win.
+    const style = Object.values(bundle)
+      .flatMap((file) => (file.type === 'asset' && file.fileName.endsWith('.css') ? file : []))
+      .sort((a, b) => a.fileName.localeCompare(b.fileName))
+      .map(({ source }) => source)
+      .join('');
     const page = await readFile(new URL('index.html', import.meta.url), 'utf8');
     const launcher = `<script type="module">${await standalone('launcher.ts')}</script>`;
     const files = {
       'launcher.html': page.replace(/<script.*<\/script>/, () => launcher),
-      'offline-player.js': await standalone('player.tsx'),
+      'offline-player.js': `${await standalone('stored-app.ts', { APP_STYLE: JSON.stringify(style) })}\n${APP_END}`,
       'service-worker.js': await standalone('service-worker.ts'),
     };
     for (const [fileName, source] of Object.entries(files)) this.emitFile({ type: 'asset', fileName, source });
@@ -70,7 +88,7 @@ export default defineConfig({
   root: fileURLToPath(new URL('.', import.meta.url)),
   publicDir: 'public',
   logLevel: 'warn',
-  plugins: [notices(), preloadApp, offlineFiles],
+  plugins: [preloadApp, offlineFiles, { ...licences, enforce: 'post' }],
   build: {
     outDir: '../build/web',
     emptyOutDir: true,

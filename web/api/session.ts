@@ -10,6 +10,7 @@ import { learnMachines, accessToken, networkTags } from './machines.ts';
 import { updateRecentNames } from './recent-names.ts';
 import { store, stored } from './stored.ts';
 import { setCommand } from '../../lib/command.ts';
+import type { Listener } from '../storage/launch.ts';
 import { offline } from './offline.ts';
 
 export { NOBODY };
@@ -97,6 +98,27 @@ export async function openSession(): Promise<void> {
   if (now.command !== undefined) setCommand(now.command);
   if (now.networkTags) networkTags.value = now.networkTags;
   session.value = now;
+}
+
+/** The app's address on a computer that answers, but that the stored app can't connect to. */
+export const otherLibrary = signal<string | undefined>(undefined);
+
+/** Describes the listener for the stored app. Fields are copied by name, because a new session contains its token. */
+export function describeListener(): Listener {
+  const { open = false, user = null } = session.value ?? {};
+  const own = findProfile(profiles.value, permanentName.value);
+  return {
+    session: { open, owner: false, user, networkTags: networkTags.value },
+    name: hasName.value ? permanentName.value : null,
+    profiles: own ? [own] : [],
+  };
+}
+
+/** Continues as a remembered listener until a computer says who is logged in. */
+export function resumeSession(listener: Listener): void {
+  if (listener.session.open) chosen.value = listener.name;
+  profiles.value = listener.profiles;
+  session.value = listener.session;
 }
 
 /** Fetches the computers that the page can fail over to. */

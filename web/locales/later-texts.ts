@@ -30,7 +30,6 @@ export const {
   network,
   networkTrouble,
   notices,
-  offlinePlayer,
   partyPage,
   people,
   picker,

@@ -1,9 +1,13 @@
 // The launcher's data in `localStorage`. A cached launcher may be a year old, so only add fields.
+import type { Output } from '../../lib/api/request.ts';
+import type { ProfileJson } from '../../lib/api/users.ts';
 
 export const LAUNCH_KEY = 'launch';
 export const PLAYER_KEY = 'offline-player';
 /** With this query parameter, an address isn't the one under which the launcher is cached. */
 export const ONLINE = 'online';
+/** The stored app's last line. It tells a whole app from a part, and from the small player that 0.4 serves. */
+export const APP_END = '/*! End of the app. Third-party licences: /LICENSES.txt */';
 
 export interface Launch {
   readonly networkTags: readonly string[];
@@ -13,14 +17,24 @@ export interface Launch {
   readonly unreachable: string;
 }
 
-export interface StoredPlayer<Words = unknown> {
+/** The person for whom the stored app opens. It holds no login. */
+export interface Listener {
+  readonly session: Pick<Output<'GET /api/session'>, 'open' | 'owner' | 'user' | 'networkTags'>;
+  /** The permanent name, if the person has one. */
+  readonly name: string | null;
+  /** Only the person's own profile, which connects their names. */
+  readonly profiles: readonly ProfileJson[];
+}
+
+export interface StoredPlayer {
   /** A module whose default export is an `OpenPlayer`. */
   readonly script: string;
   readonly store: string;
-  readonly language: string;
   readonly mayLike: boolean;
-  readonly words: Words;
+  /** Pages of 0.4 store neither of these. */
+  readonly listener?: Listener;
+  readonly etag?: string | null;
 }
 
 /** @returns a function that gets the app's address whenever a computer answers, and undefined when none does */
-export type OpenPlayer<Words = unknown> = (stored: StoredPlayer<Words>) => (appUrl: string | undefined) => void;
+export type OpenPlayer = (stored: StoredPlayer) => (appUrl: string | undefined) => void;

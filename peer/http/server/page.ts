@@ -74,7 +74,7 @@ async function readFiles(folder: string): Promise<ReadonlyMap<string, File>> {
   return new Map(await Promise.all(files));
 }
 
-/** The launcher has its script inline, and runs a player from the browser's storage. The app may load it in a frame. */
+/** The launcher has its script inline, and runs the app from the browser's storage. The app may load it in a frame. */
 function launcherHeaders({ bytes }: File): Record<string, string> {
   const [, script = ''] = /<script type="module">(.*)<\/script>/s.exec(String(bytes)) ?? [];
   const sources = `script-src 'sha256-${createHash('sha256').update(script).digest('base64')}' blob:; style-src blob:`;

@@ -42,16 +42,13 @@ appTest(
     await sees(page, 'Downloaded · 2 songs');
 
     await page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+    t.equal(...(await eventually(() => page.evaluate("'offline-player' in localStorage"), true)));
     watch.expect(UNREACHABLE);
     await peer.stop();
     await page.reload();
-    await press(page, /Liked Songs/);
-    await press(page, /Kettle/);
-    await press(page, 'Lyrics');
-    await sees(page, 'The kettle sings');
-    await page.locator('footer img').waitFor();
-    t.equal(await page.evaluate('navigator.mediaSession.metadata.title'), 'Kettle');
-    t.equal(await page.getByRole('button', { name: 'Like', pressed: true }).count(), 1);
+    await sees(page, 'Downloaded · 2 songs');
+    await press(page, 'Play');
+    await heardTo(page, 1);
   },
 );
 

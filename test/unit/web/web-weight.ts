@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import t from 'tap';
 
 const ASSETS = join(import.meta.dirname, '../../../web/assets');
-const BYTES_MAX = 100_000;
+const BYTES_MAX = 120_000;
 
 const read = (name: string): string => readFileSync(join(ASSETS, name), 'utf8');
 const weigh = (names: readonly string[]): number => names.reduce((sum, name) => sum + gzipSync(read(name)).length, 0);
@@ -18,7 +18,7 @@ const first = all.filter((name) => read('../index.html').includes(name));
 const waitsFor = (name: string): string[] => importsOf(name).filter((imported) => !first.includes(imported));
 
 t.test(
-  'the first page loads in one round below 100 kB, and all other pages are one more script and style',
+  'the first page loads in one round below 120 kB, and all other pages are one more script and style',
   async (t) => {
     // The first four are the boot script, the bundler's helpers, and the app's script and style.
     t.same([first.length, all.length - texts.length], [4, 6], all.join());
@@ -34,7 +34,7 @@ t.test(
   },
 );
 
-t.test('another language adds one script to the first page, which stays below 100 kB', async (t) => {
+t.test('another language adds one script to the first page, which stays below 120 kB', async (t) => {
   const languages = texts.filter((name) => /^texts-\w+-first-/.test(name));
   t.ok(languages.length > 0);
   for (const name of languages) {

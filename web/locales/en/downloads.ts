@@ -1,4 +1,4 @@
-// Downloads and the offline player.
+// Downloads.
 import { number } from './intl.ts';
 
 export const downloads = {
@@ -19,24 +19,4 @@ export const downloads = {
   quality: 'Quality of new downloads',
   caveat: (host: string) =>
     `Keep this app open while it downloads. Away from home, open ${host}. Browsers may delete downloads, so check here before a trip.`,
-};
-
-/** These are stored as JSON, so they can't be functions. */
-export const offlinePlayer = {
-  title: 'Downloads',
-  offline: 'You’re offline. Plays and likes are sent when you open your library again.',
-  online: 'You’re back online. Open your library',
-  gone: 'Your browser has deleted the downloads.',
-  missing: 'Not on this device',
-  unsaved: 'This device is full, so plays and likes aren’t being saved.',
-  back: 'Back',
-  play: 'Play',
-  pause: 'Pause',
-  shuffle: 'Shuffle',
-  next: 'Next',
-  previous: 'Previous',
-  position: 'Position',
-  like: 'Like',
-  lyrics: 'Lyrics',
-  more: 'Show more',
 };

@@ -20,22 +20,3 @@ export const downloads: typeof english.downloads = {
   caveat: (host) =>
     `Deja la aplicación abierta mientras descarga. Fuera de casa, abre ${host}. Los navegadores pueden borrar las descargas, así que compruébalas antes de un viaje.`,
 };
-
-export const offlinePlayer: typeof english.offlinePlayer = {
-  title: 'Descargas',
-  offline: 'No tienes conexión. Las reproducciones y los me gusta se enviarán cuando vuelvas a abrir tu biblioteca.',
-  online: 'Vuelves a tener conexión. Abrir tu biblioteca',
-  gone: 'Tu navegador ha borrado las descargas.',
-  missing: 'No está en este dispositivo',
-  unsaved: 'Este dispositivo está lleno y no guarda las reproducciones ni los me gusta.',
-  back: 'Atrás',
-  play: 'Reproducir',
-  pause: 'Pausar',
-  shuffle: 'Aleatorio',
-  next: 'Siguiente',
-  previous: 'Anterior',
-  position: 'Posición',
-  like: 'Me gusta',
-  lyrics: 'Letra',
-  more: 'Mostrar más',
-};

@@ -5,9 +5,8 @@ import { offline } from '../../api/offline.ts';
 import { showToast } from '../../components/toast.tsx';
 import { downloads as words } from '../../locales/later-texts.ts';
 import type { Download } from '../../storage/downloads.ts';
-import { isPortable } from './ahead.ts';
 import { Downloader } from './downloader.ts';
-import { hasLaunchFailed, installLauncher, installPlayer, rememberComputers, uninstallPlayer } from './launch.ts';
+import { prepareLaunch, rememberComputers, uninstallPlayer } from './launch.ts';
 import { owner } from './owner.ts';
 import './reports.ts';
 
@@ -51,17 +50,7 @@ effect(() => owner.value && rememberComputers());
 effect(() => {
   void reconnections.value;
   const who = downloader.value?.owner;
-  if (!who || hasDownloads.value === undefined) return;
-  if (hasDownloads.value) {
-    void navigator.storage?.persist?.();
-    Promise.all([installLauncher(), installPlayer(who)]).then(
-      () => (hasLaunchFailed.value = false),
-      () => (hasLaunchFailed.value = true),
-    );
-    return;
-  }
-  uninstallPlayer();
-  if (isPortable && !isSecureContext) installLauncher().catch(console.warn);
+  if (who && hasDownloads.value !== undefined) prepareLaunch(who, hasDownloads.value);
 });
 
 offline.respond = async (path) => {

@@ -23,7 +23,7 @@ export interface Owner {
 /** Undefined while nobody is logged in, and if the network can't be identified. */
 export const owner = signal<Owner | undefined>(undefined);
 
-const allKnown = (): readonly Known[] => storedJson(OWNERS) ?? [];
+export const allKnown = (): readonly Known[] => storedJson(OWNERS) ?? [];
 
 export const knownHere = (): readonly Known[] =>
   allKnown().filter(({ networkTag }) => session.peek()?.networkTags?.includes(networkTag));

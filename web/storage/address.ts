@@ -1,0 +1,13 @@
+// Over plain HTTP, only the bare address opens without a network. So a page's address can be kept in its fragment.
+import { ONLINE } from './launch.ts';
+
+const PARKED = '#at=/';
+
+export const parkedAddress = (): string => `/${PARKED}${location.href.slice(location.origin.length + 1)}`;
+
+/** Undoes `parkedAddress`, and removes the parameter that the launcher adds to get past the browser's cache. */
+export function restoreAddress(): void {
+  const { origin, pathname, search, hash } = location;
+  if (hash.startsWith(PARKED)) history.replaceState(history.state, '', `${origin}/${hash.slice(PARKED.length)}`);
+  else if (search === `?${ONLINE}`) history.replaceState(null, '', pathname + hash);
+}

@@ -19,6 +19,7 @@ import { IMPORT_ACTIONS } from './people/actions/imports.ts';
 import { MOVE_ACTIONS } from './people/actions/moves.ts';
 import { OWN_DATA_ACTIONS } from './people/actions/own-data.ts';
 import { PARTIAL_RESTORE_ACTIONS } from './people/actions/partial-restore.ts';
+import { PHONE_ACTIONS } from './people/actions/phones.ts';
 
 export type Actions = Readonly<Record<string, Action>>;
 
@@ -66,6 +67,11 @@ export const PEOPLE_ACTIONS: Actions = {
   ...ALARM_ACTIONS,
 };
 
-export const PRIVACY_ACTIONS: Actions = { ...PEOPLE_ACTIONS, ...APART_ACTIONS, ...PARTIAL_RESTORE_ACTIONS };
+export const PRIVACY_ACTIONS: Actions = {
+  ...PEOPLE_ACTIONS,
+  ...APART_ACTIONS,
+  ...PARTIAL_RESTORE_ACTIONS,
+  ...PHONE_ACTIONS,
+};
 
 export const ACTIONS: Actions = { ...DISK_ACTIONS, ...SONG_ACTIONS, ...OUTAGE_ACTIONS, ...PRIVACY_ACTIONS };

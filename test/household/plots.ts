@@ -118,7 +118,17 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 34,
     hurryChance: 0,
-    ending: ['switchOn', 'goBack', 'addAccounts', 'loadBackup', 'restartAll', 'setAlarm', 'rename', 'restoreAlarm'],
+    ending: [
+      'switchOn',
+      'goBack',
+      'addAccounts',
+      'loadBackup',
+      'restartAll',
+      'setAlarm',
+      'rename',
+      'restoreAlarm',
+      'returnWithPhone',
+    ],
     rules: ['privacy'],
   },
 };

@@ -41,6 +41,8 @@ export const EAR = `if (!window.tones) {
 
 export interface ToneHouse {
   readonly peer: Peer;
+  /** Restarts the computer, which gets another port. */
+  restart(): Promise<void>;
   songId(title: string): string;
   albumPath(name: string): string;
   /** Names the songs for the result of `tones()`. Silence is '', and songs that overlap are joined by ' + '. */
@@ -64,11 +66,18 @@ export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW,
       await writeFile(join(folder, `${index + 1}.mp3`), Buffer.concat(parts));
     }
   }
-  const peer = await startPeerOf(t, where, { roles: ['users', 'recommendations'] });
+  const start = () => startPeerOf(t, where, { roles: ['users', 'recommendations'] });
+  let peer = await start();
   await knowsSongs(peer, titles.length);
   const songs = await songsOf(peer);
   return {
-    peer,
+    get peer() {
+      return peer;
+    },
+    async restart() {
+      await peer.stop();
+      peer = await start();
+    },
     songId: (title) => songs.find((song) => song.title === title)!.id,
     albumPath: (name) => `/albums/${songs.find((song) => song.album === name)!.albumId}`,
     titleOf: (tones) => tones.map((hz) => titles[Math.round((hz - LOWEST_HZ) / STEP_HZ)] ?? `${hz} Hz`).join(' + '),

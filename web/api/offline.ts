@@ -1,14 +1,47 @@
 // The first screen's hooks for downloads. They load later, and then fill this in (state/downloads/).
+import { signal } from '@preact/signals';
+import type { SongJson } from '../../lib/api/songs.ts';
 import type { StoredAudio } from '../storage/downloads.ts';
 import type { Report } from '../storage/outbox.ts';
 
 export const offline: {
   /** The songs that this browser has, by id. */
   audio: Map<string, StoredAudio>;
+  /** Resolves once the listener's downloads have been read. */
+  ready?: Promise<void> | undefined;
   /** Sends a play or a like now or later. @returns false if it has to be sent in the ordinary way */
   report?: (report: Report) => Promise<boolean>;
-  /** The stored cover or lyrics for a request. */
+  /** Records a like in the stored library. */
+  setLiked?: (ids: readonly string[], isLiked: boolean) => void;
+  /** Answers a GET request from the downloads. Undefined if it needs a computer. */
   respond?: (path: string) => Promise<Response | undefined>;
   /** Removes all that is stored for the listener. */
   forgetAfter?: (logout: Promise<unknown>) => Promise<void>;
 } = { audio: new Map() };
+
+/** Every response of `offline.respond` has this header. */
+export const STORED_HEADER = 'x-stored';
+
+/** `partial` means that some of a page's songs are downloaded. */
+export type DownloadState = 'downloaded' | 'partial';
+
+export interface Downloaded {
+  /** The songs of downloaded lists whose audio has arrived, by id. */
+  readonly songs: ReadonlyMap<string, SongJson>;
+  /** By the address of an album, an artist, a playlist or Liked Songs. */
+  readonly pages: ReadonlyMap<string, DownloadState>;
+}
+
+/** Replaced whenever the lists or `offline.audio` change. */
+export const downloaded = signal<Downloaded>({ songs: new Map(), pages: new Map() });
+
+/** Whether a song plays without a computer. It may only be stored for the queue. */
+export const isStored = (id: string): boolean => downloaded.value.songs.has(id) || offline.audio.has(id);
+
+export const downloadStateOf = (href: string): DownloadState | undefined => downloaded.value.pages.get(href);
+
+/** Increases when answers begin or cease to come from the downloads. Pages from before and after don't fit together. */
+export const sourceChanges = signal(0);
+
+/** Increases when another person or house takes over from one with downloads. Cached answers must be dropped then. */
+export const ownerChanges = signal(0);

@@ -4,53 +4,58 @@ import type { ComponentType, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
 import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
-import { common, frame as words } from './locales/texts.ts';
-import { isConnected } from './api/live.ts';
+import { frame as words } from './locales/texts.ts';
 import { needsLogin, session } from './api/session.ts';
 import { lazyModule } from './components/lazy-module.ts';
 import { MenuOutlet } from './components/menu.tsx';
 import { SheetOutlet } from './components/sheet.tsx';
 import { showError } from './components/toast.tsx';
-import { ExpiredLink } from './widgets/layout/expired-link.tsx';
 import { IndexingBanner } from './widgets/layout/indexing-banner.tsx';
-import { MovedBanner } from './widgets/layout/moved-banner.tsx';
-import { NetworkBanner } from './widgets/layout/network-banner.tsx';
-import { StorageBanner } from './widgets/layout/storage-banner.tsx';
-import { UnrestrictedBanner } from './widgets/layout/unrestricted-banner.tsx';
 import { PlayerBar } from './widgets/player/player-bar.tsx';
 import { QueuePanel } from './widgets/player/queue-panel.tsx';
 import { WhosListening } from './widgets/profiles/whos-listening.tsx';
 import './app.css';
 import { isInvited } from './state/player/party.ts';
+import { Banners } from './widgets/layout/banners.tsx';
+import { pageNeedingComputer } from './components/empty-state.tsx';
+import type { MayWorkOffline } from './components/needs-computer.tsx';
 
-function page<T extends string>(load: () => Promise<{ readonly [K in T]: ComponentType }>, name: T) {
+const WORKS_OFFLINE = { worksOffline: true };
+
+function page<T extends string>(
+  load: () => Promise<{ readonly [K in T]: ComponentType }>,
+  name: T,
+  { worksOffline }: MayWorkOffline = {},
+) {
   const loaded = lazyModule(load);
-  return lazy(() => loaded().then((module) => module[name]));
+  return lazy(() =>
+    loaded().then((module) => (worksOffline ? module[name] : pageNeedingComputer<object>(module[name]))),
+  );
 }
 
 // These two are in the first file, so they don't wait for anything that loads later.
 const Home = lazy(() => import('./pages/home/home.tsx').then((module) => module.Home));
 const Login = lazy(() => import('./pages/home/login.tsx').then((module) => module.Login));
 
-const Refused = page(() => import('./pages/home/refused.tsx'), 'Refused');
-const Albums = page(() => import('./pages/library/albums.tsx'), 'Albums');
-const Album = page(() => import('./pages/library/album.tsx'), 'Album');
-const Artists = page(() => import('./pages/library/artists.tsx'), 'Artists');
-const Artist = page(() => import('./pages/library/artist.tsx'), 'Artist');
-const Songs = page(() => import('./pages/songs/songs.tsx'), 'Songs');
-const Song = page(() => import('./pages/songs/song.tsx'), 'Song');
-const Search = page(() => import('./pages/songs/search.tsx'), 'Search');
-const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres');
-const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre');
+const Refused = page(() => import('./pages/home/refused.tsx'), 'Refused', WORKS_OFFLINE);
+const Albums = page(() => import('./pages/library/albums.tsx'), 'Albums', WORKS_OFFLINE);
+const Album = page(() => import('./pages/library/album.tsx'), 'Album', WORKS_OFFLINE);
+const Artists = page(() => import('./pages/library/artists.tsx'), 'Artists', WORKS_OFFLINE);
+const Artist = page(() => import('./pages/library/artist.tsx'), 'Artist', WORKS_OFFLINE);
+const Songs = page(() => import('./pages/songs/songs.tsx'), 'Songs', WORKS_OFFLINE);
+const Song = page(() => import('./pages/songs/song.tsx'), 'Song', WORKS_OFFLINE);
+const Search = page(() => import('./pages/songs/search.tsx'), 'Search', WORKS_OFFLINE);
+const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres', WORKS_OFFLINE);
+const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre', WORKS_OFFLINE);
 const Stations = page(() => import('./pages/stations/stations.tsx'), 'Stations');
-const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked');
-const Downloads = page(() => import('./pages/downloads/downloads.tsx'), 'Downloads');
+const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked', WORKS_OFFLINE);
+const Downloads = page(() => import('./pages/downloads/downloads.tsx'), 'Downloads', WORKS_OFFLINE);
 const History = page(() => import('./pages/listening/history.tsx'), 'History');
 const Alarms = page(() => import('./pages/alarms/alarms.tsx'), 'Alarms');
 const Log = page(() => import('./pages/log/log.tsx'), 'Log');
-const Playlists = page(() => import('./pages/playlists/playlists.tsx'), 'Playlists');
-const Playlist = page(() => import('./pages/playlists/playlist.tsx'), 'Playlist');
-const Playing = page(() => import('./pages/playing/playing.tsx'), 'Playing');
+const Playlists = page(() => import('./pages/playlists/playlists.tsx'), 'Playlists', WORKS_OFFLINE);
+const Playlist = page(() => import('./pages/playlists/playlist.tsx'), 'Playlist', WORKS_OFFLINE);
+const Playing = page(() => import('./pages/playing/playing.tsx'), 'Playing', WORKS_OFFLINE);
 const PartyPage = page(() => import('./pages/party/party-page.tsx'), 'PartyPage');
 const PartyScreen = page(() => import('./pages/party/screen.tsx'), 'PartyScreen');
 const GuestParty = page(() => import('./pages/party/guest-party.tsx'), 'GuestParty');
@@ -59,7 +64,7 @@ const Radio = page(() => import('./pages/recommendations/radio-page.tsx'), 'Radi
 const Mix = page(() => import('./pages/recommendations/mix.tsx'), 'Mix');
 const Charts = page(() => import('./pages/recommendations/charts.tsx'), 'Charts');
 const Similar = page(() => import('./pages/recommendations/similar.tsx'), 'Similar');
-const Settings = page(() => import('./pages/settings/settings.tsx'), 'Settings');
+const Settings = page(() => import('./pages/settings/settings.tsx'), 'Settings', WORKS_OFFLINE);
 const MusicApp = page(() => import('./pages/settings/music-app.tsx'), 'MusicApp');
 const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery');
 const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
@@ -101,20 +106,7 @@ function Page() {
   }, []);
   return (
     <main id="main" tabIndex={-1}>
-      {!isConnected.value && (
-        <div class="no-answer" role="alert">
-          <strong>{words.noAnswer}</strong> {words.noAnswerMore}{' '}
-          <a class="link" href="/downloads">
-            {common.downloadsPage}
-          </a>
-        </div>
-      )}
-      <ExpiredLink />
-      <MovedBanner />
-      <NetworkBanner />
-      <UnrestrictedBanner />
-      <StorageBanner />
-      <IndexingBanner />
+      <Banners />
       <UploadOutlet />
       <WhosListening />
       <ErrorBoundary onError={showError}>

@@ -5,3 +5,4 @@ import './app-parts/audiobooks.ts';
 import './app-parts/next.ts';
 import './app-parts/explicit.ts';
 import './app-parts/downloads.ts';
+import './app-parts/offline-pages.ts';

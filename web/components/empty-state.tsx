@@ -1,5 +1,5 @@
 // Empty states and loading errors.
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, ComponentType } from 'preact';
 import { isNotFound } from '../api/client.ts';
 import { errorMessage } from './error-message.ts';
 import { changes, userDataChanged } from '../api/live.ts';
@@ -7,6 +7,7 @@ import { common } from '../locales/texts.ts';
 import { Button } from './controls.tsx';
 import { Icon } from './icon.tsx';
 import './empty-state.css';
+import { ComputerNotice, lacksComputer, NeedsComputer } from './needs-computer.tsx';
 
 interface NothingProps {
   readonly title: string;
@@ -28,6 +29,24 @@ export const EmptyState = ({ title, text, isPage = false, children }: NothingPro
   </section>
 );
 
+const OfflinePage = ({ text }: { readonly text: string }) => (
+  <div class="needs-computer">
+    <EmptyState isPage title={common.notOffline} text={text}>
+      <a class="button" href="/downloads">
+        {common.downloadsPage}
+      </a>
+    </EmptyState>
+  </div>
+);
+
+export function pageNeedingComputer<Props extends object>(Page: ComponentType<Props>): ComponentType<Props> {
+  return (props) => (
+    <NeedsComputer fallback={<OfflinePage text={common.needsComputer} />}>
+      <Page {...props} />
+    </NeedsComputer>
+  );
+}
+
 interface MissingProps extends Pick<NothingProps, 'title' | 'text'> {
   readonly error: Error;
   /** Page that lists others of the kind, and what its link says. */
@@ -37,7 +56,9 @@ interface MissingProps extends Pick<NothingProps, 'title' | 'text'> {
 
 /** The page for an album, artist, genre or playlist that doesn't exist or failed to load. */
 export const NotFound = ({ error, title, text, href, others }: MissingProps) =>
-  isNotFound(error) ? (
+  lacksComputer() ? (
+    <OfflinePage text={common.notDownloadedMore} />
+  ) : isNotFound(error) ? (
     <EmptyState isPage title={title} text={text}>
       <a class="button" href={href}>
         {others}
@@ -52,16 +73,19 @@ const askAgain = (): void => {
   userDataChanged();
 };
 
-/** Shows why loading failed, with a retry button. */
-export const LoadError = ({ error }: { readonly error: Error }) => (
-  <section class="trouble" role="alert">
-    <Icon name="warn" />
-    <div>
-      <h2>{common.didNotCome}</h2>
-      <p>{errorMessage(error)}</p>
-      <Button class="main" onClick={askAgain}>
-        {common.tryAgain}
-      </Button>
-    </div>
-  </section>
-);
+/** Shows why loading failed, with a retry button. Being offline is no fault, and pages reload when it ends. */
+export const LoadError = ({ error }: { readonly error: Error }) =>
+  lacksComputer() ? (
+    <ComputerNotice />
+  ) : (
+    <section class="trouble" role="alert">
+      <Icon name="warn" />
+      <div>
+        <h2>{common.didNotCome}</h2>
+        <p>{errorMessage(error)}</p>
+        <Button class="main" onClick={askAgain}>
+          {common.tryAgain}
+        </Button>
+      </div>
+    </section>
+  );

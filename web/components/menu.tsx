@@ -5,8 +5,10 @@ import { useCloseOnBack } from './close-on-back.ts';
 import { Icon, type IconName } from './icon.tsx';
 import './menu.css';
 import { showError } from './toast.tsx';
+import { lacksComputer, type MayWorkOffline, runOrExplain } from './needs-computer.tsx';
+import { common } from '../locales/texts.ts';
 
-export interface MenuItem {
+export interface MenuItem extends MayWorkOffline {
   readonly icon: IconName;
   readonly text: string;
   /** Key that does the same elsewhere on the page. */
@@ -77,15 +79,21 @@ function Menu({ label, items, at }: OpenMenu) {
         <p class="menu-title slim cut" dir="auto" aria-hidden="true">
           {label}
         </p>
-        {items.map(({ icon, text, key, act }) => (
+        {items.some(lacksComputer) && (
+          <p class="menu-note soft small" aria-hidden="true">
+            {common.dimmedNeedComputer}
+          </p>
+        )}
+        {items.map(({ icon, text, key, ...action }) => (
           <button
             key={text}
             type="button"
             role="menuitem"
+            aria-disabled={lacksComputer(action) || undefined}
             onClick={(event) => {
               event.stopPropagation();
               close();
-              Promise.resolve(act()).catch(showError);
+              Promise.resolve(runOrExplain(action)).catch(showError);
             }}
           >
             <Icon name={icon} />

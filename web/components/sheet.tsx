@@ -7,8 +7,9 @@ import { useCloseOnBack } from './close-on-back.ts';
 import { IconButton } from './controls.tsx';
 import './sheet.css';
 import { ToastOutlet } from './toast.tsx';
+import { type MayWorkOffline, NeedsComputer } from './needs-computer.tsx';
 
-interface SheetProps {
+interface SheetProps extends MayWorkOffline {
   readonly title: string;
   readonly isWide?: boolean;
   readonly onClose: () => void;
@@ -16,7 +17,7 @@ interface SheetProps {
 }
 
 /** The browser keeps the focus inside, closes it with Escape, and gives the focus back. */
-export function Sheet({ title, isWide = false, onClose, children }: SheetProps) {
+export function Sheet({ title, isWide = false, worksOffline, onClose, children }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const titleId = useId();
   useEffect(() => dialog.current?.showModal(), []);
@@ -35,7 +36,7 @@ export function Sheet({ title, isWide = false, onClose, children }: SheetProps) 
           <h2 id={titleId}>{title}</h2>
           <IconButton icon="close" label={common.close} class="push" onClick={() => dialog.current?.close()} />
         </div>
-        {children}
+        {worksOffline ? children : <NeedsComputer>{children}</NeedsComputer>}
       </div>
       <ToastOutlet />
     </dialog>

@@ -10,5 +10,6 @@ export const copyLink = (url: string): void => showToast(copyText(url) ? words.l
 export const copyLinkItem = (path: string): MenuItem => ({
   icon: 'link',
   text: words.copyLink,
+  worksOffline: true,
   act: () => copyLink(originForLinks() + path),
 });

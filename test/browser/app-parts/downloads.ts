@@ -115,7 +115,7 @@ appTest('an iPhone has track buttons and no volume, resumes after a call, and pl
   await shows(page, 'Blue Plates');
   await heardTo(page, 1);
 
-  await sees(page, 'Can’t reach any of your computers');
+  await sees(page, 'You’re offline');
   const answered: string[] = [];
   page.on('response', (response) => answered.push(new URL(response.url()).pathname));
   await machineWith(t, [], { http: { host: '127.0.0.1', port: Number(new URL(peer.httpUrl).port) } });

@@ -1,8 +1,4 @@
 // Every page of the app in a closed house: who may enter, what guests see, and whether everybody can use it.
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import type { AxeResults } from 'axe-core';
-import type { Page } from 'playwright-core';
 import type { Peer } from '../../../peer/peer.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { isLong } from '../../fixtures/effort.ts';
@@ -12,10 +8,8 @@ import { appTest } from './app-test.ts';
 import { machineWith, MARKUP, ODD, SALT, WINDOW } from './house.ts';
 import { logIn, makePrivate } from './login.ts';
 import { drawn, heardTo, REFUSED } from './visitor.ts';
+import { faultsOf, go } from './accessibility.ts';
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-/** Of a fault. */
-const CHARACTERS_MAX = 300;
 /** Smallest control that a thumb hits. */
 const THUMB_PIXELS = 40;
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
@@ -35,26 +29,6 @@ async function privateLibrary(peer: Peer) {
   const { genres } = await ask('/api/genres');
   return { ask, playlist, songs, albums, artists, genres, album: idOf(albums, WINDOW.name) };
 }
-
-/** Goes to a page without loading the app again. */
-const go = async (page: Page, path: string): Promise<void> => {
-  await page.evaluate(`history.pushState(null, '', ${JSON.stringify(path)})`);
-  await page.evaluate("dispatchEvent(new PopStateEvent('popstate'))");
-  await page.locator('main h1, main h2').first().waitFor();
-  await page.locator('main :is([aria-busy=true], .waiting)').first().waitFor({ state: 'detached' });
-};
-
-const faultsOf = async (page: Page): Promise<string[]> => {
-  if (!(await page.evaluate('"axe" in window'))) await page.evaluate(AXE);
-  // The frame is the same around all pages but the first.
-  const isFirst = new URL(page.url()).pathname === '/';
-  const exclude = isFirst ? [] : ['.side', '.player'];
-  const options = { resultTypes: ['violations'], preload: false };
-  const call = `axe.run(${JSON.stringify({ exclude })}, ${JSON.stringify(options)})`;
-  const { violations } = await page.evaluate<AxeResults>(call);
-  const found = violations.flatMap(({ id, nodes }) => nodes.map(({ html, target }) => `${id}: ${target} ${html}`));
-  return found.map((fault) => fault.slice(0, CHARACTERS_MAX));
-};
 
 appTest('an open page shows the door when the house is closed, and a guest changes nothing', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);

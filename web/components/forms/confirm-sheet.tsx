@@ -5,8 +5,9 @@ import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
 import { useAttempt } from './attempt.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import './forms.css';
+import type { MayWorkOffline } from '../needs-computer.tsx';
 
-interface Question {
+interface Question extends MayWorkOffline {
   readonly title: string;
   readonly text: string;
   /** The things that are affected. */
@@ -18,13 +19,13 @@ interface Question {
   readonly act: () => Promise<unknown>;
 }
 
-function AskSheet({ title, text, items, action, isHarmless, act }: Question): VNode {
+function AskSheet({ title, text, items, action, isHarmless, worksOffline, act }: Question): VNode {
   const { isBusy, attempt, fault } = useAttempt();
   const agree = async (): Promise<void> => {
     if (await attempt(act)) closeSheet();
   };
   return (
-    <Sheet title={title} onClose={closeSheet}>
+    <Sheet worksOffline={worksOffline} title={title} onClose={closeSheet}>
       <p>{text}</p>
       {items && (
         <ul class="confirm-items small soft" tabIndex={0}>

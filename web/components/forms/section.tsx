@@ -1,20 +1,23 @@
 // A section of the settings, with a heading that the section navigation links to.
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
+import { ComputerNotice, type MayWorkOffline, useHasConnected } from '../needs-computer.tsx';
 
-export const Section = ({
-  id,
-  title,
-  about,
-  children,
-}: {
+interface SectionProps extends MayWorkOffline {
   readonly id: string;
   readonly title: string;
   readonly about?: ComponentChildren;
   readonly children?: ComponentChildren;
-}) => (
-  <section id={id} data-title={title}>
-    <h2>{title}</h2>
-    {about !== undefined && <p class="soft">{about}</p>}
-    {children}
-  </section>
-);
+}
+
+/** A page that is opened offline leaves out the sections that need a computer, and says so once. */
+export function Section({ id, title, about, worksOffline, children }: SectionProps): VNode | null {
+  if (!useHasConnected() && !worksOffline) return null;
+  return (
+    <section id={id} data-title={title}>
+      <h2>{title}</h2>
+      {about !== undefined && <p class="soft">{about}</p>}
+      {!worksOffline && <ComputerNotice />}
+      {children}
+    </section>
+  );
+}

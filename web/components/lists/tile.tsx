@@ -4,6 +4,8 @@ import { useRef } from 'preact/hooks';
 import { Cover } from '../cover.tsx';
 import { useRowKeys } from './row-keys.ts';
 import './tile.css';
+import { dimmedClass, isPageOutOfReach, PageMark } from '../download-mark.tsx';
+import { common } from '../../locales/texts.ts';
 
 interface TileProps {
   readonly href: string;
@@ -17,13 +19,14 @@ interface TileProps {
 }
 
 export const Tile = ({ href, name, detail, cover, isPerson = false, children }: TileProps) => (
-  <div class={`tile ${isPerson ? 'tile-person' : ''}`}>
+  <div class={`tile ${isPerson ? 'tile-person' : ''} ${dimmedClass(href)}`}>
     <a href={href}>
       <Cover id={cover} name={name} />
       <div class="tile-names">
         <h3 dir="auto">{name}</h3>
         <p class="soft small cut" dir="auto">
-          {detail}
+          <PageMark href={href} />
+          {isPageOutOfReach(href) ? common.notDownloaded : detail}
         </p>
       </div>
     </a>

@@ -50,6 +50,12 @@ export const common = {
   wentWrong: 'Something went wrong. Try reloading the page.',
   didNotCome: 'Couldn’t load this page',
   nobodyAnswered: 'Can’t reach any of your computers. Check that this device is on your home Wi-Fi.',
+  needsComputer: 'This needs one of your computers. Connect to your home Wi-Fi.',
+  dimmedNeedComputer: 'Dimmed options need one of your computers.',
+  notOffline: 'Not available offline',
+  downloaded: 'Downloaded',
+  notDownloaded: 'Not downloaded',
+  notDownloadedMore: 'Not downloaded. Connect to your home Wi-Fi to play it.',
   theParty: 'The party',
   advisory: { clean: 'Clean', explicit: 'Explicit' },
 };

@@ -3,12 +3,14 @@ import { number } from './intl.ts';
 
 export const downloads = {
   download: 'Download to this device',
-  done: 'Downloaded',
   progress: (done: number, total: number) => `${number(done)} of ${number(total)} downloaded`,
   failed: (count: number) => `${number(count)} unavailable right now`,
   gone: 'No longer in your library. This download isn’t updated, and removing it can’t be undone.',
   retry: 'Try again',
   remove: (name: string) => `Remove download of ${name}`,
+  removeTitle: (name: string) => `Remove download of ${name}?`,
+  removeMore: 'You’re offline, so you can’t download it again until you’re back home.',
+  removeAction: 'Remove',
   removed: 'Download removed',
   used: (size: string) => `${size} on this device, including songs stored for the queue`,
   checking: 'Checking downloads… They don’t work if your browser blocks storage.',

@@ -15,6 +15,8 @@ export const frame = {
   noPage: 'Page not found',
   noPageMore: 'The link may be wrong, or the album or playlist may have been removed.',
   toHome: 'Go to Home',
+  offline: 'You’re offline. Your downloads still play.',
+  outOfReach: 'out of reach',
   noAnswer: 'Can’t reach any of your computers.',
   noAnswerMore: 'Check that this device is on your home Wi-Fi. Reconnecting…',
   keys: {

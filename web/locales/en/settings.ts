@@ -1,6 +1,7 @@
 // Texts of the Settings page.
 
 export const settings = {
+  offline: 'Only this device’s settings work offline. The rest, and logging out, need one of your computers.',
   onThisPage: 'On this page',
   cancel: 'Cancel',
   copyText: (what: string): string => `Copy: ${what}`,

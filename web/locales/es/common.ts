@@ -49,6 +49,12 @@ export const common: Texts['common'] = {
   didNotCome: 'No se ha podido cargar la página',
   nobodyAnswered:
     'No se puede conectar con ningún ordenador. Comprueba que este dispositivo está conectado al wifi de casa.',
+  needsComputer: 'Para esto hace falta uno de tus ordenadores. Conéctate al wifi de casa.',
+  dimmedNeedComputer: 'Las opciones atenuadas necesitan uno de tus ordenadores.',
+  notOffline: 'No disponible sin conexión',
+  downloaded: 'Descargado',
+  notDownloaded: 'Sin descargar',
+  notDownloadedMore: 'Sin descargar. Conéctate al wifi de casa para escucharlo.',
   theParty: 'La fiesta',
   advisory: { clean: 'Censurado', explicit: 'Explícito' },
 };

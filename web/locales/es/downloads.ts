@@ -3,12 +3,14 @@ import { number } from './intl.ts';
 
 export const downloads: typeof english.downloads = {
   download: 'Descargar en este dispositivo',
-  done: 'Descargado',
   progress: (done, total) => `${number(done)} de ${number(total)} descargadas`,
   failed: (count) => `No disponibles ahora: ${number(count)}`,
   gone: 'Ya no está en tu biblioteca. Esta descarga no se actualiza y, si la eliminas, no podrás recuperarla.',
   retry: 'Reintentar',
   remove: (name) => `Eliminar la descarga de ${name}`,
+  removeTitle: (name) => `¿Eliminar la descarga de ${name}?`,
+  removeMore: 'No tienes conexión, así que no podrás repetir la descarga hasta que vuelvas a casa.',
+  removeAction: 'Eliminar',
   removed: 'Descarga eliminada',
   used: (size) => `${size} en este dispositivo, incluidas las canciones guardadas para la cola`,
   checking: 'Comprobando las descargas… No funcionan si tu navegador bloquea el almacenamiento.',

@@ -14,6 +14,8 @@ export const frame: Texts['frame'] = {
   noPage: 'Página no encontrada',
   noPageMore: 'Puede que el enlace sea incorrecto o que el álbum o la lista ya no exista.',
   toHome: 'Ir a Inicio',
+  offline: 'Sin conexión. Puedes escuchar tus descargas.',
+  outOfReach: 'sin conexión',
   noAnswer: 'No se puede conectar con ningún ordenador.',
   noAnswerMore: 'Comprueba que este dispositivo está conectado al wifi de casa. Reconectando…',
   keys: {

@@ -1,6 +1,7 @@
 import type { Texts } from '../en/types.ts';
 
 export const settings: Texts['settings'] = {
+  offline: 'Ahora solo puedes ajustar este dispositivo. Para lo demás, y para cerrar sesión, hace falta conexión.',
   onThisPage: 'En esta página',
   cancel: 'Cancelar',
   copyText: (what) => `Copiar: ${what}`,

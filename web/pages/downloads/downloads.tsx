@@ -1,6 +1,5 @@
 // The downloads on this device: their progress, their quality and the space that they use.
 import type { VNode } from 'preact';
-import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { isConnected } from '../../api/live.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -15,43 +14,49 @@ import { playSongs } from '../../state/player/player.ts';
 import type { Download } from '../../storage/downloads.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import './downloads.css';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 function Row({ list, active }: { readonly list: Download; readonly active: Downloader }): VNode {
   const { done, failed, total } = progressOf(list);
   const source = { href: list.href, name: list.name };
-  const play = (isShuffled: boolean): void => {
-    const songs = list.songs.filter(({ id }) => active.audio.has(id));
-    // Usually a computer shuffles, but none may be in reach.
-    playSongs(isShuffled ? shuffle(songs) : songs, { source, isShuffled: false });
-  };
   const remove = async (): Promise<void> => {
     await active.remove(list.href);
     showToast(words.removed, isConnected.peek() && !list.isGone ? () => active.add(source) : undefined);
   };
+  const askIfOffline = (): void => {
+    if (isConnected.peek()) return void remove().catch(showError);
+    askToConfirm({
+      title: words.removeTitle(list.name),
+      text: list.isGone ? words.gone : words.removeMore,
+      action: words.removeAction,
+      worksOffline: true,
+      act: remove,
+    });
+  };
   return (
     <li>
       <h2 class="cut">
-        <a class="name-link" href={list.href}>
+        <a href={list.href} dir="auto">
           {list.name}
         </a>
       </h2>
       <p class="soft">
-        {done === total ? `${words.done} · ${common.songs(total)}` : words.progress(done, total)}
+        {done === total ? `${common.downloaded} · ${common.songs(total)}` : words.progress(done, total)}
         {failed > 0 && ` · ${words.failed(failed)}`}
       </p>
       {list.isGone && <p>{words.gone}</p>}
       {done < total && <progress aria-label={list.name} value={done} max={total} />}
       <div class="line wrap">
-        <PlayButtons source={source} disabled={done === 0} play={play} />
-        {done < total && (failed > 0 || active.isFull.value) && (
-          <Button onClick={() => active.retry()}>{words.retry}</Button>
-        )}
-        <IconButton
-          icon="close"
-          class="push"
-          label={words.remove(list.name)}
-          onClick={() => void remove().catch(showError)}
+        <PlayButtons
+          source={source}
+          disabled={done === 0}
+          play={(isShuffled) => playSongs(list.songs, { source, isShuffled })}
         />
+        {done < total && (failed > 0 || active.isFull.value) && (
+          <Button {...needsComputer(() => active.retry())}>{words.retry}</Button>
+        )}
+        <IconButton icon="close" class="push" label={words.remove(list.name)} onClick={askIfOffline} />
       </div>
     </li>
   );

@@ -31,6 +31,7 @@ import './continue-listening.css';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { nameOfSource } from './recent-sources.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 const FOLLOWING = 2;
 
@@ -79,6 +80,7 @@ function stoppedHere(): Stopped | undefined {
 
 /** The queue that this person played last on another device. */
 const latestElsewhere = (): QueueJson | undefined => {
+  if (lacksComputer()) return undefined;
   const isOwn = (one: QueueJson): boolean => isSameName(one.person, profile.value) && !isSame(one, shown.value);
   // People who have not said their names share one.
   return hasName.value ? queues.value.find((one) => isOwn(one) && one.song !== null) : undefined;

@@ -3,6 +3,7 @@ import { CHART_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { ChartSongs } from '../../widgets/recommendations/chart-songs.tsx';
 import { charts as words } from '../../locales/texts.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 const SONGS = 6;
 const DAYS = 30;
@@ -18,7 +19,7 @@ export function Favourites() {
   const songs =
     useQuery('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, CHART_TOPICS).value.value?.songs ??
     [];
-  if (songs.length === 0) return null;
+  if (songs.length === 0 || lacksComputer()) return null;
   return (
     <section>
       <div class="heading">

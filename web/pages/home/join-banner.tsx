@@ -4,10 +4,11 @@ import { artistOf, titleOf } from '../../components/names.ts';
 import './join-banner.css';
 import { party } from '../../state/player/party.ts';
 import { party as words } from '../../locales/texts.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 export function JoinBanner() {
   const { queue, playing, isPaused } = party.value;
-  if (queue === null) return null;
+  if (queue === null || lacksComputer()) return null;
   return (
     <section class="join-party night" aria-label={words.title}>
       {playing && <Cover id={playing.cover} name={playing.album || playing.title} pixels={96} />}

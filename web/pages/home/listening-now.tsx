@@ -15,6 +15,7 @@ import { queues, activeDevices } from '../../state/player/shared-queue.ts';
 import { common, home as words } from '../../locales/texts.ts';
 import './listening-now.css';
 import { displayName } from '../../components/names.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 /** The Your house page shows the rest. */
 const SHOWN = 3;
@@ -81,7 +82,7 @@ export const othersListening = computed<readonly Elsewhere[]>(() =>
 /** Renders nothing while nobody else listens. */
 export function ListeningNow() {
   const others = othersListening.value.slice(0, SHOWN);
-  if (others.length === 0) return null;
+  if (others.length === 0 || lacksComputer()) return null;
   return (
     <section>
       <div class="heading">

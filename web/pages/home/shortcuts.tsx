@@ -10,6 +10,7 @@ import type { RecentSourceJson } from '../../../lib/api/plays.ts';
 import { Cover } from '../../components/cover.tsx';
 import { arranged } from '../../state/playlists/your-library.ts';
 import { nameOfSource } from './recent-sources.tsx';
+import { dimmedClass, PageMark } from '../../components/download-mark.tsx';
 
 const SHOWN = 5;
 /** Pins leave room for what was played last. */
@@ -35,13 +36,15 @@ export function Shortcuts({ recent }: { readonly recent: readonly RecentSourceJs
       <a class="chip" href="/liked">
         <Icon name="heart" />
         <span class="cut">{common.likedPage}</span>
+        <PageMark href="/liked" />
       </a>
       {shown.map(({ href, name, cover }) => (
-        <a key={href} class="chip" href={href}>
+        <a key={href} class={`chip ${dimmedClass(href)}`} href={href}>
           <Cover id={cover} name={name} pixels={96} />
           <span class="cut" dir="auto">
             {name}
           </span>
+          <PageMark href={href} />
         </a>
       ))}
     </nav>

@@ -6,6 +6,7 @@ import { Panes } from '../../components/panes.tsx';
 import { day, number } from '../../locales/format.ts';
 import { albumPage as words, uploads } from '../../locales/later-texts.ts';
 import { uploadersOf } from '../../state/uploads/uploaders.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 /** Names of the computers that are on and have every song. */
 const holdersOf = (tracks: readonly TrackJson[]): string[] =>
@@ -30,6 +31,7 @@ export function AlbumFacts({ album, tracks }: AlbumPageJson) {
   const copies = Math.min(...tracks.map(({ machines = 0 }) => machines));
   const from = album.addedBy === null ? undefined : nameOf(album.addedBy);
   const uploaders = uploadersOf(album.id, useQuery('GET /api/uploads', {}).value.value);
+  if (lacksComputer()) return null;
   return (
     <dl class="facts">
       <dt>{words.kept}</dt>

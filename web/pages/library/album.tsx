@@ -28,6 +28,7 @@ import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 import { headingClass, withVersion } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 function Actions({ album, tracks }: AlbumPageJson) {
   const pinItems = usePinItems({ kind: 'album', id: album.id });
@@ -53,7 +54,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
           icon="list"
           label={songMenu.addToPlaylist}
           class="wide"
-          onClick={() => void addToPlaylist(tracks)}
+          {...needsComputer(() => void addToPlaylist(tracks))}
         />
       )}
       <IconButton

@@ -10,10 +10,11 @@ import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import '../../components/forms/forms.css';
 import { restorePlaylist } from '../../state/playlists/edit-playlists.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 export function DeletedPlaylists(): VNode | null {
   const deleted = useQuery('GET /api/playlists/deleted', isGuest.value ? null : {}, PLAYLIST_TOPICS).value.value ?? [];
-  if (deleted.length === 0) return null;
+  if (deleted.length === 0 || lacksComputer()) return null;
   return (
     <section>
       <div class="heading playlists-heading">

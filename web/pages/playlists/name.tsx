@@ -1,6 +1,9 @@
 // A playlist's name, edited in place. Enter saves and Escape cancels.
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { playlists as words } from '../../locales/later-texts.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
+import { showToast } from '../../components/toast.tsx';
+import { common } from '../../locales/texts.ts';
 
 interface NameProps {
   readonly name: string;
@@ -15,6 +18,12 @@ export function editName(): void {
   const field = document.getElementById(NAME_ID);
   field?.focus();
   if (field) getSelection()?.selectAllChildren(field);
+}
+
+function refuse(field: HTMLElement): void {
+  field.blur();
+  getSelection()?.removeAllRanges();
+  showToast(common.needsComputer);
 }
 
 export function Name({ name, canEdit, onRename }: NameProps) {
@@ -43,13 +52,16 @@ export function Name({ name, canEdit, onRename }: NameProps) {
       contentEditable
       dir="auto"
       spellcheck={false}
+      onFocus={({ currentTarget }) => lacksComputer() && refuse(currentTarget)}
       onBlur={save}
       onKeyDown={(event) => {
         event.stopPropagation();
         if (event.key === 'Escape') show();
         if (event.key !== 'Escape' && event.key !== 'Enter') return;
         event.preventDefault();
-        event.currentTarget.blur();
+        // The new name stays in the field until it can be saved.
+        if (event.key === 'Enter' && lacksComputer()) showToast(common.needsComputer);
+        else event.currentTarget.blur();
       }}
     />
   );

@@ -63,8 +63,8 @@ export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem
     ...(playlist.songs === 0
       ? []
       : ([
-          { icon: 'playNext', text: words.playNext, act: async () => playNext(await songs()) },
-          { icon: 'plus', text: words.addToQueue, act: async () => addToQueue(await songs()) },
+          { icon: 'playNext', text: words.playNext, worksOffline: true, act: async () => playNext(await songs()) },
+          { icon: 'plus', text: words.addToQueue, worksOffline: true, act: async () => addToQueue(await songs()) },
           {
             icon: 'radio',
             text: radio.fromIt,

@@ -10,7 +10,7 @@ import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { openMenu } from '../../components/menu.tsx';
-import { EmptyState } from '../../components/empty-state.tsx';
+import { EmptyState, pageNeedingComputer } from '../../components/empty-state.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -34,9 +34,10 @@ import { number } from '../../locales/format.ts';
 import { Suggested } from './suggested.tsx';
 import { headingClass } from '../../components/names.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 const editor = lazyModule(() => import('./smart-editor.tsx'));
-const SmartEditor = lazy(() => editor().then((module) => module.SmartEditor));
+const SmartEditor = lazy(() => editor().then((module) => pageNeedingComputer(module.SmartEditor)));
 
 /** Also the way to the editor of smart playlists: at /playlists/smart for a new one. */
 export function Playlist() {
@@ -140,7 +141,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
           />
           <DownloadButton source={sourceOf(about)} />
           {canEdit(about) && !isSmart && (
-            <Button icon="plus" onClick={() => openSheet(<FindSheet playlist={about} />)}>
+            <Button icon="plus" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
               {words.addSongs}
             </Button>
           )}
@@ -169,7 +170,7 @@ const Empty = ({ about }: { readonly about: PlaylistJson }) =>
       text={(about.visibility ?? 'collaborative') === 'collaborative' ? words.emptyMore : words.emptyRestricted}
     >
       {canEdit(about) && (
-        <Button icon="search" class="main" onClick={() => openSheet(<FindSheet playlist={about} />)}>
+        <Button icon="search" class="main" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
           {words.findSongs}
         </Button>
       )}

@@ -26,6 +26,7 @@ import { arranged, OTHERS, place, placementOf } from '../../state/playlists/your
 import { Folder } from '../../widgets/playlists/folder.tsx';
 import { folderItems, placementItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 const More = ({ name, items }: { readonly name: string; readonly items: () => MenuItem[] }) =>
   isGuest.value ? null : (
@@ -128,7 +129,7 @@ const Waiting = () => (
 const None = () => (
   <EmptyState title={words.none} text={words.noneMore}>
     {!isGuest.value && (
-      <Button icon="plus" class="main" onClick={() => openSheet(newSheet())}>
+      <Button icon="plus" class="main" {...needsComputer(() => openSheet(newSheet()))}>
         {words.makeOne}
       </Button>
     )}
@@ -151,7 +152,7 @@ export function Playlists() {
               <Icon name="spark" />
               {words.smart}
             </a>
-            <Button icon="plus" onClick={() => openSheet(newSheet())}>
+            <Button icon="plus" {...needsComputer(() => openSheet(newSheet()))}>
               {words.new}
             </Button>
             <More name={common.playlistsPage} items={pageItems} />

@@ -11,6 +11,7 @@ import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { addChosen } from '../../state/playlists/edit-playlists.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 const SHOWN = 5;
 /** Some of the radio's songs are in the playlist already. */
@@ -45,7 +46,7 @@ export function Suggested({ playlist }: { readonly playlist: PlaylistJson }): VN
     setSongs(songs.filter((other) => other !== song));
     await addChosen(playlist, [song.id]);
   };
-  if (shown.length === 0) return null;
+  if (shown.length === 0 || lacksComputer()) return null;
   return (
     <section class="suggested">
       <div class="heading">

@@ -12,7 +12,7 @@ const LOOKS: readonly (readonly [Choice, string])[] = [
 ];
 
 export const Appearance = () => (
-  <Section id="look" title={words.look}>
+  <Section worksOffline id="look" title={words.look}>
     <fieldset class="line wrap">
       <legend class="unseen">{words.lookMore}</legend>
       {LOOKS.map(([value, name]) => (
@@ -33,7 +33,7 @@ export const Appearance = () => (
 /** A phone has no keys. */
 export const Keys = () => (
   <div class="wide">
-    <Section id="keys" title={words.keys} about={words.keysMore}>
+    <Section worksOffline id="keys" title={words.keys} about={words.keysMore}>
       <Button onClick={showKeys}>{words.showKeys}</Button>
     </Section>
   </div>

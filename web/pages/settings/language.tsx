@@ -14,7 +14,7 @@ function chooseLanguage(code: string | undefined): void {
 }
 
 export const LanguageSetting = () => (
-  <Section id="language" title={words.language} about={words.languageMore}>
+  <Section worksOffline id="language" title={words.language} about={words.languageMore}>
     <fieldset class="line wrap">
       <legend class="unseen">{words.language}</legend>
       {CHOICES.map(({ code, name }) => (

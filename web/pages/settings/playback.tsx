@@ -5,9 +5,10 @@ import { settings as words } from '../../locales/later-texts.ts';
 import { OwnExplicit } from './explicit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
 import { hasFixedVolume } from '../../api/platform.ts';
+import { isConnected } from '../../api/connection.ts';
 
 export const Playback = () => (
-  <Section id="playback" title={words.playback}>
+  <Section worksOffline id="playback" title={words.playback}>
     {!hasFixedVolume() && (
       <>
         <label class="line">
@@ -26,7 +27,7 @@ export const Playback = () => (
         </p>
       </>
     )}
-    <OwnExplicit />
+    {isConnected.value && <OwnExplicit />}
     <StreamingQuality />
   </Section>
 );

@@ -11,6 +11,7 @@ import {
   inbox,
   notices,
   recovery,
+  settings,
   historySettings as history,
 } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -37,6 +38,7 @@ import { ThisComputer } from './this-computer.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { useLinkedSection } from './linked-section.ts';
 import { Logins } from './logins.tsx';
+import { ComputerNotice } from '../../components/needs-computer.tsx';
 
 export function Settings() {
   const parts = useRef<HTMLDivElement>(null);
@@ -44,6 +46,7 @@ export function Settings() {
   return (
     <>
       <h1>{common.settingsPage}</h1>
+      <ComputerNotice text={settings.offline} />
       <div class="settings">
         <SectionNav box={() => parts.current} />
         <div ref={parts}>
@@ -51,7 +54,7 @@ export function Settings() {
           <Playback />
           <Appearance />
           <LanguageSetting />
-          <Section id="notices" title={notices.title} about={notices.about}>
+          <Section worksOffline id="notices" title={notices.title} about={notices.about}>
             <NoticeChoices />
           </Section>
           <Section id="history" title={history.title} about={history.about}>

@@ -21,6 +21,7 @@ import './search.css';
 import { EmptySearch } from './empty-search.tsx';
 import { rememberSearch } from './recent-searches.ts';
 import { withVersion } from '../../components/names.ts';
+import { PageMark } from '../../components/download-mark.tsx';
 
 const SONGS = 8;
 const ALBUMS = 6;
@@ -53,6 +54,7 @@ const Best = ({ best, query }: { readonly best: NonNullable<ReturnType<typeof be
             <Highlighted text={name} words={query} />
           </b>
           <span class="soft" dir="auto">
+            {!isArtist && <PageMark href={`/albums/${id}`} />}
             {isArtist ? common.songs(best.artist.songs) : best.album.artist}
           </span>
         </span>
@@ -166,6 +168,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
                       <Highlighted text={name} words={query} />
                     </b>
                     <span class="soft small cut" dir="auto">
+                      <PageMark href={`/albums/${id}`} />
                       {artist}
                     </span>
                   </a>
@@ -181,6 +184,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
             {playlists.map(({ id, name, owner }) => (
               <a key={id} class="button" href={`/playlists/${id}`}>
                 <Person name={owner} />
+                <PageMark href={`/playlists/${id}`} />
                 <span dir="auto">
                   <Highlighted text={name} words={query} />
                 </span>

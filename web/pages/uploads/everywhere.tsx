@@ -10,6 +10,8 @@ import { droppedFiles } from '../../state/uploads/files.ts';
 import { hasUnseenResult, jobs, runningJob, upload } from '../../state/uploads/queue.ts';
 import { progressText } from './job-card.tsx';
 import './uploads.css';
+import { lacksComputer } from '../../components/needs-computer.tsx';
+import { common } from '../../locales/texts.ts';
 
 function DropTarget(): VNode | null {
   const { route } = useLocation();
@@ -34,6 +36,7 @@ function DropTarget(): VNode | null {
       isOver.value = false;
       if (!accept(event) || !event.dataTransfer) return;
       if (isGuest.value) return showToast(words.noGuests);
+      if (lacksComputer()) return showToast(common.needsComputer);
       droppedFiles(event.dataTransfer).then(upload, () => showToast(words.errors.UNREADABLE));
       if (location.pathname !== '/upload') route('/upload');
     });

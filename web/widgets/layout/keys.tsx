@@ -37,7 +37,7 @@ const KEYS: readonly (readonly [keys: string, what: string])[] = [
 ];
 
 const KeysSheet = () => (
-  <Sheet title={words.keys.title} isWide onClose={closeSheet}>
+  <Sheet worksOffline title={words.keys.title} isWide onClose={closeSheet}>
     <dl class="keys">
       {KEYS.map(([keys, what]) => (
         <div key={keys}>

@@ -15,6 +15,8 @@ import { Icon } from '../../components/icon.tsx';
 import { arranged, placementOf } from '../../state/playlists/your-library.ts';
 import { Folder } from '../playlists/folder.tsx';
 import { common, frame as words } from '../../locales/texts.ts';
+import { needsComputer } from '../../components/needs-computer.tsx';
+import { dimmedClass, PageMark } from '../../components/download-mark.tsx';
 
 const UNFILTERED_MAX = 8;
 
@@ -31,7 +33,7 @@ export function SidebarPlaylists({ path }: { readonly path: string }): VNode {
   const { pinned, folders, loose } = arranged(lists ?? [], filter);
   const link = ({ id, name, owner, cover, covers }: PlaylistJson): VNode => (
     <a
-      class="side-playlist"
+      class={`side-playlist ${dimmedClass(`/playlists/${id}`)}`}
       key={id}
       href={`/playlists/${id}`}
       aria-current={path === `/playlists/${id}` ? 'page' : undefined}
@@ -40,6 +42,7 @@ export function SidebarPlaylists({ path }: { readonly path: string }): VNode {
       <span class="cut" dir="auto">
         {name}
       </span>
+      <PageMark href={`/playlists/${id}`} />
       {placementOf(id).isPinned && (
         <span role="img" aria-label={words.pinned}>
           <Icon name="pin" />
@@ -52,7 +55,9 @@ export function SidebarPlaylists({ path }: { readonly path: string }): VNode {
     <nav class="side-lists" aria-label={common.playlistsPage}>
       <h2>
         <a href="/playlists">{common.playlistsPage}</a>
-        {!isGuest.value && <IconButton icon="plus" label={words.newPlaylist} onClick={() => void newPlaylist()} />}
+        {!isGuest.value && (
+          <IconButton icon="plus" label={words.newPlaylist} {...needsComputer(() => void newPlaylist())} />
+        )}
       </h2>
       {lists?.length === 0 && <p class="soft small">{words.noPlaylists}</p>}
       {hasFilter && <FilterField label={words.filterPlaylists} value={filter} onInput={setFilter} />}

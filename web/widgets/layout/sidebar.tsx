@@ -16,6 +16,7 @@ import { goBack, withQuery } from '../../components/navigate.ts';
 import { store, stored } from '../../api/stored.ts';
 import { searched } from './search-query.ts';
 import { SidebarPlaylists } from './sidebar-playlists.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 type Place = readonly [path: string, icon: IconName, name: string];
 
@@ -56,7 +57,9 @@ const places = (): readonly Place[] => [
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
 
 const countOn = (): string =>
-  words.on(computers.value.filter(({ isOnline }) => isOnline).length, computers.value.length);
+  lacksComputer()
+    ? words.outOfReach
+    : words.on(computers.value.filter(({ isOnline }) => isOnline).length, computers.value.length);
 
 const SettingsButton = () => (
   <a class="icon-button push" href="/settings" aria-label={common.settingsPage} title={common.settingsPage}>

@@ -27,19 +27,25 @@ export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> 
 export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
   const [artist] = album.artists;
   const everywhere: MenuItem[] = [
-    { icon: 'playNext', text: words.playNext, act: () => playNext(withoutHidden(tracks)) },
-    { icon: 'plus', text: words.addToQueue, act: () => addToQueue(withoutHidden(tracks)) },
+    { icon: 'playNext', text: words.playNext, worksOffline: true, act: () => playNext(withoutHidden(tracks)) },
+    { icon: 'plus', text: words.addToQueue, worksOffline: true, act: () => addToQueue(withoutHidden(tracks)) },
     { icon: 'radio', text: radio.fromIt, act: () => startRadio({ from: [album.id], name: album.name }) },
     copyLinkItem(`/albums/${album.id}`),
   ];
   if (artist !== undefined)
-    everywhere.push({ icon: 'artist', text: words.goToArtist, act: () => navigate(`/artists/${artist.id}`) });
+    everywhere.push({
+      icon: 'artist',
+      text: words.goToArtist,
+      worksOffline: true,
+      act: () => navigate(`/artists/${artist.id}`),
+    });
   if (isGuest.value) return everywhere;
   return [
     ...everywhere,
     {
       icon: 'heart',
       text: isLiked(album.id) ? words.loveNoMore : common.love,
+      worksOffline: true,
       act: () => toggleLike('albums', album.id),
     },
     { icon: 'list', text: words.addToPlaylist, act: () => addToPlaylist(tracks) },

@@ -6,6 +6,8 @@ import { showError } from '../../components/toast.tsx';
 import { downloads as words } from '../../locales/later-texts.ts';
 import { downloader, progressOf } from '../../state/downloads/downloads.ts';
 import type { Source } from '../../state/player/queue.ts';
+import { needsComputer } from '../../components/needs-computer.tsx';
+import { common } from '../../locales/texts.ts';
 
 export function DownloadButton({ source }: { readonly source: Source }): VNode | null {
   const active = downloader.value;
@@ -14,10 +16,14 @@ export function DownloadButton({ source }: { readonly source: Source }): VNode |
   const list = lists.find(({ href }) => href === source.href);
   if (!list)
     return (
-      <IconButton icon="download" label={words.download} onClick={() => void active.add(source).catch(showError)} />
+      <IconButton
+        icon="download"
+        label={words.download}
+        {...needsComputer(() => void active.add(source).catch(showError))}
+      />
     );
   const { done, total } = progressOf(list);
-  const label = done === total ? words.done : words.progress(done, total);
+  const label = done === total ? common.downloaded : words.progress(done, total);
   return (
     <a class="icon-button small" href="/downloads" aria-label={label} title={label}>
       {done === total ? <Icon name="check" /> : `${Math.floor((100 * done) / total)}%`}

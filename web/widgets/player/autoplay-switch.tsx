@@ -8,8 +8,9 @@ import { removeEntries } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
 import { autoplayed } from '../../state/player/queue.ts';
 import { player as words } from '../../locales/texts.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
-export function AutoplaySwitch(): VNode {
+export function AutoplaySwitch(): VNode | null {
   const query = { profile: profile.value };
   const setting = useQuery('GET /api/autoplay', { query }, ['playing']).value.value;
   const change = (isOn: boolean): void => {
@@ -17,6 +18,7 @@ export function AutoplaySwitch(): VNode {
       .then(() => isOn || removeEntries(autoplayed(queue.peek()).map(({ id }) => id)))
       .catch(showError);
   };
+  if (lacksComputer()) return null;
   return (
     <label class="line">
       <input

@@ -65,7 +65,7 @@ const LyricsOf = ({ song }: { readonly song: SongJson }): VNode => <Lyrics {...u
 function LyricsSheet(): VNode {
   const song = current.value;
   return (
-    <Sheet title={song === undefined ? words.lyrics : titleOf(song)} onClose={closeSheet}>
+    <Sheet worksOffline title={song === undefined ? words.lyrics : titleOf(song)} onClose={closeSheet}>
       <div class="full-lyrics">{song && <LyricsOf key={song.id} song={song} />}</div>
     </Sheet>
   );

@@ -21,6 +21,7 @@ import './queue-list.css';
 import { isMine, shown } from '../../state/player/shared-queue.ts';
 import { player as words } from '../../locales/texts.ts';
 import { nextInQueue } from '../../../lib/music/queue-edits.ts';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 /** Upcoming songs that are listed. The rest are only counted. */
 const SHOWN = 100;
@@ -62,6 +63,7 @@ function UpNext(): VNode {
     more: (entry) => (
       <IconButton icon="close" label={words.takeOut(titleOf(entry.song))} onClick={() => remove([entry])} />
     ),
+    worksOffline: true,
     remove: { label: words.removeFromQueue, act: remove },
     onMove(moves) {
       for (const { item, to } of moves) moveEntry(item.id, queue.peek().index + 1 + to);
@@ -97,7 +99,7 @@ export function QueueList({ children }: { readonly children?: ComponentChildren 
         <h2>{words.queue}</h2>
         <span class="line push">
           {entries.some(({ song }) => !song.isStation) && !isGuest.value && (
-            <button type="button" class="link small" onClick={() => void saveAsPlaylist().catch(showError)}>
+            <button type="button" class="link small" {...needsComputer(() => void saveAsPlaylist().catch(showError))}>
               {words.saveAsPlaylist}
             </button>
           )}

@@ -23,13 +23,16 @@ const offLabel = (atMs: number | null): string =>
   atMs === null ? words.noSleep : words.noSleepLeft(number(Math.max(1, Math.round((atMs - networkNow()) / 60_000))));
 
 const itemsOf = (): MenuItem[] => [
-  ...(sleep.value === null ? [] : [{ icon: 'close', text: offLabel(sleep.value.atMs), act: stayAwake } as const]),
+  ...(sleep.value === null
+    ? []
+    : [{ icon: 'close', text: offLabel(sleep.value.atMs), worksOffline: true, act: stayAwake } as const]),
   ...(current.value?.isStation
     ? []
-    : [{ icon: 'song', text: words.afterSong, act: () => setSleep({ afterSong: true }) } as const]),
+    : [{ icon: 'song', text: words.afterSong, worksOffline: true, act: () => setSleep({ afterSong: true }) } as const]),
   ...MINUTES.map((minutes): MenuItem => ({
     icon: 'sleep',
     text: minutes === 60 ? words.anHour : words.afterMinutes(number(minutes)),
+    worksOffline: true,
     act: () => stopIn(minutes),
   })),
 ];

@@ -12,6 +12,7 @@ import { chooseProfile } from './account-button.tsx';
 import { ProfileChips } from './profile-chips.tsx';
 import './whos-listening.css';
 import { profiles as words } from '../../locales/texts.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 lazyModule(() => import('./move-guest-activity.ts'));
 
@@ -29,6 +30,7 @@ function dismiss(): void {
 export function WhosListening(): VNode | null {
   const { path } = useLocation();
   if (!session.value?.open || hasName.value || isDismissed.value || NOT_ON.test(path)) return null;
+  if (lacksComputer()) return null;
   // The welcome page has a step for the name.
   if (path === '/' && (status.value === undefined || isFirstRun.value)) return null;
   return (

@@ -7,6 +7,7 @@ import { ArchedTile } from '../playlists/arched-tile.tsx';
 import { ArchedWindow } from '../playlists/arched-window.tsx';
 import './mixes-shelf.css';
 import { mixes as words } from '../../locales/texts.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 type Mix = MixesJson['mixes'][number];
 
@@ -41,7 +42,7 @@ const Waiting = () => (
 export function MixesShelf() {
   const { value, error } = useQuery('GET /api/mixes', { query: { profile: profile.value } }).value;
   const mixes = value?.mixes ?? (error === undefined ? Array.from({ length: MIXES }, () => undefined) : []);
-  if (mixes.length === 0) return null;
+  if (mixes.length === 0 || lacksComputer()) return null;
   return (
     <section>
       <div class="heading">

@@ -1,8 +1,10 @@
 // The keys of a song list. Space is left to the page, where it plays and pauses.
-import { showError } from '../../components/toast.tsx';
+import { showError, showToast } from '../../components/toast.tsx';
 import { songKeys } from './song-menu.ts';
-import { itemAt, lengthOf, type List, movesInto, type Picked, songsOf } from './list.ts';
+import { itemAt, lengthOf, type List, movesInto, type Picked, playRow, songsOf } from './list.ts';
 import type { Selection } from './selection.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
+import { common } from '../../locales/texts.ts';
 
 const PAGE_ROWS = 10;
 const STEPS: Readonly<Record<string, number>> = {
@@ -56,14 +58,20 @@ function handle<T>(event: KeyboardEvent, row: Picked<T>, keyboard: Keyboard<T>):
     return true;
   }
   const by = STEPS[key];
+  const isRemoval = key === 'Delete' || key === 'Backspace';
+  const isEdit = isRemoval ? list.remove : by !== undefined && event.altKey && list.onMove;
+  if (isEdit && lacksComputer(list)) {
+    showToast(common.needsComputer);
+    return true;
+  }
   if (by !== undefined)
     return event.altKey ? Math.abs(by) === 1 && move(row, by, keyboard) : step(event, row, by, keyboard);
   if (key === 'Enter' && event.target === event.currentTarget) {
-    if (list.songOf(row.item)) list.onPlay(row.item, row.index);
+    playRow(list, row);
     return true;
   }
   const picked = selection.around(list, row);
-  if ((key === 'Delete' || key === 'Backspace') && list.remove) {
+  if (isRemoval && list.remove) {
     const left = lengthOf(list) - picked.length;
     list.remove.act(picked.map(({ item }) => item));
     selection.clear();

@@ -8,6 +8,7 @@ import { openRowMenu } from './menu.ts';
 import type { Selection } from './selection.ts';
 import { followSwipe } from '../../components/swipe.ts';
 import { addToQueue } from './song-menu.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 
 /** iOS sends no contextmenu event, so the long press is timed here. */
 const LONG_PRESS_MS = 450;
@@ -49,7 +50,7 @@ export function pointerHandlers<T>(
       const grid = event.currentTarget.closest('.song-grid') as HTMLElement;
       drag(event, () => {
         const picked = selection.around(list, row);
-        const { onMove } = list;
+        const onMove = lacksComputer(list) ? undefined : list.onMove;
         return { songs: songsOf(list, picked), grid, onGap: onMove && ((gap) => onMove(movesInto(picked, gap))) };
       });
     },

@@ -12,11 +12,14 @@ import { current, isPlaying } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
 import { type Keyboard, pressKey } from './keyboard.ts';
 import { ArtistLinks } from './links.tsx';
-import type { Picked } from './list.ts';
+import { type Picked, playRow } from './list.ts';
 import { openRowMenu } from './menu.ts';
 import { pointerHandlers } from './pointer.ts';
 import './row.css';
 import { LikeButton } from './like-button.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
+import { isSongOutOfReach, SongMark } from '../../components/download-mark.tsx';
+import { isStored } from '../../api/offline.ts';
 
 const Bars = (): VNode => (
   <span class={`bars ${isPlaying.value ? '' : 'still'}`} aria-hidden="true">
@@ -43,10 +46,10 @@ export function Row<T>({
   const number = list.numberOf?.(item);
   const detail =
     missing?.detail ?? list.detail?.(item) ?? (song && number === undefined && <ArtistLinks song={song} />);
-  const isAway = song === null || song.machines === 0 || isHidden(song);
-  const play = (): void => {
-    if (song) list.onPlay(item, index);
-  };
+  const isOutOfReach = song !== null && isSongOutOfReach(song);
+  const isAway = song === null || isOutOfReach || (song.machines === 0 && !isStored(song.id)) || isHidden(song);
+  const look = [number === undefined && 'with-cover', isAway && 'away', isOutOfReach && 'not-downloaded'];
+  const play = (): void => playRow(list, row);
   const pressButton = (): void => {
     if (selection.isByTouch.peek()) selection.toggle(list, row);
     else if (isCurrent) toggle();
@@ -55,7 +58,7 @@ export function Row<T>({
   return (
     <div
       role="row"
-      class={`song ${number === undefined ? 'with-cover' : ''} ${isAway ? 'away' : ''} ${list.classOf?.(item) ?? ''}`}
+      class={`song ${look.filter(Boolean).join(' ')} ${list.classOf?.(item) ?? ''}`}
       tabIndex={isStop ? 0 : -1}
       data-index={index}
       aria-rowindex={index + 1}
@@ -86,13 +89,15 @@ export function Row<T>({
       </span>
       <div class="song-names cut">
         <span role="gridcell" class="song-title" dir="auto">
+          {song && <SongMark song={song} />}
           {song?.explicit === 'explicit' && (
             <span class="explicit" role="img" aria-label={words.explicit} title={words.explicit} />
           )}
           {list.marked === undefined ? title : <Highlighted text={title} words={list.marked} />}
         </span>
-        {detail && (
+        {(detail || isOutOfReach) && (
           <span role="gridcell" class="song-detail soft small cut" dir="auto">
+            {isOutOfReach && `${common.notDownloaded}${detail ? ' · ' : ''}`}
             {detail}
           </span>
         )}
@@ -112,7 +117,9 @@ export function Row<T>({
           aria-haspopup="menu"
           onClick={(event) => openRowMenu(event, title, list, selection.around(list, row))}
         />
-        {list.onMove && <IconButton icon="grip" class="grip" label={words.move(title)} title={words.moveHow} />}
+        {list.onMove && !lacksComputer(list) && (
+          <IconButton icon="grip" class="grip" label={words.move(title)} title={words.moveHow} />
+        )}
       </span>
     </div>
   );

@@ -11,6 +11,7 @@ import { type List, songsOf } from './list.ts';
 import { menuOf } from './menu.ts';
 import type { Selection } from './selection.ts';
 import './selection-bar.css';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 /** A click selects one song all the time, so the bar waits for a second one. */
 export function SelectionBar<T>({
@@ -43,7 +44,7 @@ export function SelectionBar<T>({
           <Button
             icon="list"
             aria-label={songMenu.addToPlaylist}
-            onClick={() => void addToPlaylist(songs).then(() => selection.clear())}
+            {...needsComputer(() => void addToPlaylist(songs).then(() => selection.clear()))}
           >
             <span>{songMenu.addToPlaylist}</span>
           </Button>

@@ -7,15 +7,23 @@ import { lazyModule } from '../../components/lazy-module.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { openSheet } from '../../components/sheet.tsx';
-import { showError } from '../../components/toast.tsx';
+import { showError, showToast } from '../../components/toast.tsx';
 import { addSongs, removeEntries } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
 import { hide, isHidden, isLiked, setLiked, recordingOf, unhide } from '../../state/library/marks.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
+import { runOrExplain } from '../../components/needs-computer.tsx';
+import { isSongOutOfReach } from '../../components/download-mark.tsx';
 
-export const playNext = (songs: readonly SongJson[]): void => addSongs(songs, 'next', words.isNext(songs.length));
-export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 'queue', words.isInQueue(songs.length));
+function enqueue(songs: readonly SongJson[], where: 'next' | 'queue', message: (count: number) => string): void {
+  const playable = songs.filter((song) => !isSongOutOfReach(song));
+  if (playable.length === 0 && songs.length > 0) showToast(common.notDownloadedMore);
+  else addSongs(playable, where, message(playable.length));
+}
+
+export const playNext = (songs: readonly SongJson[]): void => enqueue(songs, 'next', words.isNext);
+export const addToQueue = (songs: readonly SongJson[]): void => enqueue(songs, 'queue', words.isInQueue);
 
 const adding = lazyModule(() => import('../playlists/add-sheet.tsx'));
 const making = lazyModule(() => import('../../state/playlists/edit-playlists.ts'));
@@ -73,8 +81,8 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
   const areLoved = ids.every(isLiked);
   const artist = songs.length === 1 ? song.artists?.[0] : undefined;
   const queueing: MenuItem[] = [
-    { icon: 'playNext', text: words.playNext, key: 'N', act: () => playNext(songs) },
-    { icon: 'plus', text: words.addToQueue, act: () => addToQueue(songs) },
+    { icon: 'playNext', text: words.playNext, key: 'N', worksOffline: true, act: () => playNext(songs) },
+    { icon: 'plus', text: words.addToQueue, worksOffline: true, act: () => addToQueue(songs) },
   ];
   if (songs.some(({ isStation }) => isStation)) return queueing;
   return [
@@ -92,6 +100,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
             icon: 'heart',
             text: areLoved ? words.loveNoMore : common.love,
             key: 'L',
+            worksOffline: true,
             act: () => setLiked('songs', ids, !areLoved),
           },
           { icon: 'list', text: words.addToPlaylist, key: 'A', act: () => addToPlaylist(songs) },
@@ -100,11 +109,25 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
             : [{ icon: 'list', text: words.addTo(lastUsed.value.name), act: () => addToLast(songs) } as const]),
         ] satisfies MenuItem[])),
     ...(songs.length === 1 && song.albumId != null
-      ? [{ icon: 'album', text: words.goToAlbum, act: () => navigate(`/albums/${song.albumId}`) } as const]
+      ? [
+          {
+            icon: 'album',
+            text: words.goToAlbum,
+            worksOffline: true,
+            act: () => navigate(`/albums/${song.albumId}`),
+          } as const,
+        ]
       : []),
     ...(artist === undefined
       ? []
-      : [{ icon: 'artist', text: words.goToArtist, act: () => navigate(`/artists/${artist.id}`) } as const]),
+      : [
+          {
+            icon: 'artist',
+            text: words.goToArtist,
+            worksOffline: true,
+            act: () => navigate(`/artists/${artist.id}`),
+          } as const,
+        ]),
     ...(songs.length === 1 ? [copyLinkItem(`/songs/${song.id}`), ...detailItems(song)] : []),
     ...(isGuest.value
       ? []
@@ -124,5 +147,5 @@ export function songKeys(event: KeyboardEvent, songs: readonly SongJson[]): void
   if (item === undefined) return;
   event.preventDefault();
   event.stopPropagation();
-  Promise.resolve(item.act()).catch(showError);
+  Promise.resolve(runOrExplain(item)).catch(showError);
 }

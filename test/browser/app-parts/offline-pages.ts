@@ -1,0 +1,85 @@
+// What pages show and refuse while no computer is in reach.
+import type { Page } from 'playwright-core';
+import tap from 'tap';
+import { Phone } from '../away-parts/phone.ts';
+import { toneHouse } from '../away-parts/phone-music.ts';
+import { withChromium } from '../engine-parts/browser.ts';
+import { faultsOf } from './accessibility.ts';
+import { SALT, WINDOW } from './house.ts';
+
+const NEEDS_COMPUTER = 'This needs one of your computers';
+
+const toast = (page: Page, text: string) => page.locator('.toast', { hasText: text }).waitFor();
+
+void tap.test('offline, pages show what plays and what needs a computer', withChromium, async (t) => {
+  const house = await toneHouse(t);
+  const songs = [house.songId('Kettle'), house.songId('Low Tide')];
+  const { id } = await house.api('playlists', { name: 'Trip', songs });
+  const phone = await Phone.start(t, house);
+  const { page } = phone;
+  const dialog = page.getByRole('dialog');
+  const row = (title: string) => page.locator('.item-list .song', { hasText: title });
+  const leave = async () => {
+    phone.link.set('refuse');
+    await page.locator('.no-answer.calm').waitFor();
+  };
+  const comeHome = async () => {
+    phone.link.set('pass');
+    await page.locator('.no-answer').waitFor({ state: 'detached' });
+  };
+
+  await phone.download(house.albumPath(WINDOW.name));
+  await phone.go('/albums');
+  await page.locator('.tile', { hasText: SALT.name }).waitFor();
+  t.strictSame(await page.locator('.tile:has(.download-mark) h3').allTextContents(), [WINDOW.name]);
+  await phone.go(`/playlists/${id}`);
+  await row('Kettle').getByRole('img', { name: 'Downloaded' }).waitFor();
+  t.equal(await row('Low Tide').locator('.download-mark').count(), 0);
+  t.equal(await page.locator('.not-downloaded').count(), 0, 'nothing is dimmed at home');
+
+  await phone.tap('Add songs');
+  await dialog.locator('input').fill('half a tho');
+  await leave();
+  await dialog.getByText(NEEDS_COMPUTER).waitFor();
+  t.equal(await dialog.locator('input').inputValue(), 'half a tho', 'an open form keeps what was typed');
+  await dialog.getByRole('button', { name: 'Close' }).tap();
+
+  t.strictSame(await page.locator('.song.not-downloaded .song-title').allTextContents(), ['Low Tide']);
+  await row('Low Tide').locator('.song-title').tap();
+  await toast(page, 'Not downloaded');
+  t.equal(await page.locator('.song[aria-current]').count(), 0, 'a song that is not stored does not start');
+  await row('Kettle').locator('[aria-haspopup]').tap();
+  await page.getByRole('menu').waitFor();
+  t.match(await page.getByRole('menuitem', { disabled: false }).allTextContents(), [
+    /Play next/,
+    /Add to queue/,
+    /Like/,
+  ]);
+  t.strictSame(await faultsOf(page), []);
+  await page.getByRole('menuitem', { name: /^Remove/ }).dispatchEvent('click');
+  await toast(page, NEEDS_COMPUTER);
+  t.equal(await row('Kettle').count(), 1);
+
+  await phone.go('/settings');
+  await page.locator('#language').waitFor();
+  t.equal(await page.locator('#history').count(), 0, 'only local settings are offered');
+  await phone.tap('Anna: profile and settings');
+  await dialog.getByText(NEEDS_COMPUTER).waitFor();
+  t.equal(await dialog.locator('input').count(), 0, 'a dialog offers nothing to fill in');
+  await dialog.getByRole('button', { name: 'Close' }).tap();
+  await page.getByRole('link', { name: 'Alarms' }).tap();
+  await page.getByRole('heading', { name: 'Not available offline' }).waitFor();
+  await comeHome();
+  await page.getByRole('heading', { name: 'Alarms', exact: true }).waitFor();
+
+  await phone.go('/downloads');
+  await leave();
+  await phone.tap(`Remove download of ${WINDOW.name}`);
+  await phone.tap('Cancel');
+  await page.locator('.downloads h2 a').tap();
+  await page.getByRole('heading', { name: WINDOW.name, level: 1 }).waitFor();
+  await phone.go('/downloads');
+  await phone.tap(`Remove download of ${WINDOW.name}`);
+  await phone.tap('Remove');
+  await page.getByText('No downloads yet').waitFor();
+});

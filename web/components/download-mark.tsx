@@ -1,0 +1,28 @@
+// Shows which songs and pages are downloaded, and which can't be played while no computer is in reach.
+import type { VNode } from 'preact';
+import type { SongJson } from '../../lib/api/songs.ts';
+import { isConnected } from '../api/connection.ts';
+import { downloaded, downloadStateOf, isStored } from '../api/offline.ts';
+import { common } from '../locales/texts.ts';
+import './download-mark.css';
+import { Icon } from './icon.tsx';
+
+export const isSongOutOfReach = ({ id }: SongJson): boolean => !isConnected.value && !isStored(id);
+
+export const isPageOutOfReach = (href: string): boolean => !isConnected.value && downloadStateOf(href) === undefined;
+
+/** The class of a link to an album, an artist or a playlist. */
+export const dimmedClass = (href: string): string => (isPageOutOfReach(href) ? 'not-downloaded' : '');
+
+const Mark = (): VNode => (
+  <span class="download-mark" role="img" aria-label={common.downloaded} title={common.downloaded}>
+    <Icon name="download" />
+  </span>
+);
+
+/** Songs that are only stored for the queue get no mark, because they don't stay. */
+export const SongMark = ({ song }: { readonly song: SongJson }): VNode | null =>
+  downloaded.value.songs.has(song.id) ? <Mark /> : null;
+
+export const PageMark = ({ href }: { readonly href: string }): VNode | null =>
+  downloadStateOf(href) === 'downloaded' ? <Mark /> : null;

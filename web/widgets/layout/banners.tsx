@@ -1,0 +1,44 @@
+// The notices above every page.
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { isConnected } from '../../api/connection.ts';
+import { downloaded, offline } from '../../api/offline.ts';
+import { frame as words } from '../../locales/texts.ts';
+import { ExpiredLink } from './expired-link.tsx';
+import { IndexingBanner } from './indexing-banner.tsx';
+import { MovedBanner } from './moved-banner.tsx';
+import { NetworkBanner } from './network-banner.tsx';
+import { StorageBanner } from './storage-banner.tsx';
+import { UnrestrictedBanner } from './unrestricted-banner.tsx';
+
+/** Being offline is nothing to worry about for someone who has brought music along. */
+function OfflineBanner(): VNode | null {
+  const [areDownloadsRead, setRead] = useState(false);
+  useEffect(() => void Promise.allSettled([offline.ready]).then(() => setRead(true)), []);
+  const hasDownloads = downloaded.value.songs.size > 0;
+  if (!hasDownloads && !areDownloadsRead) return null;
+  return hasDownloads ? (
+    <p class="no-answer calm soft small" role="status">
+      {words.offline}
+    </p>
+  ) : (
+    <div class="no-answer" role="alert">
+      <strong>{words.noAnswer}</strong> {words.noAnswerMore}
+    </div>
+  );
+}
+
+/** Offline, what the computers last reported may no longer be true, so it is left out. */
+export const Banners = (): VNode =>
+  isConnected.value ? (
+    <>
+      <ExpiredLink />
+      <MovedBanner />
+      <NetworkBanner />
+      <UnrestrictedBanner />
+      <StorageBanner />
+      <IndexingBanner />
+    </>
+  ) : (
+    <OfflineBanner />
+  );

@@ -28,6 +28,9 @@ const UNAVAILABLE = 503;
 /** How long a request waits for a probe before it fails. */
 const QUICK_CHECK_MS = 300;
 
+/** How long a computer has to send newer lyrics or a small cover before the stored ones are shown. */
+const EXTRAS_MS = 200;
+
 const STORED = 'machines';
 
 const here: Machine = { name: location.hostname, url: location.origin };
@@ -215,6 +218,11 @@ async function askComputers(path: string, request: FailoverRequest): Promise<Res
   }
 }
 
+function isSongExtra(path: string): boolean {
+  const [, song] = /^\/api\/songs\/(\w+)\/lyrics/.exec(path) ?? [];
+  return song ? offline.audio.has(song) : /^\/api\/covers\/.*size=(96|320)$/.test(path);
+}
+
 /** Answers a request from a computer or, while away, from what this browser has stored.
  *  @throws NoResponseError if neither has an answer */
 export async function fetchWithFailover(path: string, request: FailoverRequest = {}): Promise<Response> {
@@ -232,19 +240,22 @@ export async function fetchWithFailover(path: string, request: FailoverRequest =
   }
 
   let stopWatching = (): void => undefined;
-  const storedOnLeaving = new Promise<Response>((resolve) => {
-    stopWatching = isConnected.subscribe(() => {
-      readStored().then((stored) => stored?.ok && resolve(stored), console.warn);
-    });
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const storedMeanwhile = new Promise<Response>((resolve) => {
+    const offer = (): void => void offline.respond?.(path).then((one) => one?.ok && resolve(one), console.warn);
+    if (!isRead) return;
+    stopWatching = isConnected.subscribe((isNow) => isNow || offer());
+    if (isSongExtra(path)) timer = setTimeout(offer, EXTRAS_MS);
   });
   try {
     // The request stays open either way, since a late response brings the page back.
-    return await Promise.race([askComputers(path, request), storedOnLeaving]);
+    return await Promise.race([askComputers(path, request), storedMeanwhile]);
   } catch (error) {
     const stored = error instanceof NoResponseError && (await readStored());
     if (stored) return stored;
     throw error;
   } finally {
     stopWatching();
+    clearTimeout(timer);
   }
 }

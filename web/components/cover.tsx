@@ -2,8 +2,10 @@
 import { computed, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { urlOf } from '../api/client.ts';
+import { isConnected } from '../api/connection.ts';
 import { reconnections } from '../api/live.ts';
 import { fetchWithFailover, machines } from '../api/machines.ts';
+import { offline } from '../api/offline.ts';
 import './cover.css';
 import { hueOf } from './hue.ts';
 import { initialsOf } from './initials.ts';
@@ -21,8 +23,10 @@ interface CoverProps {
 
 /** Distance from the viewport at which a picture starts loading. */
 const NEAR = '600px';
+/** Time for a picture to load before its stored copy stands in. */
+const STAND_IN_MS = 100;
 
-/** A picture from another computer than the page's origin, which an `<img>` could not log in to. */
+/** A picture from the downloads, or from another computer, which an `<img>` could not log in to. */
 function PictureElsewhere({ path }: { readonly path: string }) {
   const place = useRef<HTMLSpanElement>(null);
   const source = useSignal<string | null>(null);
@@ -56,8 +60,8 @@ function PictureElsewhere({ path }: { readonly path: string }) {
   );
 }
 
-/** Whether another machine took over. Covers follow this alone, since the list of machines changes often. */
-const isElsewhere = computed(() => machines.value[0]?.url !== location.origin);
+/** Whether the page's origin is out of use. Covers follow this alone, since the list of machines changes often. */
+const isElsewhere = computed(() => !isConnected.value || machines.value[0]?.url !== location.origin);
 
 function Picture({ path }: { readonly path: string }) {
   const image = useRef<HTMLImageElement>(null);
@@ -66,11 +70,27 @@ function Picture({ path }: { readonly path: string }) {
     // A machine that fell silent never sends the rest.
     if (isElsewhere.value && image.current?.naturalWidth === 0) isMissing.value = true;
   });
+  const standIn = useSignal<string | undefined>(undefined);
+  useEffect(() => {
+    if (offline.audio.size === 0) return;
+    const isLoading = (): boolean => image.current?.naturalWidth === 0;
+    const show = async (): Promise<void> => {
+      const stored = isLoading() ? await offline.respond?.(path) : undefined;
+      const blob = stored?.ok && (await stored.blob());
+      if (blob && isLoading()) standIn.value = URL.createObjectURL(blob);
+    };
+    const timer = setTimeout(() => void show().catch(console.warn), STAND_IN_MS);
+    return () => {
+      clearTimeout(timer);
+      URL.revokeObjectURL(standIn.peek() ?? '');
+    };
+  }, []);
   if (isMissing.value) return <PictureElsewhere path={path} />;
   return (
     <img
       ref={image}
       src={path}
+      style={standIn.value ? { background: `url(${standIn.value}) center / cover` } : undefined}
       alt=""
       loading="lazy"
       decoding="async"

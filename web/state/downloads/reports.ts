@@ -1,7 +1,8 @@
 // Sends plays and likes, and keeps them until a computer of their own network has them.
 import { effect } from '@preact/signals';
 import { api, ApiError } from '../../api/client.ts';
-import { isConnected, reconnections } from '../../api/live.ts';
+import { isConnected, isUnreachable } from '../../api/connection.ts';
+import { reconnections } from '../../api/live.ts';
 import { NoResponseError } from '../../api/machines.ts';
 import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
@@ -29,10 +30,16 @@ const isOlderComputer = (): boolean => session.peek()?.networkTags === undefined
 
 const canSend = async (who: Owner): Promise<boolean> => (await isAtHome(who)) && !isOlderComputer();
 
+/** The reports that are on their first attempt, as JSON. They are in the outbox too, in case the page closes. */
+const sending = new Set<string>();
+let lastAttempt: Promise<unknown> = Promise.resolve();
+
+const waitingOf = ({ outbox }: Owner): Report[] => outbox.all().filter((one) => !sending.has(JSON.stringify(one)));
+
 const sendWaiting = oneAtATime(async () => {
   const who = owner.peek();
-  if (!who?.outbox.all().length || !isConnected.peek() || !(await canSend(who))) return;
-  for (const report of who.outbox.all()) {
+  if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
+  for (const report of waitingOf(who)) {
     if (owner.peek() !== who) return;
     await send(report, who, true).catch(async (error: unknown) => {
       // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
@@ -43,21 +50,43 @@ const sendWaiting = oneAtATime(async () => {
   }
 });
 
+/** @throws if a like is refused */
+async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | 'unsupported'> {
+  if (owner.peek() !== who || isUnreachable.peek() || isOlderComputer() || waitingOf(who).length > 0) return 'later';
+  try {
+    await send(report, who, false);
+    return 'sent';
+  } catch (error) {
+    if (error instanceof ApiError && error.message.startsWith('unknown parameter')) return 'unsupported';
+    if (error instanceof NoResponseError || 'song' in report) return 'later';
+    throw error;
+  }
+}
+
 offline.report = async (report) => {
   const who = owner.peek();
   if (!who || (isConnected.peek() && isOlderComputer())) return false;
-  if (isConnected.peek() && who.outbox.all().length === 0) {
-    try {
-      await send(report, who, false);
-      return true;
-    } catch (error) {
-      if (error instanceof ApiError && error.message.startsWith('unknown parameter')) return false;
-      if (!(error instanceof NoResponseError) && 'ids' in report) throw error;
-    }
+  try {
+    who.outbox.add(report);
+  } catch {
+    // The browser's storage is full.
+    return false;
   }
-  who.outbox.add(report);
-  sendWaiting();
-  return true;
+  sending.add(JSON.stringify(report));
+  // Reports go one after another, so that a like that hangs can't arrive after its undoing.
+  const result = lastAttempt.then(async () => {
+    let outcome;
+    try {
+      outcome = await attempt(report, who);
+      return outcome !== 'unsupported';
+    } finally {
+      sending.delete(JSON.stringify(report));
+      if (outcome === 'later') sendWaiting();
+      else who.outbox.remove(report);
+    }
+  });
+  lastAttempt = result.catch(() => undefined);
+  return result;
 };
 
 effect(() => {

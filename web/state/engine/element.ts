@@ -23,6 +23,8 @@ const ATTEMPTS_MAX = 4;
 const STALLS_MAX = 4;
 /** Questions that no machine answered, after which the song is given up, half a minute or more. */
 const SILENCES_MAX = 12;
+/** Errors after which a stored song counts as lost. WebKit sometimes fails to open one that is intact. */
+const STORED_ERRORS_MAX = 3;
 
 /** Distance to other devices that takes a jump, and the greatest change of speed for all others. */
 const FAR_SECONDS = 0.3;
@@ -85,6 +87,7 @@ export class ElementBackend implements Backend {
   #attempts = 0;
   #stalls = 0;
   #silences = 0;
+  #storedErrors = 0;
   #moved = { at: 0, time: 0 };
   #watch: ReturnType<typeof setInterval> | undefined;
 
@@ -130,6 +133,7 @@ export class ElementBackend implements Backend {
     if (this.#isInterrupted && paused && song.id === this.#song?.id && Math.abs(atSeconds - this.position) < 1) return;
     this.#isInterrupted = false;
     URL.revokeObjectURL(this.#audio.src);
+    if (song !== this.#song) this.#storedErrors = 0;
     this.#song = song;
     this.#ids = idsToTry(song);
     this.#isWanted = !paused;
@@ -297,7 +301,7 @@ export class ElementBackend implements Backend {
       this.#moved = { at: currentTime, time: performance.now() };
     } else if (performance.now() - this.#moved.time > SILENCE_MS * (1 + this.#stalls)) {
       const [machine] = machines.peek();
-      if (machine) markUnresponsive(machine.url);
+      if (machine && !this.#audio.src.startsWith('blob:')) markUnresponsive(machine.url);
       void this.#goOn({ isStalled: true });
     }
   }
@@ -308,7 +312,8 @@ export class ElementBackend implements Backend {
     const song = this.#song;
     if (song === undefined) return;
     this.#startAt = this.position;
-    if (this.#audio.error && this.#audio.src.startsWith('blob:')) offline.audio.delete(song.id);
+    if (this.#audio.error && this.#audio.src.startsWith('blob:') && ++this.#storedErrors >= STORED_ERRORS_MAX)
+      offline.audio.delete(song.id);
     if (storedAudioOf(song)) return this.#restart(this.#startAt);
     if (this.#isWanted) this.#become('waiting');
     // No second question is asked before this one is answered.

@@ -1,0 +1,176 @@
+// When the web app counts as away, and what becomes of its requests. The clock and the network are simulated.
+import { mock } from 'node:test';
+import { setImmediate as turn } from 'node:timers/promises';
+import t, { type Test } from 'tap';
+import { webModules } from '../../fixtures/web-module.ts';
+
+const STEP_MS = 50;
+const SESSION = '/api/session';
+const POST = { method: 'POST' };
+
+type Network = (url: string) => Promise<Response>;
+const house =
+  (tag: string): Network =>
+  async (url) =>
+    url.endsWith(SESSION) ? Response.json({ open: true, networkTags: [tag] }) : new Response('computer');
+const home = house('home');
+const hanging: Network = () => new Promise(() => undefined);
+const refusing: Network = () => Promise.reject(new TypeError('refused'));
+const after =
+  (ms: number): Network =>
+  (url) =>
+    new Promise((resolve) => setTimeout(() => resolve(home(url)), ms));
+
+/** Opens a page that has a stored song, and a stored answer for `/api/albums` and for lyrics. */
+async function openPage(t: Test, network: Network, computers = 'a') {
+  const [window, document] = [new EventTarget(), Object.assign(new EventTarget(), { hidden: false })];
+  const addEventListener = window.addEventListener.bind(window);
+  Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' }, document, addEventListener });
+  Object.defineProperty(globalThis, 'sessionStorage', { value: undefined, configurable: true });
+  const web = await webModules('api/machines.ts', 'api/connection.ts', 'api/offline.ts');
+  mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'], now: Date.now() });
+  mock.method(performance, 'now', () => Date.now());
+  mock.method(AbortSignal, 'timeout', (ms: number) => {
+    const end = new AbortController();
+    setTimeout(() => end.abort(), ms);
+    return end.signal;
+  });
+  t.teardown(() => mock.reset());
+  const page = {
+    web,
+    window,
+    document,
+    network,
+    sent: [] as string[],
+    states: [] as boolean[],
+    ask(path: string, options?: object) {
+      const request = { outcome: 'pending' };
+      web.fetchWithFailover(path, options).then(
+        async (response: Response) => (request.outcome = await response.text()),
+        () => (request.outcome = 'failed'),
+      );
+      return request;
+    },
+  };
+  globalThis.fetch = (url, { signal } = {}) =>
+    new Promise((resolve, reject) => {
+      page.sent.push(url as string);
+      signal?.addEventListener('abort', () => reject(signal.reason));
+      page.network(url as string).then(resolve, reject);
+    });
+  web.learnMachines(computers.split('').map((name) => ({ name, url: `http://${name}` })));
+  web.networkTags.value = ['home'];
+  web.offline.audio.set('song', {});
+  web.offline.respond = async (path: string) => (/albums|lyrics/.test(path) ? new Response('stored') : undefined);
+  web.isConnected.subscribe((state: boolean) => page.states.push(state));
+  void web.connection.watch();
+  return page;
+}
+
+async function pass(ms: number): Promise<void> {
+  for (let left = ms; left > 0; left -= STEP_MS) {
+    await turn();
+    mock.timers.tick(STEP_MS);
+  }
+  await turn();
+}
+
+t.test('a link that hangs is away within three seconds, however many computers are known', async (t) => {
+  const page = await openPage(t, hanging, 'abcdef');
+  const [albums, other] = [page.ask('/api/albums'), page.ask('/api/status')];
+  const lyrics = page.ask('/api/songs/song/lyrics');
+  await pass(300);
+  t.same([lyrics.outcome, albums.outcome], ['stored', 'pending']);
+  await pass(2_500);
+  t.same([page.states, albums.outcome, other.outcome], [[true, false], 'stored', 'pending']);
+  await pass(10_000);
+  const late = page.ask('/api/late');
+  await pass(STEP_MS);
+  t.same([other.outcome, late.outcome], ['failed', 'failed']);
+  t.notMatch(page.sent.join(), 'late');
+});
+
+t.test('a computer that is busy for six seconds loses no request', async (t) => {
+  const page = await openPage(t, hanging);
+  const free = new Promise((resolve) => setTimeout(resolve, 6_000));
+  page.network = (url) => free.then(() => home(url));
+  const requests = [page.ask('/api/first', POST)];
+  await pass(4_000);
+  requests.push(page.ask('/api/second', POST), page.ask('/api/status'));
+  await pass(2_500);
+  for (const { outcome } of requests) t.equal(outcome, 'computer');
+  t.same(
+    page.sent.filter((url) => !url.endsWith(SESSION)),
+    ['/api/first', '/api/second', '/api/status'],
+  );
+  t.same(page.states, [true, false, true]);
+});
+
+t.test('a very slow link raises one false alarm, and none without stored songs', async (t) => {
+  const page = await openPage(t, after(3_500));
+  for (const _ of [1, 2, 3]) {
+    page.ask('/api/albums');
+    await pass(9_000);
+  }
+  t.same(page.states, [true, false, true]);
+  page.web.connection.hear(0);
+  page.web.offline.audio.clear();
+  const albums = page.ask('/api/albums');
+  await pass(4_000);
+  t.same([albums.outcome, page.states.length], ['computer', 3]);
+});
+
+for (const [what, network, outcome] of [
+  ['a slow request', (url) => (url.endsWith(SESSION) ? home : after(9_000))(url), 'computer'],
+  ['a request that breaks', (url) => (url.endsWith(SESSION) ? home : refusing)(url), 'failed'],
+  ['a failover', (url) => (url.startsWith('http://c') ? home : hanging)(url), 'computer'],
+] satisfies [string, Network, string][])
+  t.test(`${what} doesn't count as away`, async (t) => {
+    const page = await openPage(t, network, 'abc');
+    const albums = page.ask('/api/albums');
+    await pass(10_000);
+    t.same([albums.outcome, page.states], [outcome, [true]]);
+  });
+
+for (const status of [200, 502, 511])
+  t.test(`a login page or a proxy that responds with ${status} counts as away`, async (t) => {
+    const page = await openPage(
+      t,
+      async () => new Response('<p>', { status, headers: { 'content-type': 'text/html' } }),
+    );
+    const albums = page.ask('/api/albums');
+    await pass(5_000);
+    t.same([albums.outcome, page.states], ['stored', [true, false]]);
+  });
+
+for (const hasSlept of [false, true])
+  t.test(`another house at the same address is only probed, after ${hasSlept ? 'a sleep' : 'a hang'}`, async (t) => {
+    const page = await openPage(t, hanging);
+    if (!hasSlept) page.ask('/api/albums');
+    await pass(hasSlept ? 60_000 : 3_000);
+    [page.network, page.sent] = [house('other'), []];
+    const like = page.ask('/api/stars', POST);
+    await pass(10_000);
+    t.same([like.outcome, page.states], ['failed', [true, false]]);
+    t.same(
+      page.sent.filter((url) => !url.endsWith(SESSION)),
+      [],
+    );
+    page.network = home;
+    await pass(2_000);
+    t.same(page.states, [true, false, true]);
+  });
+
+t.test('a hidden page probes seldom, and at once when the network returns', async (t) => {
+  const page = await openPage(t, refusing);
+  page.document.hidden = true;
+  await pass(10_000);
+  t.same(page.sent, []);
+  page.window.dispatchEvent(new Event('offline'));
+  await pass(600_000);
+  t.ok(page.sent.length < 30);
+  page.network = home;
+  page.window.dispatchEvent(new Event('online'));
+  await pass(STEP_MS);
+  t.same(page.states, [true, false, true]);
+});

@@ -233,8 +233,9 @@ export async function fetchWithFailover(path: string, request: FailoverRequest =
   if (!isConnected.peek()) {
     const stored = await readStored();
     if (stored?.ok) return stored;
-    // Reads are repeated on return, but a write would be lost if the computer came back since the last probe.
-    await (!isRead && isUnreachable.peek() ? checkQuickly() : connection.settled());
+    // A computer may have come back since the last probe. Views reload then, but a write or a song can't wait for that.
+    const isUrgent = !isRead || request.isStream;
+    await (isUrgent && isUnreachable.peek() ? checkQuickly() : connection.settled());
     request.signal?.throwIfAborted();
     if (!isConnected.peek()) return stored ?? Promise.reject(new NoResponseError(undefined));
   }

@@ -7,7 +7,7 @@ import { PlaylistFiles } from '../../peer/library/playlist-files.ts';
 import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
 import { FileStore } from '../../storage/file-store.ts';
 import { Catalog } from '../../storage/library/catalog.ts';
-import { plainName } from '../../storage/library/names.ts';
+import { plainName } from '../../lib/music/names.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
 import { openReplica } from '../../test/fixtures/replica.ts';
 import { CATALOG, readTable } from '../catalog-rows.ts';

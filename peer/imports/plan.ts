@@ -8,7 +8,7 @@ import {
   importCounts,
   type Tally,
 } from '../../lib/import-counts.ts';
-import { plainName } from '../../storage/library/names.ts';
+import { plainName } from '../../lib/music/names.ts';
 import { LISTED_PER_ENTRY, type MarkEntry, type PlayEntry, slices } from '../user-data/imports/entries.ts';
 import { MARK_COUNTS, MARK_TYPES, markChange } from '../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../user-data/late-likes.ts';

@@ -11,7 +11,7 @@ import {
   splitAs,
   withFormerLabels,
 } from '../../storage/library/manual-grouping.ts';
-import { plainName } from '../../storage/library/names.ts';
+import { plainName } from '../../lib/music/names.ts';
 import { COLUMN } from '../../storage/library/table/columns.ts';
 
 /** A song or an album, with all its encodings. */

@@ -10,8 +10,9 @@ import {
 } from './album-artist-genre.ts';
 import type { Genre } from './genres.ts';
 import { editionMarkOf } from './grouping/editions.ts';
-import { mostUsed, tally } from './most-used.ts';
-import { type AlbumId, albumIdOf, editionIdOf, OTHER_SONGS, splitDisc, VARIOUS_ARTISTS } from './names.ts';
+import { mostUsed, tally } from '../../lib/music/most-used.ts';
+import { splitDisc } from '../../lib/music/names.ts';
+import { type AlbumId, albumIdOf, editionIdOf, OTHER_SONGS, VARIOUS_ARTISTS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 import { NAMED } from './table/named-rows.ts';
 import { isInMergedAlbum, versionMarksOf } from './grouping/versions.ts';

@@ -1,7 +1,8 @@
 // Tag corrections, which apply to the whole network. The library shows the corrected tags, and files aren't modified.
 import type { SongId } from '../../lib/ids.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
-import { albumsOfTags, splitDisc, titleWithVersion } from './names.ts';
+import { splitDisc } from '../../lib/music/names.ts';
+import { albumsOfTags, titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
 import { hasLapsed } from './replaced-tags.ts';
 

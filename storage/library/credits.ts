@@ -1,7 +1,7 @@
 // Relates artists to the credits that name them, and counts the tracks of each credit. An artist is described from
 // these counts, so that takes no longer for Various Artists than for anyone else.
 import type { Artist, Credited } from './album-artist-genre.ts';
-import { mostUsed, tally } from './most-used.ts';
+import { mostUsed, tally } from '../../lib/music/most-used.ts';
 import type { NamedTable } from './named-table.ts';
 import { artistIdOf, isVarious, namesakeIdOf } from './names.ts';
 import type { Archive } from './snapshot/archive.ts';

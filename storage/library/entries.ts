@@ -3,7 +3,8 @@
 import { contentId, type SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { compareCompleteness } from './completeness.ts';
-import { albumsOfTags, artistIdOf, creditedArtists, hashOf, plainName, splitDisc } from './names.ts';
+import { plainName, splitDisc } from '../../lib/music/names.ts';
+import { albumsOfTags, artistIdOf, creditedArtists, hashOf } from './names.ts';
 import type { Holding, Song, SongFile } from './song-view.ts';
 
 /** An `image` is a file that a cue sheet splits into tracks. It still plays, but only its tracks are listed. */

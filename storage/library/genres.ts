@@ -1,10 +1,11 @@
 // The genres of a library. There are few, so they are objects, and a snapshot only stores how many songs have each.
 import { findableWords } from './matching.ts';
-import { mostUsed } from './most-used.ts';
-import { type GenreId, genreIdOf, sortText } from './names.ts';
+import { mostUsed } from '../../lib/music/most-used.ts';
+import { sortText } from '../../lib/music/names.ts';
+import { type GenreId, genreIdOf } from './names.ts';
 import type { Archive } from './snapshot/archive.ts';
 import type { SharedValues } from './table/shared-values.ts';
-import { compareSortTexts } from './collation.ts';
+import { compareSortTexts } from '../../lib/music/collation.ts';
 
 interface GenreSpelling {
   readonly of: Genre;

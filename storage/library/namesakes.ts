@@ -1,6 +1,6 @@
 // Tells apart artists who have the same name and different MusicBrainz ids. Each gets an id of their own, and the id of the
 // name becomes a former id of them all. Songs that name no id go to the one with the most songs.
-import { mostUsed, tally } from './most-used.ts';
+import { mostUsed, tally } from '../../lib/music/most-used.ts';
 import { hashOf, namesakeIdOf } from './names.ts';
 import type { Archive } from './snapshot/archive.ts';
 import { Links } from './table/links.ts';

@@ -9,7 +9,7 @@ import { bestFirst } from './quality.ts';
 import { COLUMN } from './table/columns.ts';
 import type { SongTable } from './table/song-table.ts';
 import { areMergedSongs, areOtherVersions, areTaggedAsOtherVersions, versionKeys } from './grouping/versions.ts';
-import { plainName } from './names.ts';
+import { plainName } from '../../lib/music/names.ts';
 
 export interface MissingSong {
   readonly title: string;

@@ -2,7 +2,7 @@
 // bytes per song. Ties keep the catalog's order: album artist, album, disc and track.
 import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
-import { LETTERS, NAMELESS } from './search/letters.ts';
+import { LETTERS, NAMELESS } from '../../lib/music/letters.ts';
 import type { IndexParts, SongIndex } from './search/song-index.ts';
 import { compareTexts, indexesBy, letterOfText, numbersOf, sortTexts, type TextSource } from './search/text-order.ts';
 import { merged, partitionPoint, without } from './sorted-rows.ts';

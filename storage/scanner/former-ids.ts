@@ -3,7 +3,8 @@
 import { FORMER_ALBUMS_MAX, TAG_VALUES_MAX } from '../../lib/limits.ts';
 import type { FileDetails } from '../../lib/music/file-details.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { albumIdOf, artistIdOf, splitDisc, VARIOUS_ARTISTS } from '../library/names.ts';
+import { splitDisc } from '../../lib/music/names.ts';
+import { albumIdOf, artistIdOf, VARIOUS_ARTISTS } from '../library/names.ts';
 
 type Described = Pick<FileDescription, 'tags' | 'details'>;
 

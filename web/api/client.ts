@@ -10,7 +10,8 @@ import {
   type RouteName,
 } from '../../lib/api/request.ts';
 import { recordGuestRequest } from './guest-activity.ts';
-import { fetchWithFailover, NoResponseError } from './machines.ts';
+import { type FailoverRequest, fetchWithFailover, NoResponseError } from './machines.ts';
+import { STORED_HEADER } from './offline.ts';
 
 /** An error response from the API, with its code and message. */
 export class ApiError extends Error {
@@ -31,6 +32,10 @@ export class ApiError extends Error {
 export const isNotFound = (error: Error | undefined): boolean =>
   error instanceof ApiError && (error.code === 'NOT_FOUND' || error.code === 'BAD_USAGE');
 
+/** Whether an error means that no computer is in reach, and that the downloads lack the requested item. */
+export const isNotDownloaded = (error: unknown): boolean =>
+  error instanceof ApiError && error.code === 'NOT_DOWNLOADED';
+
 /** Parses an error response. */
 export async function readApiError(answer: Response): Promise<ApiError> {
   const said = (await answer.json().catch(() => undefined)) as Partial<ErrorJson> | undefined;
@@ -42,9 +47,13 @@ export type QueryOf<Name extends RouteName> = NonNullable<Input<Name>['query']>;
 export type BodyOf<Name extends RouteName> = NonNullable<Input<Name>['body']>;
 
 /** Sends a request and parses the JSON response. Use `api` unless the request is already prepared. */
-export async function send({ method, path, body }: PreparedRequest, signal?: AbortSignal): Promise<unknown> {
+export async function send(
+  { method, path, body }: PreparedRequest,
+  signal?: AbortSignal,
+  request = fetchWithFailover,
+): Promise<unknown> {
   const content = method === 'POST' && { method, headers: { 'content-type': 'application/json' }, body };
-  const response = await fetchWithFailover(path, { ...content, signal });
+  const response = await request(path, { ...content, signal });
   if (!response.ok) throw await readApiError(response);
   return response.json();
 }
@@ -68,6 +77,23 @@ export const api = <Name extends JsonRoute>(
       throw error;
     },
   ) as Promise<Output<Name>>;
+
+/** Like `fetchWithFailover`, but throws NoResponseError instead of answering from the downloads. */
+export async function fetchFromComputer(path: string, request?: FailoverRequest): Promise<Response> {
+  const response = await fetchWithFailover(path, request);
+  if (response.headers.has(STORED_HEADER)) throw new NoResponseError(undefined);
+  return response;
+}
+
+/** Like `api`, for answers that are saved or copied. The downloads are only a part of the library, so they never count. */
+export const askComputer = <Name extends JsonRoute>(
+  name: Name,
+  ...[input]: InputArguments<Name>
+): Promise<Output<Name>> =>
+  send(prepare(name, input), undefined, fetchFromComputer).catch((error: unknown) => {
+    if (error instanceof ApiError) error.route = name;
+    throw error;
+  }) as Promise<Output<Name>>;
 
 /** Calls a route on the computer that served this page, without failover or a time limit. Use it for anything that
  *  concerns that computer's disks. */

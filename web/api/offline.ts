@@ -40,6 +40,9 @@ export const isStored = (id: string): boolean => downloaded.value.songs.has(id) 
 
 export const downloadStateOf = (href: string): DownloadState | undefined => downloaded.value.pages.get(href);
 
+/** Whether pages show the downloads in place of the library. */
+export const isFromDownloads = signal(false);
+
 /** Increases when answers begin or cease to come from the downloads. Pages from before and after don't fit together. */
 export const sourceChanges = signal(0);
 

@@ -1,8 +1,10 @@
 // A hook that fetches a route, caches the response, and refetches it when it may have changed.
 import { computed, effect, type ReadonlySignal, useSignal, useSignalEffect } from '@preact/signals';
+import { useRef } from 'preact/hooks';
 import { type Input, type JsonRoute, type Output, prepare } from '../../lib/api/request.ts';
 import { type GetRoute, send } from './client.ts';
 import { changes, reconnections, type Topic } from './live.ts';
+import { ownerChanges, sourceChanges } from './offline.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 import { session } from './session.ts';
 
@@ -19,6 +21,7 @@ const KEPT_MAX = 200;
 
 // Responses can hold private data, which the next person to log in must not see, even for a moment.
 computed(() => session.value?.user?.name ?? session.value?.machine).subscribe(() => kept.clear());
+ownerChanges.subscribe(() => kept.clear());
 
 function keep(path: string, value: unknown): void {
   kept.delete(path);
@@ -42,7 +45,10 @@ export function useQuery<Name extends GetRoute & JsonRoute>(
     wanted.value = path;
     answer.value = known();
   }
+  const owner = useRef(ownerChanges.peek());
   useSignalEffect(() => {
+    if (owner.current !== ownerChanges.value) answer.value = {};
+    owner.current = ownerChanges.value;
     const asked = wanted.value;
     if (asked === null) return;
     const gone = new AbortController();
@@ -51,14 +57,14 @@ export function useQuery<Name extends GetRoute & JsonRoute>(
     const ask = oneAtATime(async () => {
       try {
         const value = (await send({ method: 'GET', path: asked }, gone.signal)) as Output<Name>;
-        keep(asked, value);
+        if (!gone.signal.aborted) keep(asked, value);
         if (isWanted()) answer.value = { value };
       } catch (error) {
         if (isWanted()) answer.value = { ...answer.peek(), error: error as Error };
       }
     });
     const end = effect(() => {
-      void reconnections.value;
+      void [reconnections.value, sourceChanges.value];
       for (const kind of kinds) void changes[kind].value;
       ask();
     });

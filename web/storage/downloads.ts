@@ -1,6 +1,10 @@
 // One person's downloads from one network, in IndexedDB.
-import { clear, createStore, delMany, get, getMany, keys, set, type UseStore } from 'idb-keyval';
+import { clear, createStore, delMany, get, promisifyRequest, set, update, type UseStore } from 'idb-keyval';
+import type { AlbumJson } from '../../lib/api/library.ts';
+import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
+import type { Output } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
+import { reopening } from './reopening.ts';
 
 /** An album, a playlist or Liked Songs. */
 export interface Download {
@@ -10,6 +14,18 @@ export interface Download {
   readonly songs: readonly SongJson[];
   /** Set while the library no longer has it. */
   readonly isGone?: boolean;
+  /** Release 0.4 stored none of the following. */
+  readonly album?: AlbumJson;
+  readonly playlist?: PlaylistJson;
+  /** A playlist's item for each of `songs`. */
+  readonly items?: readonly Pick<ItemJson, 'id' | 'addedAtMs' | 'addedBy' | 'index'>[];
+}
+
+/** What pages need besides the songs, as a computer last reported it. */
+export interface Remembered {
+  readonly hidden?: Output<'GET /api/hidden'>;
+  readonly placements?: Output<'GET /api/playlists/placements'>;
+  readonly genres?: Output<'GET /api/genres'>;
 }
 
 export interface StoredAudio {
@@ -27,10 +43,11 @@ interface Kinds {
   readonly covers: Blob;
   readonly lyrics: Blob;
   readonly liked: readonly string[];
+  readonly remembered: Remembered;
 }
 
 /** A browser may delete a blob's file and keep its record. */
-const isReadable = ({ blob }: StoredAudio): Promise<boolean> =>
+export const isReadable = ({ blob }: StoredAudio): Promise<boolean> =>
   blob
     .slice(-1)
     .arrayBuffer()
@@ -39,13 +56,19 @@ const isReadable = ({ blob }: StoredAudio): Promise<boolean> =>
       () => false,
     );
 
+/** In IndexedDB's order of keys, an array comes after every string. */
+const rangeOf = (kind: keyof Kinds): IDBKeyRange => IDBKeyRange.bound([kind], [kind, []]);
+
+const idsIn = async (store: IDBObjectStore, kind: keyof Kinds): Promise<string[]> =>
+  (await promisifyRequest(store.getAllKeys(rangeOf(kind)))).map((key) => (key as [string, string])[1]);
+
 export class DownloadStore {
   readonly name: string;
   readonly #store: UseStore;
 
   constructor(name: string) {
     this.name = name;
-    this.#store = createStore(`downloads/${name}`, 'downloads');
+    this.#store = reopening(() => createStore(`downloads/${name}`, 'downloads'));
   }
 
   get<Kind extends keyof Kinds>(kind: Kind, id: string): Promise<Kinds[Kind] | undefined> {
@@ -56,16 +79,29 @@ export class DownloadStore {
     return set([kind, id], value, this.#store);
   }
 
-  async ids(kind: keyof Kinds): Promise<string[]> {
-    return (await keys<[string, string]>(this.#store)).flatMap(([each, id]) => (each === kind ? id : []));
+  setLiked(ids: readonly string[], isLiked: boolean): Promise<void> {
+    const changed = new Set(ids);
+    return update<readonly string[]>(
+      ['liked', ''],
+      (before = []) => [...(isLiked ? ids : []), ...before.filter((id) => !changed.has(id))],
+      this.#store,
+    );
+  }
+
+  ids(kind: keyof Kinds): Promise<string[]> {
+    return this.#store('readonly', (store) => idsIn(store, kind));
+  }
+
+  /** Every record of a kind by its id, in one transaction. */
+  all<Kind extends keyof Kinds>(kind: Kind): Promise<Map<string, Kinds[Kind]>> {
+    return this.#store('readonly', async (store) => {
+      const [ids, values] = await Promise.all([idsIn(store, kind), promisifyRequest(store.getAll(rangeOf(kind)))]);
+      return new Map(ids.map((id, i) => [id, values[i] as Kinds[Kind]]));
+    });
   }
 
   async lists(): Promise<Download[]> {
-    const lists = await getMany<Download | undefined>(
-      (await this.ids('list')).map((id) => ['list', id]),
-      this.#store,
-    );
-    return lists.flatMap((list) => list ?? []).sort((a, b) => a.name.localeCompare(b.name));
+    return [...(await this.all('list')).values()].sort((a, b) => a.name.localeCompare(b.name));
   }
 
   /** Undefined unless the browser still has the bytes. */

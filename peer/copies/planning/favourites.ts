@@ -6,7 +6,8 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import { type Clock, type Millis, restAfter } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import { albumIdOf, splitDisc } from '../../../storage/library/names.ts';
+import { splitDisc } from '../../../lib/music/names.ts';
+import { albumIdOf } from '../../../storage/library/names.ts';
 import type { People } from '../../user-data/user-data.ts';
 
 /** Plays and new files are frequent, and a pass over a long history is slow, so its result is reused for a while. */

@@ -14,7 +14,7 @@ import type { Call } from './endpoint.ts';
 import { artistShown } from './to-subsonic.ts';
 import type { Content } from './response.ts';
 import { xmlElementOf } from './format/xml.ts';
-import { headingOf } from '../../../storage/library/collation.ts';
+import { headingOf } from '../../../lib/music/collation.ts';
 
 /** A few milliseconds of work. */
 const WRITTEN_PER_STEP = 256;

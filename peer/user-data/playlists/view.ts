@@ -4,10 +4,9 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
-import { sortText } from '../../../storage/library/names.ts';
 import type { CalledSong } from './playlist-records.ts';
-import { remembering } from './smart/remembering.ts';
-import { compareSortTexts } from '../../../storage/library/collation.ts';
+import { remembering } from '../../../lib/remembering.ts';
+import { sortedRows } from '../../../lib/music/playlist-order.ts';
 
 export interface View {
   readonly sort?: PlaylistSort | undefined;
@@ -30,17 +29,6 @@ interface Row extends CalledSong {
   readonly track: number;
 }
 
-type Key = 'title' | 'artist' | 'album' | 'disc' | 'track' | 'addedAt' | 'durationMs';
-
-/** Only the first key can be reversed, so that an album's tracks stay in order. Ties keep the playlist's order. */
-const KEYS: Readonly<Record<PlaylistSort, readonly Key[]>> = {
-  title: ['title', 'artist'],
-  artist: ['artist', 'album', 'disc', 'track'],
-  album: ['album', 'disc', 'track'],
-  added: ['addedAt'],
-  duration: ['durationMs'],
-};
-
 const NAMELESS: CalledSong = { title: '', artist: '', album: '', durationMs: 0 };
 
 function rowOf({ song: id, addedAt, called }: Entry, index: number, library: Library): Row {
@@ -61,23 +49,6 @@ function filtered(rows: readonly Row[], q: string): readonly Row[] {
   return matching(findable, q, 0).map(({ row }) => row);
 }
 
-function sorted(rows: readonly Row[], keys: readonly Key[], descending: boolean): readonly Row[] {
-  const textOf = remembering((text: string) => sortText(text));
-  const keyed = rows.map((row) => ({
-    row,
-    values: keys.map((key) => row[key]).map((value) => (typeof value === 'string' ? textOf(value) : value)),
-  }));
-  keyed.sort((a, b) => {
-    for (let i = 0; i < keys.length; i += 1) {
-      const [x = 0, y = 0] = [a.values[i], b.values[i]];
-      const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
-      if (order !== 0) return order * (descending && i === 0 ? -1 : 1);
-    }
-    return 0;
-  });
-  return keyed.map(({ row }) => row);
-}
-
 /** The indexes of the entries that a view shows, in its order. */
 export function indexesInView(
   entries: readonly Entry[],
@@ -87,6 +58,6 @@ export function indexesInView(
   if (sort === undefined && q === '') return [...entries.keys()];
   let rows: readonly Row[] = entries.map((entry, index) => rowOf(entry, index, library));
   if (q !== '') rows = filtered(rows, q);
-  if (sort !== undefined) rows = sorted(rows, KEYS[sort], descending);
+  if (sort !== undefined) rows = sortedRows(rows, sort, descending);
   return rows.map(({ index }) => index);
 }

@@ -1,6 +1,6 @@
 // Songs of one folder that name the same album. Some of them name no album artist, and then the others show whose album
 // it is: most songs of an album are by its artist, and where nobody has most of them it is a compilation.
-import { mostUsed } from '../most-used.ts';
+import { mostUsed } from '../../../lib/music/most-used.ts';
 import { artistIdOf, VARIOUS_ARTISTS } from '../names.ts';
 import { isFirstTrack } from '../search/songs.ts';
 import { COLUMN } from '../table/columns.ts';

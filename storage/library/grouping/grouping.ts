@@ -1,7 +1,8 @@
 // Decides which album and track each entry of the song table belongs to. After a change, the affected folders and
 // albums are grouped again from scratch, so the result depends only on the entries and never on their order of arrival.
 import type { LibrarySong } from '../album-artist-genre.ts';
-import { type AlbumId, albumIdOfKey, albumKeyOf, editionIdOf, splitDisc } from '../names.ts';
+import { splitDisc } from '../../../lib/music/names.ts';
+import { type AlbumId, albumIdOfKey, albumKeyOf, editionIdOf } from '../names.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { SongTable } from '../table/song-table.ts';
 import { editionMarkOf, editionsOf } from './editions.ts';

@@ -1,5 +1,6 @@
 // Stores name a guest in the title, and taggers in the artist. Both spellings are one track if they name the same people.
-import { hashOf, plainName } from '../names.ts';
+import { plainName } from '../../../lib/music/names.ts';
+import { hashOf } from '../names.ts';
 import type { Row } from '../table/row.ts';
 
 const BRACKETED_GUESTS = /[([](?:feat|ft|featuring)\b([^()[\]]+)[)\]]/i;

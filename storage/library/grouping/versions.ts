@@ -1,7 +1,8 @@
 // Evidence that files with the same names are different versions: clean and explicit, mono and stereo, a surround mix,
 // or a split that a person made. A missing tag is no evidence.
 import { allLabelsOf, labelOf, mergeKeyOf } from '../manual-grouping.ts';
-import { plainName, withoutEdition } from '../names.ts';
+import { plainName } from '../../../lib/music/names.ts';
+import { withoutEdition } from '../names.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
 

@@ -2,7 +2,7 @@
 // in their first word, so a numeric sort does most of the work, and only texts with the same start are compared.
 import { setImmediate } from 'node:timers/promises';
 import { grown } from './arena.ts';
-import { NAMELESS } from './letters.ts';
+import { NAMELESS } from '../../../lib/music/letters.ts';
 import type { Texts } from './texts.ts';
 import type { Vocabulary } from './vocabulary.ts';
 

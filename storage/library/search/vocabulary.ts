@@ -4,7 +4,7 @@
 import { mix } from '../../../lib/mix.ts';
 import type { Archive } from '../snapshot/archive.ts';
 import { Arena, grown } from './arena.ts';
-import { letterOf, LETTERS } from './letters.ts';
+import { letterOf, LETTERS } from '../../../lib/music/letters.ts';
 import { NumberTable } from './number-table.ts';
 import { SortedNumbers } from './sorted-numbers.ts';
 import { Spellings } from './spellings.ts';

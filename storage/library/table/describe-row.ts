@@ -5,7 +5,8 @@ import { encodeDetails, type FileDetails, NO_DETAILS } from '../../../lib/music/
 import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
 import type { Entry } from '../entries.ts';
 import { titleWithoutGuests } from '../grouping/guests.ts';
-import { hashOf, isVague, leadArtist, plainName, splitDisc, withoutEdition } from '../names.ts';
+import { plainName, splitDisc } from '../../../lib/music/names.ts';
+import { hashOf, isVague, leadArtist, withoutEdition } from '../names.ts';
 import { qualityOf } from '../quality.ts';
 import { cellOf, ID_CELLS } from './cells.ts';
 import { COLUMN, type Columns, DESCRIBED_CELLS, FLAG } from './columns.ts';

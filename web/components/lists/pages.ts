@@ -1,5 +1,6 @@
 // A cache of items that are fetched page by page.
 import { signal } from '@preact/signals';
+import { sourceChanges } from '../../api/offline.ts';
 
 type Load<T> = (offset: number, limit: number) => Promise<{ readonly total: number; readonly items: readonly T[] }>;
 
@@ -15,6 +16,8 @@ export class Pages<T> {
   /** For each page, the refresh whose answer it shows. */
   readonly #turns = new Map<number, number>();
   #turn = 0;
+  /** The value of `sourceChanges` that the cached pages belong to. */
+  #source = sourceChanges.peek();
   readonly #asked = new Map<number, Promise<void>>();
 
   constructor(load: Load<T>, size = 100) {
@@ -62,10 +65,17 @@ export class Pages<T> {
 
   async #fetch(page: number): Promise<void> {
     const turn = this.#turn;
+    const source = sourceChanges.peek();
     try {
       const { total, items } = await this.#load(page * this.#size, this.#size);
+      if (source !== sourceChanges.peek()) return await this.#fetch(page);
       // Responses may arrive out of order.
       if (turn < (this.#turns.get(page) ?? 0)) return;
+      if (source !== this.#source) {
+        for (const other of this.#pages.keys()) if (other !== page) this.#asked.delete(other);
+        this.#pages.clear();
+        this.#source = source;
+      }
       this.#turns.set(page, turn);
       this.#pages.set(page, items);
       this.total.value = total;

@@ -1,6 +1,7 @@
 // Paged lists that are cached for going back, and refetched after changes.
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { changes } from '../../api/live.ts';
+import { ownerChanges } from '../../api/offline.ts';
 import { Pages } from './pages.ts';
 
 interface Kept {
@@ -16,6 +17,7 @@ const AHEAD = 3_000;
 
 const kept = new Map<string, Kept>();
 const KEPT_MAX = 8;
+ownerChanges.subscribe(() => kept.clear());
 
 function keptPages(question: string, load: ConstructorParameters<typeof Pages>[0]): Kept {
   const known = kept.get(question) ?? { pages: new Pages(load, PAGE), change: changes.catalog.peek() };
@@ -29,9 +31,9 @@ function keptPages(question: string, load: ConstructorParameters<typeof Pages>[0
 /** A list that comes page by page. The one before stays on the screen until another question is answered.
  *  @param question tells this list from all others */
 export function usePages<T>(question: string, load: ConstructorParameters<typeof Pages<T>>[0]): Pages<T> {
-  const wanted = useMemo(() => keptPages(question, load), [question]);
+  const wanted = useMemo(() => keptPages(question, load), [question, ownerChanges.value]);
   const pages = wanted.pages as Pages<T>;
-  const shown = useRef(pages);
+  const shown = useMemo(() => ({ current: pages }), [ownerChanges.value]);
   if (!pages.isWaiting || pages.error.value !== undefined) shown.current = pages;
   const change = changes.catalog.value;
   useEffect(() => {

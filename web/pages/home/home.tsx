@@ -3,6 +3,7 @@ import { useRef } from 'preact/hooks';
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { QueryOf } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { isFromDownloads } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
@@ -60,8 +61,8 @@ function RecentlyPlayed({ sources }: { readonly sources: readonly RecentSourceJs
   return (
     <section>
       <div class="heading">
-        <h2>{words.recent}</h2>
-        <a href="/history">{words.history}</a>
+        <h2>{isFromDownloads.value ? common.downloadsPage : words.recent}</h2>
+        {!isFromDownloads.value && <a href="/history">{words.history}</a>}
       </div>
       <ul class="home-albums" ref={list}>
         {sources.map((source) => (
@@ -89,8 +90,9 @@ export function Home() {
   /** Music that begins later must not push the page down under a finger, so it shows further below. */
   const soundsOnTop = useRef(false);
   if (othersListening.value.length > 0 && performance.now() - openedAt.current < OPENING_MS) soundsOnTop.current = true;
-  if (status.value === undefined || status.value.catalog.indexingPercent != null) return null;
-  if (isFirstRun.value)
+  if (!isFromDownloads.value && (status.value === undefined || status.value.catalog.indexingPercent != null))
+    return null;
+  if (isFirstRun.value && !isFromDownloads.value)
     return (
       <ErrorBoundary onError={showError}>
         <Welcome />

@@ -4,6 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { ownerChanges } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import type { QueryResult } from '../../api/use-query.ts';
 
@@ -19,6 +20,7 @@ interface LikedSongs {
 
 /** Shown at once when someone returns to the page, so that it keeps its scroll position. */
 let latest: { readonly name: string; readonly value: LikedSongs } | undefined;
+ownerChanges.subscribe(() => (latest = undefined));
 
 async function load(name: string): Promise<LikedSongs> {
   // A like that arrives between two pages repeats a song, so they are collected by id.
@@ -37,6 +39,7 @@ export function useLikedSongs(): QueryResult<LikedSongs> {
   const answer = useSignal(known());
   useSignalEffect(() => {
     const name = profile.value;
+    void ownerChanges.value;
     let isWanted = true;
     answer.value = known();
     const reload = oneAtATime(async () => {

@@ -5,6 +5,7 @@ import type { ItemJson, PlaylistPageJson } from '../../../lib/api/playlists.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { api, ApiError } from '../../api/client.ts';
 import { changes, changesOfPlaylist } from '../../api/live.ts';
+import { ownerChanges } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
 import { addable, addSongs, removeItems } from '../../state/playlists/edit-playlists.ts';
@@ -254,6 +255,7 @@ export class OpenPlaylist {
 /** Playlists that were looked at last, to show at once when somebody goes back. */
 const kept = new Map<string, OpenPlaylist>();
 const KEPT_MAX = 5;
+ownerChanges.subscribe(() => kept.clear());
 
 function openPlaylist(id: string): OpenPlaylist {
   const playlist = kept.get(id) ?? new OpenPlaylist(id);
@@ -273,7 +275,7 @@ const topRow = (): number =>
 
 /** A playlist that is asked for again whenever somebody may have changed it. The reader keeps the place. */
 export function usePlaylist(id: string): OpenPlaylist {
-  const playlist = useMemo(() => openPlaylist(id), [id]);
+  const playlist = useMemo(() => openPlaylist(id), [id, ownerChanges.value]);
   const version = changesOfPlaylist(id).value + changes.catalog.value + playlist.saved.value;
   useEffect(() => {
     // A page stays on screen while the next one loads, and its playlist may just have been deleted.

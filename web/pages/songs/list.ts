@@ -2,6 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import type { SongListJson } from '../../../lib/api/song-list.ts';
 import { api, type QueryOf } from '../../api/client.ts';
+import { ownerChanges } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { Pages } from '../../components/lists/pages.ts';
 
@@ -33,6 +34,7 @@ let version: number | undefined;
 /** All songs that match, in their order. */
 export const pages = computed(() => {
   const wanted = query.value;
+  void ownerChanges.value;
   version = undefined;
   return new Pages<ListedSong>(async (offset, limit) => {
     const asked = version;

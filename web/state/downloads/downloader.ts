@@ -1,17 +1,17 @@
 // Makes the browser's storage match what one person wants in it: fetches what is missing, and deletes the rest.
-import { signal } from '@preact/signals';
+import { batch, signal } from '@preact/signals';
 import { ApiError, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { store as remember, stored } from '../../api/stored.ts';
 import { isPlayerTab } from '../../api/this-device.ts';
-import type { Download, StoredAudio } from '../../storage/downloads.ts';
+import { type Download, isReadable, type StoredAudio } from '../../storage/downloads.ts';
+import { isConnectionLost, isQuotaError } from '../../storage/reopening.ts';
 import { BITRATES } from '../engine/quality.ts';
-import { isLiked, recordingOf } from '../library/marks.ts';
 import { current, isPlaying } from '../player/now.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
 import { storeSong, type Wanted } from './fetch-song.ts';
-import { currentList } from './lists.ts';
+import { currentList, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 
 /** One song arrives while another is being written. */
@@ -25,20 +25,29 @@ export const DOWNLOAD_QUALITIES = ['original', 'high', 'normal', 'low'] as const
 export const downloadQuality = signal(DOWNLOAD_QUALITIES.find((each) => each === stored('download-quality')) ?? 'high');
 downloadQuality.subscribe((chosen) => remember('download-quality', chosen));
 
-/** A full disk has several names, depending on the browser and on where the write failed. */
-const isStorageError = (error: unknown): boolean =>
-  error instanceof DOMException && !['AbortError', 'TimeoutError', 'NetworkError'].includes(error.name);
+/** The player deletes a song from this map when its bytes turn out to be gone, and the marks have to follow. */
+class AudioMap extends Map<string, StoredAudio> {
+  readonly version = signal(0);
+
+  override delete(id: string): boolean {
+    const wasStored = super.delete(id);
+    if (wasStored) this.version.value = this.version.peek() + 1;
+    return wasStored;
+  }
+}
 
 export class Downloader {
-  /** Undefined until the stored songs have been checked. */
+  /** Undefined until the store has been read. */
   readonly lists = signal<readonly Download[] | undefined>(undefined);
-  /** Only songs that were read back. */
-  readonly audio = new Map<string, StoredAudio>();
+  readonly audio = new AudioMap();
   /** When each song last failed. */
   readonly failed = new Map<string, number>();
   /** Increases when one of those two maps changes. */
-  readonly version = signal(0);
+  readonly version = this.audio.version;
   readonly isFull = signal(false);
+  /** Whether the browser's storage fails even after it was reopened. */
+  readonly isBroken = signal(false);
+  readonly ready: Promise<void>;
   readonly owner: Owner;
   readonly #transfers = new Map<string, AbortController>();
   readonly #tabs: BroadcastChannel;
@@ -52,7 +61,7 @@ export class Downloader {
     this.owner = owner;
     this.#tabs = new BroadcastChannel(`downloads/${owner.store.name}`);
     this.#tabs.onmessage = this.#reload;
-    this.#reload();
+    this.ready = this.#open().catch(this.#reload);
   }
 
   close(): void {
@@ -69,7 +78,7 @@ export class Downloader {
   }
 
   async add({ href, name }: Omit<Download, 'songs'>): Promise<void> {
-    const list = await currentList({ href, name, songs: [] });
+    const list = await currentList({ href, name, songs: [] }, await rememberListener(this.owner));
     await this.owner.store.set('list', href, list);
     await this.#listsChanged();
     this.retry();
@@ -84,6 +93,7 @@ export class Downloader {
 
   retry(): void {
     this.failed.clear();
+    this.isBroken.value = false;
     this.isFull.value = false;
     this.version.value += 1;
     this.#advance();
@@ -102,7 +112,7 @@ export class Downloader {
   readonly #reload = oneAtATime(async () => {
     const { store } = this.owner;
     const ids = new Set(await store.ids('audio'));
-    for (const id of this.audio.keys()) if (!ids.has(id)) this.audio.delete(id);
+    this.#keepAudio(ids);
     for (const id of ids) {
       const audio = !this.has(id) && (await store.audio(id));
       if (audio) this.audio.set(id, audio);
@@ -111,10 +121,30 @@ export class Downloader {
     this.version.value += 1;
   });
 
+  /** Reads all records at once. Checking each song's bytes takes too long to hold up the first screen. */
+  async #open(): Promise<void> {
+    const { store } = this.owner;
+    const [lists, audio] = await Promise.all([store.lists(), store.all('audio')]);
+    for (const [id, one] of audio) this.audio.set(id, one);
+    this.lists.value ??= lists;
+    void this.#dropUnreadable(audio);
+  }
+
+  async #dropUnreadable(audio: ReadonlyMap<string, StoredAudio>): Promise<void> {
+    for (const [id, one] of audio) {
+      if (this.#isClosed) return;
+      if (!(await isReadable(one)) && this.audio.get(id) === one) this.audio.delete(id);
+    }
+  }
+
+  #keepAudio(ids: ReadonlySet<unknown>): void {
+    batch(() => {
+      for (const id of this.audio.keys()) if (!ids.has(id)) this.audio.delete(id);
+    });
+  }
+
   async #listsChanged(): Promise<void> {
-    const lists = (this.lists.value = await this.owner.store.lists());
-    const liked = lists.flatMap(({ songs }) => songs.map(recordingOf).filter(isLiked));
-    if (!this.#isClosed) await this.owner.store.set('liked', '', liked).catch(console.warn);
+    this.lists.value = await this.owner.store.lists();
     this.#tabs.postMessage('');
   }
 
@@ -123,8 +153,10 @@ export class Downloader {
     const { store } = this.owner;
     if (!this.#isStale) return;
     this.#isStale = false;
+    if (!this.lists.peek()?.length) return;
+    const hidden = await rememberListener(this.owner);
     for (const list of this.lists.peek() ?? []) {
-      const now = await currentList(list).catch((error: Error) =>
+      const now = await currentList(list, hidden).catch((error: Error) =>
         error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
           ? { ...list, isGone: true }
           : list,
@@ -180,7 +212,8 @@ export class Downloader {
       this.failed.delete(id);
       this.#tabs.postMessage('');
     } catch (error) {
-      if (isStorageError(error)) this.isFull.value = true;
+      if (isConnectionLost(error)) this.isBroken.value = true;
+      if (isQuotaError(error)) this.isFull.value = true;
       else if (cancel.signal.reason !== 'unwanted') this.failed.set(id, Date.now());
       cancel.abort();
     }
@@ -195,7 +228,7 @@ export class Downloader {
       const ids = await store.ids(kind);
       const songs = [current.peek(), ...Array.from(this.#wanted().values(), ({ song }) => song)];
       const kept = new Set(songs.flatMap((song) => [song?.id, song?.cover]));
-      if (kind === 'audio') for (const id of this.audio.keys()) if (!kept.has(id)) this.audio.delete(id);
+      if (kind === 'audio') this.#keepAudio(kept);
       await store.delete(
         kind,
         ids.filter((id) => !kept.has(id)),

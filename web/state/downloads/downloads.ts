@@ -9,13 +9,16 @@ import { Downloader } from './downloader.ts';
 import { prepareLaunch, rememberComputers, uninstallPlayer } from './launch.ts';
 import { owner } from './owner.ts';
 import './reports.ts';
+import { serveFrom } from './source.ts';
 
 export const downloader = signal<Downloader | undefined>(undefined);
 
 owner.subscribe((who) => {
   downloader.peek()?.close();
-  downloader.value = who && new Downloader(who);
-  offline.audio = downloader.peek()?.audio ?? new Map();
+  const next = who && new Downloader(who);
+  offline.audio = next?.audio ?? new Map();
+  offline.ready = next?.ready;
+  downloader.value = next;
 });
 
 export function progressOf({ songs }: Download): {
@@ -33,7 +36,15 @@ export function progressOf({ songs }: Download): {
 }
 
 effect(() => {
-  for (const topic of ['catalog', 'playlists', 'smartSongs', 'ownStars', 'ownHidden', 'privacy'] as const)
+  for (const topic of [
+    'catalog',
+    'playlists',
+    'smartSongs',
+    'ownStars',
+    'ownHidden',
+    'privacy',
+    'ownPlacements',
+  ] as const)
     void changes[topic].value;
   downloader.peek()?.invalidate();
 });
@@ -45,6 +56,10 @@ effect(() => {
   if (downloader.value?.isFull.value && hasDownloads.peek()) untracked(() => showToast(words.full));
 });
 
+effect(() => {
+  if (downloader.value?.isBroken.value && hasDownloads.peek()) untracked(() => showToast(words.broken));
+});
+
 effect(() => owner.value && rememberComputers());
 
 effect(() => {
@@ -53,17 +68,7 @@ effect(() => {
   if (who && hasDownloads.value !== undefined) prepareLaunch(who, hasDownloads.value);
 });
 
-offline.respond = async (path) => {
-  const [, cover, song] = /^\/api\/(?:covers\/([^/?]+)|songs\/(\w+)\/lyrics)/.exec(path) ?? [];
-  const id = cover ?? song;
-  const blob =
-    id &&
-    (await owner
-      .peek()
-      ?.store.get(cover ? 'covers' : 'lyrics', id)
-      .catch(() => undefined));
-  return blob ? new Response(blob) : undefined;
-};
+serveFrom(downloader);
 
 offline.forgetAfter = async (logout) => {
   // The owner is gone as soon as the page hears of the logout.

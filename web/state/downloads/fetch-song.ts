@@ -1,7 +1,6 @@
 // Stores one song in a format that this browser can play, with its cover and lyrics.
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { ApiError, readApiError, urlOf } from '../../api/client.ts';
-import { fetchWithFailover } from '../../api/machines.ts';
+import { ApiError, fetchFromComputer, readApiError, urlOf } from '../../api/client.ts';
 import type { DownloadStore, StoredAudio } from '../../storage/downloads.ts';
 import { fetchAudio } from '../engine/conversion.ts';
 import { BITRATES } from '../engine/quality.ts';
@@ -57,7 +56,7 @@ async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredA
 async function storeExtras({ id, cover }: SongJson, store: DownloadStore, signal: AbortSignal): Promise<void> {
   const keep = async (kind: 'covers' | 'lyrics', key: string, path: string): Promise<void> => {
     if (await store.get(kind, key)) return;
-    const response = await fetchWithFailover(path, { signal });
+    const response = await fetchFromComputer(path, { signal });
     const blob = response.ok && (await response.blob());
     if (blob && !signal.aborted) await store.set(kind, key, blob);
   };

@@ -1,34 +1,75 @@
-// Fetches the songs that a download should have now.
+// Fetches what a download should hold now. Only a computer's answers count, since songs that they lack are deleted.
+import type { HiddenJson } from '../../../lib/api/hidden.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { HTTP_PAGE_SONGS_MAX as limit } from '../../../lib/limits.ts';
+import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX as limit } from '../../../lib/limits.ts';
 import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
-import { api } from '../../api/client.ts';
+import { askComputer } from '../../api/client.ts';
+import { NoResponseError } from '../../api/machines.ts';
 import { profile } from '../../api/session.ts';
 import type { Download } from '../../storage/downloads.ts';
-import { withoutHidden } from '../library/marks.ts';
-import { isExplicitOff } from '../player/explicit.ts';
+import { isAmong } from '../library/marks.ts';
+import { isAtHome, type Owner } from './owner.ts';
 
-async function pageOf(
-  { href, name }: Download,
-  offset: number,
-): Promise<{ name: string; items: readonly { song: SongJson | null }[] }> {
-  const [, kind, id = ''] = href.split('/');
-  if (kind === 'playlists') return api('GET /api/playlists/:id', { params: { id }, query: { offset, limit } });
-  if (kind === 'liked')
-    return { name, items: (await api('GET /api/stars', { query: { profile: profile.peek(), offset, limit } })).stars };
-  const { album, tracks } = await api('GET /api/albums/:id', { params: { id } });
-  return { name: album.name, items: tracks.slice(offset, offset + limit).map((song) => ({ song })) };
+interface Page {
+  readonly about: Pick<Download, 'name' | 'album' | 'playlist'>;
+  readonly rows: readonly { readonly song: SongJson | null; readonly item?: NonNullable<Download['items']>[number] }[];
 }
 
-export async function currentList(download: Download): Promise<Download> {
-  const pages = [await pageOf(download, 0)];
-  while (pages.at(-1)?.items.length === limit) pages.push(await pageOf(download, pages.length * limit));
-  const songs = withoutHidden(pages.flatMap(({ items }) => items.flatMap(({ song }) => song ?? [])));
-  const allowed =
-    isExplicitOff.peek() === false
-      ? songs
-      : await allowedVersions(songs, (ids) =>
-          api('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }),
-        );
-  return { href: download.href, name: pages[0]?.name ?? download.name, songs: allowed.filter((song) => song !== null) };
+async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
+  const [, kind, id = ''] = href.split('/');
+  if (kind === 'playlists') {
+    const { items, ...playlist } = await askComputer('GET /api/playlists/:id', {
+      params: { id },
+      query: { offset, limit },
+    });
+    return { about: { name: playlist.name, playlist }, rows: items.map(({ song, ...item }) => ({ song, item })) };
+  }
+  if (kind === 'liked') {
+    const { stars } = await askComputer('GET /api/stars', { query: { profile: profile.peek(), offset, limit } });
+    return { about: { name }, rows: stars };
+  }
+  const { album, tracks } = await askComputer('GET /api/albums/:id', { params: { id } });
+  return { about: { name: album.name, album }, rows: tracks.slice(offset, offset + limit).map((song) => ({ song })) };
+}
+
+export async function currentList(download: Download, hidden: HiddenJson): Promise<Download> {
+  const first = await pageOf(download, 0);
+  const pages = [first];
+  while (pages.at(-1)?.rows.length === limit) pages.push(await pageOf(download, pages.length * limit));
+  const hiddenIds = new Set(hidden.songs);
+  const rows = pages
+    .flatMap((page) => page.rows)
+    .flatMap(({ song, item }) => (song && !isAmong(song, hiddenIds) ? { song, item } : []));
+  const songs = rows.map(({ song }) => song);
+  const allowed = hidden.explicitOff
+    ? await allowedVersions(songs, (ids) =>
+        askComputer('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }),
+      )
+    : songs;
+  return {
+    href: download.href,
+    ...first.about,
+    songs: allowed.filter((song) => song !== null),
+    items: rows.flatMap(({ item }, i) => (allowed[i] && item) ?? []),
+  };
+}
+
+/** Stores the listener's likes, pins and the like. Older computers lack some routes, so the earlier answers stay.
+ *  @returns what the listener has hidden */
+export async function rememberListener(who: Owner): Promise<HiddenJson> {
+  const query = { profile: profile.peek() };
+  const before = await who.store.get('remembered', '');
+  const [hidden, liked, placements, genres] = await Promise.all([
+    askComputer('GET /api/hidden', { query }),
+    askComputer('GET /api/stars/ids', { query }).catch(() => undefined),
+    askComputer('GET /api/playlists/placements', { query }).catch(() => before?.placements),
+    askComputer('GET /api/genres', { query: { limit: HTTP_PAGE_ALBUMS_MAX } }).catch(() => before?.genres),
+  ]);
+  if (!(await isAtHome(who))) throw new NoResponseError(undefined);
+  // A full device must still follow its lists, because that may free space.
+  await Promise.all([
+    who.store.set('remembered', '', { hidden, placements, genres }),
+    liked && who.store.set('liked', '', [...liked.songs, ...liked.albums, ...liked.artists]),
+  ]).catch(console.warn);
+  return hidden;
 }

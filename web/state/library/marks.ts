@@ -27,7 +27,8 @@ export const isLiked = (id: string): boolean => loved.value.has(id);
 export const isHidden = (song: SongJson): boolean => isAmong(song, hidden.value);
 
 /** Hidden artists are listed by their tracks, which may not stand for their recordings. */
-const isAmong = (song: SongJson, ids: ReadonlySet<string>): boolean => ids.has(song.id) || ids.has(recordingOf(song));
+export const isAmong = (song: SongJson, ids: ReadonlySet<string>): boolean =>
+  ids.has(song.id) || ids.has(recordingOf(song));
 
 /** Songs that are left out whenever something is played that was not chosen one by one. */
 export const withoutHidden = (songs: readonly SongJson[]): SongJson[] =>
@@ -89,6 +90,7 @@ export async function setLiked(kind: Likable, ids: readonly string[], isWanted: 
     for (const some of inGroups(ids))
       if (!(await offline.report?.({ kind, ids: some, starred: isWanted, at: Date.now() })))
         await api('POST /api/stars', { body: { profile: profile.value, [kind]: some, starred: isWanted } });
+    offline.setLiked?.(ids, isWanted);
   } catch (error) {
     loved.value = before;
     showError(error);

@@ -3,7 +3,7 @@ import { effect } from '@preact/signals';
 import type { ApiEventKind } from '../../../lib/api/events.ts';
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { SafeJson } from '../../../lib/api/copies.ts';
-import { api } from '../../api/client.ts';
+import { api, askComputer } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, profile, session } from '../../api/session.ts';
@@ -35,7 +35,7 @@ const ALONE = 'alone';
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 const albumsBy = async (limit: number): Promise<readonly AlbumJson[]> =>
-  (await api('GET /api/albums', { query: { order: 'newest', limit } })).albums;
+  (await askComputer('GET /api/albums', { query: { order: 'newest', limit } })).albums;
 
 /** The current problems, each with its grace period. */
 function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<string, number> {

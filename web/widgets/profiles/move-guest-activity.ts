@@ -2,7 +2,7 @@
 import { effect } from '@preact/signals';
 import type { ItemJson } from '../../../lib/api/playlists.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import { api, base64Of, isNotFound, ApiError, urlOf } from '../../api/client.ts';
+import { api, askComputer, base64Of, isNotFound, ApiError, urlOf } from '../../api/client.ts';
 import { fetchWithFailover } from '../../api/machines.ts';
 import { type GuestAction, guestActivity, movingTo, NOBODY, saveGuestActivity } from '../../api/guest-activity.ts';
 import { session } from '../../api/session.ts';
@@ -15,10 +15,13 @@ const PAGE = 500;
 /** A playlist can't change its owner, so it is copied. The original goes to Recently deleted. */
 async function movePlaylist(id: string, profile: string): Promise<void> {
   const params = { id };
-  const { name, rules, comment, cover, songs } = await api('GET /api/playlists/:id', { params, query: { limit: 1 } });
+  const { name, rules, comment, cover, songs } = await askComputer('GET /api/playlists/:id', {
+    params,
+    query: { limit: 1 },
+  });
   const items: ItemJson[] = [];
   for (let offset = 0; rules === undefined && offset < songs; offset += PAGE)
-    items.push(...(await api('GET /api/playlists/:id', { params, query: { offset, limit: PAGE } })).items);
+    items.push(...(await askComputer('GET /api/playlists/:id', { params, query: { offset, limit: PAGE } })).items);
   const copy = await api('POST /api/playlists', { body: { profile, name, rules, comment } });
   await addSongs(copy.id, addable(items), { by: profile });
   if (cover !== undefined) {

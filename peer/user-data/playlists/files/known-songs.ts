@@ -5,8 +5,9 @@ import type { FileDescription } from '../../../../lib/music/song.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
 import type { Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../../storage/library/catalog.ts';
-import { artistIdOf, plainName, splitDisc } from '../../../../storage/library/names.ts';
-import { remembering } from '../smart/remembering.ts';
+import { plainName, splitDisc } from '../../../../lib/music/names.ts';
+import { artistIdOf } from '../../../../storage/library/names.ts';
+import { remembering } from '../../../../lib/remembering.ts';
 import { artistsByName, keysOf, latinKeysOf, latinName } from './artist-names.ts';
 import { readTitle } from './store-title.ts';
 

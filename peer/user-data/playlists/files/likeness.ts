@@ -1,5 +1,6 @@
 // Comparisons of known songs with an entry of a playlist file.
-import { plainName, splitDisc, withoutEdition } from '../../../../storage/library/names.ts';
+import { plainName, splitDisc } from '../../../../lib/music/names.ts';
+import { withoutEdition } from '../../../../storage/library/names.ts';
 import { matchName } from './match-name.ts';
 import { isBy } from '../../../../storage/scanner/tags/path-words.ts';
 import { namesIn } from './artist-names.ts';

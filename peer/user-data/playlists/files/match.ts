@@ -3,7 +3,8 @@
 import { normalize } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../../../lib/ids.ts';
-import { plainName, withoutGuests } from '../../../../storage/library/names.ts';
+import { plainName } from '../../../../lib/music/names.ts';
+import { withoutGuests } from '../../../../storage/library/names.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong, KnownSongs } from './known-songs.ts';
 import { hasLengthOf, isGenericNamesake, isSameArtist, isSameTitle, nearest, recordingAmong } from './likeness.ts';

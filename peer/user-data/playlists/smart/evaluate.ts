@@ -5,11 +5,11 @@ import { contentId } from '../../../../lib/ids.ts';
 import { sortedIndexes, type Steps } from '../../../../lib/in-turns.ts';
 import { mix } from '../../../../lib/mix.ts';
 import type { WallClock } from '../../../../lib/time.ts';
-import { compareSortTexts } from '../../../../storage/library/collation.ts';
-import { sortText } from '../../../../storage/library/names.ts';
+import { compareSortTexts } from '../../../../lib/music/collation.ts';
+import { sortText } from '../../../../lib/music/names.ts';
 import { type Facts, type Field, fieldOf } from './fields.ts';
 import { dayOf, type Test, testOf } from './fits.ts';
-import { remembering } from './remembering.ts';
+import { remembering } from '../../../../lib/remembering.ts';
 import type { Order, Rules } from './rules.ts';
 
 export interface Moment {

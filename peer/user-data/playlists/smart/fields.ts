@@ -6,7 +6,8 @@ import type { FileDetails, Loudness } from '../../../../lib/music/file-details.t
 import type { SongId } from '../../../../lib/ids.ts';
 import type { Tags } from '../../../../lib/music/song.ts';
 import type { WallClock } from '../../../../lib/time.ts';
-import { splitDisc, VARIOUS_ARTISTS, withoutGuests } from '../../../../storage/library/names.ts';
+import { splitDisc } from '../../../../lib/music/names.ts';
+import { VARIOUS_ARTISTS, withoutGuests } from '../../../../storage/library/names.ts';
 import type { Row } from '../../../../storage/library/table/row.ts';
 import { pathOf } from '../../../../storage/library/tag-path.ts';
 

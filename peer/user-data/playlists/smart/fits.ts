@@ -1,10 +1,10 @@
 // Tests whether a song fits the rules of a smart playlist. Accents, capitals and typographic signs do not count when
 // texts are compared. For whole names, hyphens and spaces do not count either: "Hip-Hop" is "hip hop".
 import type { WallClock } from '../../../../lib/time.ts';
-import { plainName } from '../../../../storage/library/names.ts';
+import { plainName } from '../../../../lib/music/names.ts';
 import { fold } from '../../../../lib/music/fold.ts';
 import { type Facts, fieldOf } from './fields.ts';
-import { remembering } from './remembering.ts';
+import { remembering } from '../../../../lib/remembering.ts';
 import type { Condition, DateCondition, Day, NumberCondition, Rule, TextCondition } from './rules.ts';
 
 export type Test = (facts: Facts) => boolean;

@@ -7,7 +7,7 @@ import type { Library } from '../../../../storage/library/library.ts';
 import { limitOf, type Moment, Selection } from './evaluate.ts';
 import type { Facts } from './fields.ts';
 import { differences, factsFor, type Listening } from './listening.ts';
-import { remembering } from './remembering.ts';
+import { remembering } from '../../../../lib/remembering.ts';
 import type { Rules } from './rules.ts';
 import { usesTotals } from './sources.ts';
 

@@ -8,14 +8,8 @@ import { LibraryApi } from '../../../../peer/library/browse.ts';
 import { mostPlayed, Shuffle } from '../../../../storage/library/album-orders.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { matching } from '../../../../storage/library/matching.ts';
-import {
-  albumIdOf,
-  albumsOfTags,
-  artistIdOf,
-  plainName,
-  sortText,
-  splitDisc,
-} from '../../../../storage/library/names.ts';
+import { plainName, sortText, splitDisc } from '../../../../lib/music/names.ts';
+import { albumIdOf, albumsOfTags, artistIdOf } from '../../../../storage/library/names.ts';
 import { mergeSong, type Song } from '../../../../storage/library/song-view.ts';
 import type { Album, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import { describeFile } from '../../../fixtures/description.ts';

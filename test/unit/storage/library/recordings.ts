@@ -4,7 +4,8 @@ import { contentId, type SongId } from '../../../../lib/ids.ts';
 import type { Correction } from '../../../../storage/library/correction.ts';
 import { cueTrackId } from '../../../../storage/library/entries.ts';
 import type { Library } from '../../../../storage/library/library.ts';
-import { albumIdOf, artistIdOf, splitDisc } from '../../../../storage/library/names.ts';
+import { splitDisc } from '../../../../lib/music/names.ts';
+import { albumIdOf, artistIdOf } from '../../../../storage/library/names.ts';
 import { albumFiles, deleted, file, type FileOptions, libraryWith, putFiles } from '../../../fixtures/library.ts';
 
 const mbid = (name: string): string => contentId<string>('musicbrainz', name);

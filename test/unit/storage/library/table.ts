@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import t from 'tap';
 import { mix } from '../../../../lib/mix.ts';
 import { ChangeLog } from '../../../../storage/library/change-log.ts';
-import { plainName } from '../../../../storage/library/names.ts';
+import { plainName } from '../../../../lib/music/names.ts';
 import { indexesBy, numbersOf } from '../../../../storage/library/search/text-order.ts';
 import { restore, sectionsOf } from '../../../../storage/library/snapshot/archive.ts';
 import { readSnapshot, writeSnapshot } from '../../../../storage/library/snapshot/snapshot-file.ts';

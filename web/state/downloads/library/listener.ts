@@ -1,0 +1,44 @@
+// The listener's stored likes and settings, with the likes that haven't been sent yet.
+import type { SongJson } from '../../../../lib/api/songs.ts';
+import type { Remembered } from '../../../storage/downloads.ts';
+import type { Report } from '../../../storage/outbox.ts';
+import type { StoredLibrary } from './library.ts';
+
+export interface Listener extends Remembered {
+  /** The ids of recordings, albums and artists. */
+  readonly liked: ReadonlySet<string>;
+  /** When each id was last liked or unliked, for the changes that no computer has yet. */
+  readonly changedAt: ReadonlyMap<string, number>;
+}
+
+/** @param unsent the oldest first */
+export function listenerOf(
+  remembered: Remembered | undefined,
+  stored: readonly string[] | undefined,
+  unsent: readonly Report[],
+): Listener {
+  const liked = new Set(stored);
+  const changedAt = new Map<string, number>();
+  for (const report of unsent) {
+    if (!('ids' in report)) continue;
+    for (const id of report.ids) {
+      changedAt.set(id, report.at);
+      if (report.starred) liked.add(id);
+      else liked.delete(id);
+    }
+  }
+  return { ...remembered, liked, changedAt };
+}
+
+/** Each liked recording once, the latest first as far as that is known. */
+export function likedSongs(library: StoredLibrary, { liked, changedAt, hidden }: Listener): SongJson[] {
+  const listed = new Set(library.lists.get('/liked')?.songs);
+  const found = new Map<string, SongJson>();
+  for (const song of [...listed, ...library.songs.values()]) {
+    const id = song.recordingId ?? song.id;
+    // A clean version stands in for a liked song without being liked itself. Release 0.4 didn't store that setting.
+    const mayStandIn = (!hidden || hidden.explicitOff) && listed.has(song) && !changedAt.has(id);
+    if ((liked.has(id) || mayStandIn) && !found.has(id)) found.set(id, song);
+  }
+  return [...found].sort(([a], [b]) => (changedAt.get(b) ?? 0) - (changedAt.get(a) ?? 0)).map(([, song]) => song);
+}

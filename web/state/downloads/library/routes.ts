@@ -1,0 +1,185 @@
+// Answers the API's read routes from the downloads. A route that isn't listed here needs a computer.
+import type { TrackJson } from '../../../../lib/api/library.ts';
+import type { RecentSourceJson } from '../../../../lib/api/plays.ts';
+import type { Input, JsonRoute, Output } from '../../../../lib/api/request.ts';
+import type { SongJson } from '../../../../lib/api/songs.ts';
+import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
+import { durationOf, type StoredLibrary } from './library.ts';
+import { likedSongs, type Listener } from './listener.ts';
+import { byYear, discOf, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
+import { itemsInView, playlistOf, playlistsOf } from './playlists.ts';
+import { bestFirst, named, songMatcher } from './search.ts';
+
+interface Call<Query = unknown> {
+  readonly library: StoredLibrary;
+  readonly listener: () => Promise<Listener>;
+  readonly id: string;
+  readonly query: Query;
+}
+
+type CallOf<Name extends JsonRoute> = Call<NonNullable<Input<Name>['query']>>;
+
+/** A handler returns undefined for something that isn't downloaded. */
+type Handlers = {
+  readonly [Name in JsonRoute]?: (call: CallOf<Name>) => Output<Name> | undefined | Promise<Output<Name> | undefined>;
+};
+
+interface Page {
+  readonly offset?: number;
+  readonly limit?: number;
+}
+
+/** A computer counts its snapshots of the song list from 1, so it never takes this for one of its own. */
+const version = 0;
+const GROUP = { limit: 6 };
+
+const pageOf = <T>(items: readonly T[], { offset = 0, limit = 50 }: Page): T[] => items.slice(offset, offset + limit);
+const trackOf = (song: SongJson): TrackJson => ({ versions: [], ...song, disc: discOf(song) });
+const tracksPage = (songs: readonly SongJson[], page: Page) => ({
+  total: songs.length,
+  songs: pageOf(songs, page).map(trackOf),
+});
+
+const genresOf = async ({ library, listener }: Call) => library.genres((await listener()).genres?.genres);
+
+async function genreOf(call: Call, id = call.id) {
+  const genre = (await genresOf(call)).find((one) => one.id === id);
+  return genre && { genre, songs: call.library.songsOfGenre(genre) };
+}
+
+/** Plays and copies aren't stored, so the filters that depend on them have no answer. */
+async function songList({ library, listener, query }: CallOf<'GET /api/songs'>): Promise<SongJson[] | undefined> {
+  if (query.only !== undefined && query.only !== 'loved') return undefined;
+  const songs = query.only ? likedSongs(library, await listener()) : [...library.songs.values()];
+  return sortedSongs(songs.filter(songMatcher(query.q)), query.order, query.descending);
+}
+
+const handlers: Handlers = {
+  'GET /api/albums': async (call) => {
+    const { library, query } = call;
+    const all = query.genre ? library.albumsWith((await genreOf(call, query.genre))?.songs ?? []) : library.albums();
+    const wanted = all.filter(({ artists }) => !query.artist || artists.some(({ id }) => id === query.artist));
+    const albums = named(sortedAlbums(wanted, query.order, query.seed), query.q);
+    return { total: albums.length, albums: pageOf(albums, query) };
+  },
+  'GET /api/albums/:id': ({ library, id }) => {
+    const album = library.album(id);
+    return album && { album, tracks: library.tracksOf(id).map(trackOf) };
+  },
+
+  'GET /api/artists': ({ library, query }) => {
+    const artists = named(library.artists(), query.q);
+    return { total: artists.length, artists: pageOf(artists, query) };
+  },
+  'GET /api/artists/:id': ({ library, id }) => {
+    const artist = library.artist(id);
+    const appearsOn = byYear(library.albumsWith(library.otherSongsBy(id)));
+    return artist && { artist, albums: library.albumsBy(id), appearsOn };
+  },
+  'GET /api/artists/:id/songs': ({ library, id, query }) => {
+    const own = library.albumsBy(id).flatMap((album) => library.tracksOf(album.id));
+    return library.artist(id) && tracksPage([...own, ...library.otherSongsBy(id)], query);
+  },
+  'GET /api/artists/:id/top': ({ library, id }) => library.artist(id) && [],
+
+  'GET /api/genres': async (call) => {
+    const genres = named(await genresOf(call), call.query.q);
+    return { total: genres.length, genres: pageOf(genres, call.query) };
+  },
+  'GET /api/genres/:id': async (call) => {
+    const found = await genreOf(call);
+    const albums = sortedAlbums(call.library.albumsWith(found?.songs ?? []));
+    return found && { genre: found.genre, total: albums.length, albums: pageOf(albums, call.query) };
+  },
+  'GET /api/genres/:id/songs': async (call) => {
+    const found = await genreOf(call);
+    return found && tracksPage(shuffled(found.songs, 0), call.query);
+  },
+
+  'GET /api/songs': async (call) => {
+    const all = await songList(call);
+    const songs = pageOf(all ?? [], call.query).map((song) => ({ ...song, plays: 0 }));
+    return all && { total: all.length, durationMs: durationOf(all), version, songs };
+  },
+  'GET /api/songs/ids': async (call) => {
+    const ids = (await songList(call))?.map(({ id }) => id);
+    return ids && { total: ids.length, songs: pageOf(ids, { ...call.query, limit: PLAYLIST_ITEMS_MAX }) };
+  },
+  'GET /api/songs/letters': async (call) => {
+    const texts = (await songList(call))?.map((song) => song[call.query.order ?? 'title']);
+    return texts && { version, letters: lettersOf(texts) };
+  },
+  'GET /api/songs/:id': ({ library, id }) => library.songs.get(id),
+
+  'GET /api/search': async (call) => {
+    const { library, query } = call;
+    const { q = '' } = query;
+    const songs = bestFirst([...library.songs.values()].filter(songMatcher(q)), q, ({ title }) => title);
+    return {
+      total: songs.length,
+      songs: pageOf(songs, query),
+      ...(query.groups && {
+        albums: pageOf(named(library.albums(), q), GROUP),
+        artists: pageOf(named(library.artists(), q), GROUP),
+        genres: pageOf(named(await genresOf(call), q), GROUP),
+        playlists: pageOf(named(playlistsOf(library), q), GROUP),
+      }),
+    };
+  },
+
+  'GET /api/playlists': ({ library }) => playlistsOf(library),
+  'GET /api/playlists/:id': ({ library, id, query }) => {
+    const list = library.lists.get(`/playlists/${id}`);
+    if (!list) return undefined;
+    const items = itemsInView(list, query);
+    const matching = query.q || query.inLibrary ? items.length : undefined;
+    return { ...playlistOf(list), inLibrary: list.songs.length, matching, items: pageOf(items, query) };
+  },
+  'GET /api/playlists/placements': async ({ listener }) => (await listener()).placements ?? [],
+
+  'GET /api/stars': async ({ library, listener, query }) => {
+    const songs = likedSongs(library, await listener());
+    const stars = pageOf(songs, query).map((song) => ({ songId: song.recordingId ?? song.id, starredAtMs: 0, song }));
+    return { total: songs.length, stars, albums: [], artists: [] };
+  },
+  'GET /api/stars/ids': async ({ listener }) => {
+    const ids = [...(await listener()).liked];
+    const matching = (pattern: RegExp): string[] => ids.filter((id) => pattern.test(id));
+    return { songs: matching(/^\w+$/), albums: matching(/^al-/), artists: matching(/^ar-/) };
+  },
+  'GET /api/hidden': async ({ listener }) => (await listener()).hidden ?? { hidden: [], songs: [] },
+
+  // Home's first shelf shows the downloads. Playlists come first, because albums have shelves of their own.
+  'GET /api/history/recent': ({ library, query }) => {
+    const lists = [...library.lists.values()].sort(
+      (a, b) => Number(a.href.startsWith('/albums/')) - Number(b.href.startsWith('/albums/')),
+    );
+    const sources = pageOf(lists, query).map(({ href, name, songs }): RecentSourceJson => {
+      const album = library.album(href.replace('/albums/', ''));
+      const kind = album ? 'album' : href === '/liked' ? 'liked' : 'playlist';
+      return { kind, href, name, album, cover: songs.find(({ cover }) => cover)?.cover ?? null };
+    });
+    return { firstPlayedAtMs: null, songs: [], albums: [], sources };
+  },
+};
+
+const ID = /\/([0-9a-f]{8,32}|(?:al|ar|ge)-[\w-]*)(?=\/|$)/;
+
+function parsed([key, value]: [string, string]): [string, unknown] {
+  if (['limit', 'offset', 'seed'].includes(key)) return [key, Number(value)];
+  return [key, ['descending', 'groups', 'inLibrary'].includes(key) ? value === 'true' : value];
+}
+
+type Route = (library: StoredLibrary, listener: Call['listener']) => Promise<object | undefined>;
+
+/** @param path the path and query of a GET request */
+export function routeFor(path: string): Route | undefined {
+  const [pathname = '', search] = path.split('?');
+  const handler = handlers[`GET ${pathname.replace(ID, '/:id')}` as JsonRoute] as
+    | ((call: Call) => object | undefined)
+    | undefined;
+  const query = Object.fromEntries(Array.from(new URLSearchParams(search), parsed));
+  return (
+    handler && (async (library, listener) => handler({ library, listener, id: ID.exec(pathname)?.[1] ?? '', query }))
+  );
+}

@@ -1,0 +1,69 @@
+// Makes the downloads the app's source while no computer is in reach.
+import { batch, computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
+import { isConnected } from '../../api/connection.ts';
+import { changes } from '../../api/live.ts';
+import { downloaded, isFromDownloads, offline, ownerChanges, sourceChanges, STORED_HEADER } from '../../api/offline.ts';
+import type { Downloader } from './downloader.ts';
+import { StoredLibrary } from './library/library.ts';
+import { listenerOf } from './library/listener.ts';
+import { routeFor } from './library/routes.ts';
+import type { Owner } from './owner.ts';
+
+const headers = { [STORED_HEADER]: '1' };
+const NOT_DOWNLOADED = { error: { code: 'NOT_DOWNLOADED', message: 'this is not downloaded' } };
+
+async function respond(path: string, { store, outbox }: Owner, library: StoredLibrary): Promise<Response | undefined> {
+  const [, cover, song] = /^\/api\/(?:covers\/([^/?]+)|songs\/(\w+)\/lyrics)/.exec(path) ?? [];
+  const id = cover ?? song;
+  const blob = id && (await store.get(cover ? 'covers' : 'lyrics', id));
+  if (blob) return new Response(blob, { headers });
+  // Without downloads, an empty library would only hide that the computers are out of reach.
+  const route = library.lists.size > 0 && routeFor(path);
+  if (!route) return undefined;
+  const answer = await route(library, async () => {
+    const [remembered, liked] = await Promise.all([store.get('remembered', ''), store.get('liked', '')]);
+    return listenerOf(remembered, liked, outbox.all());
+  });
+  return new Response(JSON.stringify(answer ?? NOT_DOWNLOADED), { status: answer ? 200 : 503, headers });
+}
+
+export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): void {
+  const library = computed(() => {
+    const active = downloader.value;
+    void active?.version.value;
+    return new StoredLibrary(active?.lists.value ?? [], (id) => active?.has(id) ?? false);
+  });
+
+  offline.respond = async (path) => {
+    const active = downloader.peek();
+    await active?.ready;
+    const response = active && (await respond(path, active.owner, library.peek()).catch(console.warn));
+    return response && active === downloader.peek() ? response : undefined;
+  };
+
+  offline.setLiked = (ids, isLiked) => {
+    if (library.peek().lists.size === 0) return;
+    downloader.peek()?.owner.store.setLiked(ids, isLiked).catch(console.warn);
+    if (!isConnected.peek()) changes.ownStars.value += 1;
+  };
+
+  let previous: Downloader | undefined;
+  downloader.subscribe((active) => {
+    if (previous?.lists.peek()?.length) ownerChanges.value += 1;
+    previous = active;
+  });
+
+  library.subscribe((now) => (downloaded.value = now));
+
+  effect(() => {
+    const isUsed = !isConnected.value && library.value.lists.size > 0;
+    if (!isUsed && !isFromDownloads.peek()) return;
+    untracked(() =>
+      batch(() => {
+        isFromDownloads.value = isUsed;
+        sourceChanges.value += 1;
+        changes.catalog.value += 1;
+      }),
+    );
+  });
+}

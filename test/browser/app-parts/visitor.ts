@@ -5,6 +5,8 @@ import { until } from '../../lab/until.ts';
 
 /** Browsers write down each answer that is none: for songs without words, and news that end with a login. */
 const ORDINARY = /\/(lyrics|events)(\?|$)/;
+/** Whenever a computer is slow, the page probes all others, including those that are off or refuse its address. */
+const FAILED_PROBE = /net::ERR_\w+ \S+\/api\/session$|\/api\/session' .* CORS policy/;
 
 /** Without a graphics card, everything that moves costs much. */
 const LAPTOP = { viewport: { width: 1440, height: 700 }, reducedMotion: 'reduce' } as const;
@@ -28,7 +30,7 @@ export class Watch {
   readonly asked = new Set<string>();
   readonly #browser: Browser;
   readonly #contexts: BrowserContext[] = [];
-  readonly #expected = [ORDINARY];
+  readonly #expected = [ORDINARY, FAILED_PROBE];
 
   constructor(browser: Browser) {
     this.#browser = browser;

@@ -75,6 +75,7 @@ export class MusicServer {
       return void response
         .setHeader('content-type', pathname.endsWith('.js') ? 'text/javascript' : 'text/html')
         .end(page);
+    if (pathname === '/api/session') return void response.end('{"open":true}');
     if (pathname === '/api/play')
       return void request.on('data', (body: Buffer) =>
         response.end(`{"url":"/api/songs/${JSON.parse(body.toString()).song}/audio"}`),

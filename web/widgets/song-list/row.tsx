@@ -8,7 +8,7 @@ import { common, songList as words, songMenu } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
 import { isHidden, recordingOf } from '../../state/library/marks.ts';
 import { titleOf } from '../../components/names.ts';
-import { current, isPlaying } from '../../state/player/now.ts';
+import { current, isPlaying, state } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
 import { type Keyboard, pressKey } from './keyboard.ts';
 import { ArtistLinks } from './links.tsx';
@@ -22,7 +22,7 @@ import { isSongOutOfReach, SongMark } from '../../components/download-mark.tsx';
 import { isStored } from '../../api/offline.ts';
 
 const Bars = (): VNode => (
-  <span class={`bars ${isPlaying.value ? '' : 'still'}`} aria-hidden="true">
+  <span class={`bars ${state.value === 'playing' ? '' : 'still'}`} aria-hidden="true">
     <i />
     <i />
     <i />

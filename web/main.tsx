@@ -8,7 +8,7 @@ import { arriveFromMove } from './state/player/move.ts';
 import { waitForAccess, openSession, session } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
 import { lazyModule, preloadModules } from './components/lazy-module.ts';
-import { restorePlace } from './state/player/now.ts';
+import { restorePlace } from './state/player/away.ts';
 import { followProfiles } from './state/profiles.ts';
 import { language } from './locales/language.ts';
 import './style/tokens.css';

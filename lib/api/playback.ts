@@ -167,6 +167,10 @@ const QueueUpdateSchema = input(
       { songs },
       {
         firstEntry,
+        entries: array(entry, {
+          maxItems: QUEUE_SONGS_MAX,
+          description: 'An ID for each song, instead of `firstEntry`. Turning shuffle off sorts by these IDs.',
+        }),
         place: {
           ...choice(INSERT_PLACES),
           description: 'next: after the current song. queue (default): after the songs added by hand. end: last.',

@@ -112,6 +112,26 @@ export function shuffled<Entry extends Listed>({ entries, index }: EntryList<Ent
   return { entries: [...entries.slice(index, index + 1), ...added, ...shuffle(others)], index: 0 };
 }
 
+/** Mixes the rest of a list that arrives in parts into the songs that have not played yet. */
+export function withUpcomingShuffled<Entry extends Listed>(list: EntryList<Entry>): EntryList<Entry> {
+  const ahead = list.index + 1 + nextInQueue(list).length;
+  return { entries: [...list.entries.slice(0, ahead), ...shuffle(list.entries.slice(ahead))], index: list.index };
+}
+
+/** The index of the next entry that can play; undefined at the end. @param wraps whether the list repeats */
+export function nextPlayable<Entry extends Listed>(
+  { entries, index }: EntryList<Entry>,
+  wraps: boolean,
+  canPlay: (entry: Entry) => boolean,
+): number | undefined {
+  const last = wraps ? index + entries.length : entries.length - 1;
+  for (let at = index + 1; at <= last; at += 1) {
+    const entry = entries[at % entries.length];
+    if (entry && canPlay(entry)) return at % entries.length;
+  }
+  return undefined;
+}
+
 /** Continues in the list's original order from the current song. */
 export function unshuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
   const [played, upcoming] = [entries.slice(0, index + 1), entries.slice(index + 1)];

@@ -54,15 +54,15 @@ function replaced(before: List, songs: readonly SongId[], update: QueueUpdate): 
 
 function withInserted({ source, ...list }: Contents, insert: NonNullable<QueueUpdate['insert']>): List {
   const { songs, firstEntry, place = 'queue', after, isAdded = true } = insert;
-  const entries = entriesOf(songs, isAdded, firstEntry);
+  const ids = insert.entries;
+  if (ids && (ids.length !== songs.length || new Set(ids).size !== ids.length))
+    throw new PeerError('BAD_USAGE', 'insert.entries needs a different ID for each song');
+  const entries = entriesOf(songs, isAdded, firstEntry).map((entry, i) => ({ ...entry, id: ids?.[i] ?? entry.id }));
   const longer = edits.inserted(list, entries, { place, after });
   if (longer.entries.length > QUEUE_SONGS_MAX)
     throw new PeerError('TOO_LARGE', `a queue can have at most ${QUEUE_SONGS_MAX} songs; clear it first`);
   if (!source.isShuffled || isAdded || place !== 'end' || after !== undefined) return longer;
-  // The rest of a list that arrives in parts is mixed into the songs that have not played yet.
-  const ahead = longer.entries.findIndex((entry, i) => i > longer.index && !entry.isAdded);
-  if (ahead < 0) return longer;
-  return { ...longer, entries: [...longer.entries.slice(0, ahead), ...edits.shuffle(longer.entries.slice(ahead))] };
+  return edits.withUpcomingShuffled(longer);
 }
 
 /** The client's index may be out of date, so the song that it names decides. @throws PeerError BAD_USAGE, NOT_FOUND */

@@ -1,6 +1,7 @@
 // Computes the playback position of a queue at a given time. The position is only stored when playback changes, because
 // writing it every second would keep every machine's disk busy.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
+import { nextPlayable } from '../../lib/music/queue-edits.ts';
 import type { Millis } from '../../lib/time.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import type { OwnedQueue, Queue, QueueState } from '../user-data/queues/queue.ts';
@@ -17,12 +18,7 @@ export interface QueuePosition {
 /** The index of the next song to play, skipping those that are no longer in the library; undefined at the end. */
 export function indexAfter({ entries, index, sounding }: QueueState, lengthOf: LengthOf): number | undefined {
   if (sounding?.repeat === 'one' && entries.length > 0) return index;
-  const last = sounding?.repeat === 'all' ? index + entries.length : entries.length - 1;
-  for (let at = index + 1; at <= last; at += 1) {
-    const entry = entries[at % entries.length];
-    if (entry && lengthOf(entry.song) !== undefined) return at % entries.length;
-  }
-  return undefined;
+  return nextPlayable({ entries, index }, sounding?.repeat === 'all', ({ song }) => lengthOf(song) !== undefined);
 }
 
 /** The time that a device has to report the next song. After that, the queue is assumed to have lost its devices. */

@@ -1,5 +1,6 @@
 // Decides which recordings resume where a person stopped, and at which position.
 import type { SongId } from '../../lib/ids.ts';
+import { LONG_MS } from '../../lib/playback/resumable.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
@@ -7,8 +8,6 @@ import type { Library } from '../../storage/library/library.ts';
 import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
-/** Longer than nearly every song, and shorter than most DJ sets and lectures. */
-const LONG_MS: Millis = 20 * 60_000;
 /** Players report the end of a recording a little early or late. */
 const END_MS: Millis = 1_000;
 

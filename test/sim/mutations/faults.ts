@@ -4,6 +4,7 @@ import type { Mutation } from '../mutation.ts';
 import { AWAY_FOLDERS } from './away-folders.ts';
 import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
+import { HOMECOMING_FAULTS } from './homecoming.ts';
 import { STARTUP_FAULTS } from './startup.ts';
 import { STALLED_READS } from './stalled-reads.ts';
 import { TRASH_FAULTS } from './trash.ts';
@@ -531,6 +532,7 @@ export const FAULTS: readonly Mutation[] = [
   ...STARTUP_FAULTS,
   ...STALLED_READS,
   ...TRASH_FAULTS,
+  ...HOMECOMING_FAULTS,
   ...AWAY_FOLDERS,
   ...PROTECTION,
   ...BACKUP_DISK,

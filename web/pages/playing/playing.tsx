@@ -16,6 +16,7 @@ import { goBack } from '../../components/navigate.ts';
 import { number } from '../../locales/format.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { SongLyrics } from '../../widgets/player/lyrics.tsx';
+import { isStreaming } from '../../widgets/player/source.tsx';
 import './playing.css';
 import { Controls } from '../../widgets/player/player-controls.tsx';
 import { conversion, current, queue } from '../../state/player/now.ts';
@@ -35,6 +36,7 @@ const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({
 
 /** Names the other computers that could continue the song. */
 function Safety({ song }: { readonly song: SongJson }) {
+  if (!isStreaming.value) return null;
   const [serving] = machines.value;
   const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOnline);
   const others = song.providers.filter((id) => isOn(id) && nameOf(id) !== serving?.name).map(nameOf);

@@ -8,31 +8,22 @@ import { hasAccess, profile } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { marks as words } from '../../locales/texts.ts';
 import { isExplicitOff } from '../player/explicit.ts';
+import { hidden, isAmong } from '../player/hidden-songs.ts';
 import { likedIdsFromPages } from './compat/liked-ids.ts';
 import { offline } from '../../api/offline.ts';
 
+export { isAmong, recordingOf, withoutHidden } from '../player/hidden-songs.ts';
+
 const loved = signal<ReadonlySet<string>>(new Set());
-const hidden = signal<ReadonlySet<string>>(new Set());
 
 /** Changes when songs are hidden, or shown again. */
 export const hiddenCount = computed(() => hidden.value.size);
-
-/** The id that a song's marks are listed under, on whichever album it is. Older computers know no recordings. */
-export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
 
 /** Whether this person likes a recording, an album or an artist. */
 export const isLiked = (id: string): boolean => loved.value.has(id);
 
 /** Whether this person has hidden a song. */
 export const isHidden = (song: SongJson): boolean => isAmong(song, hidden.value);
-
-/** Hidden artists are listed by their tracks, which may not stand for their recordings. */
-export const isAmong = (song: SongJson, ids: ReadonlySet<string>): boolean =>
-  ids.has(song.id) || ids.has(recordingOf(song));
-
-/** Songs that are left out whenever something is played that was not chosen one by one. */
-export const withoutHidden = (songs: readonly SongJson[]): SongJson[] =>
-  songs.filter((song) => !isAmong(song, hidden.peek()));
 
 async function lovedBy(name: string): Promise<ReadonlySet<string>> {
   try {

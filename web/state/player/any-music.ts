@@ -1,12 +1,28 @@
 // The play button while nothing is chosen: it shuffles the whole library.
+import { isConnected } from '../../api/connection.ts';
 import { status } from '../../api/status.ts';
-import { current } from './now.ts';
-import { playEndless, toggle } from './player.ts';
+import { current, queueSync } from './now.ts';
+import { hasDownloads, sayNotDownloaded, shuffledDownloads } from './playable.ts';
+import { latestChoice, playEndless, playSongs, toggle } from './player.ts';
 import { player as words } from '../../locales/texts.ts';
 
-export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0;
+export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0 || hasDownloads();
 
-export const shuffleLibrary = (): void => playEndless({ name: words.allSongs, href: '/songs', isLibrary: true });
+/** The time that a computer gets to choose the first song, before a download takes its place. */
+const PATIENCE_MS = 800;
+
+export function shuffleLibrary(): void {
+  const source = { name: words.allSongs, href: '/songs', isLibrary: true };
+  // Whoever runs the queue adds the other songs.
+  const first = shuffledDownloads().slice(0, 1);
+  const playDownload = (): void => playSongs(first, { source, isShuffled: false });
+  if (!isConnected.peek()) return first.length > 0 ? playDownload() : sayNotDownloaded();
+  playEndless(source);
+  const choice = latestChoice();
+  setTimeout(() => {
+    if (choice === latestChoice() && (queueSync.hasUnsent || queueSync.isDetached)) playDownload();
+  }, PATIENCE_MS);
+}
 
 /** Plays or pauses. */
 export function pressPlay(): void {

@@ -1,22 +1,58 @@
-// This person's positions in long recordings and audiobooks. The peers save them.
-import { effect, signal } from '@preact/signals';
+// This person's positions in long recordings and audiobooks. The peers save them, and so does this browser for
+// the time away from home.
+import { computed, effect, signal } from '@preact/signals';
 import type { BookmarkJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { AUDIOBOOK_GENRES, LONG_MS } from '../../../lib/playback/resumable.ts';
 import { api, isNotFound } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { hasAccess, profile } from '../../api/session.ts';
+import { hasAccess, permanentName, profile, session } from '../../api/session.ts';
+import { store, storedJson } from '../../api/stored.ts';
+
+const STORED = 'bookmarks';
+
+interface Bookmark extends Pick<BookmarkJson, 'audiobook' | 'changedAtMs' | 'resumeMs' | 'songIds'> {
+  /** True if it was made away from home. It counts until the peers have a later one. */
+  readonly isLocal?: boolean;
+}
+
+const listener = computed(() => `${session.value?.networkTags?.[0]}/${permanentName.value}`);
+const saved = signal(storedJson<{ readonly listener: string; readonly all: readonly Bookmark[] }>(STORED));
+const own = computed(() => (saved.value?.listener === listener.value ? saved.value.all : []));
+
+const byId = (all: readonly Bookmark[]): ReadonlyMap<string, Bookmark> =>
+  new Map(all.flatMap((bookmark) => bookmark.songIds.map((id) => [id, bookmark] as const)));
 
 /** The latest first, under every id of each recording. */
-const bookmarks = signal<ReadonlyMap<string, BookmarkJson>>(new Map());
+const bookmarks = computed(() => byId(own.value));
+
+/** Saves the local bookmarks, and the others unless a local one replaces them. */
+function save(local: readonly Bookmark[], others: readonly Bookmark[]): void {
+  const replaced = byId(local);
+  const all = [...local, ...others.filter(({ songIds }) => !songIds.some((id) => replaced.has(id)))];
+  if (local.length > 0) all.sort((a, b) => b.changedAtMs - a.changedAtMs);
+  saved.value = { listener: listener.peek(), all };
+  store(STORED, JSON.stringify(saved.peek()));
+}
+
+/** Notes the position in a long recording or an audiobook while no peer can. */
+export function bookmarkLocally(song: SongJson, resumeMs: number): void {
+  const audiobook = isAudiobook(song);
+  if (audiobook || song.durationMs >= LONG_MS)
+    save([{ songIds: [song.id], resumeMs, audiobook, changedAtMs: Date.now(), isLocal: true }], own.peek());
+}
 
 /** A song's starting position for this person; 0 for ordinary songs. An effect that calls this follows the
  *  bookmarks. */
 export const resumeSeconds = (song: SongJson): number => (bookmarks.value.get(song.id)?.resumeMs ?? 0) / 1000;
 
-/** Known once the chapter has a bookmark. */
+const letters = (genre: string): string => genre.normalize('NFD').toLowerCase().replace(/\P{L}/gu, '');
+const GENRES = new Set(AUDIOBOOK_GENRES.map(letters));
+
 export const isAudiobook = (song: SongJson | undefined): boolean =>
-  bookmarks.value.get(song?.id ?? '')?.audiobook === true;
+  bookmarks.value.get(song?.id ?? '')?.audiobook ?? song?.genre.some((genre) => GENRES.has(letters(genre))) ?? false;
 
 /** The chapter and position at which an audiobook resumes. Undefined for music, and for a book not yet begun. */
 export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
@@ -27,9 +63,13 @@ export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds
 }
 
 const read = oneAtATime(async () => {
+  if (!isConnected.peek()) return;
   try {
     const { bookmarks: all } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
-    bookmarks.value = new Map(all.flatMap((bookmark) => bookmark.songIds.map((id) => [id, bookmark] as const)));
+    const known = byId(all);
+    const isNewer = ({ isLocal, songIds: [id = ''], changedAtMs }: Bookmark): boolean =>
+      isLocal === true && changedAtMs > (known.get(id)?.changedAtMs ?? 0);
+    save(own.peek().filter(isNewer), all);
   } catch (error) {
     // Releases before 0.3 have no bookmarks.
     if (!isNotFound(error as Error)) throw error;
@@ -37,7 +77,7 @@ const read = oneAtATime(async () => {
 });
 
 effect(() => {
-  void [changes.ownBookmarks.value, profile.value];
+  void [changes.ownBookmarks.value, profile.value, listener.value];
   if (hasAccess.value) read();
 });
 

@@ -2,10 +2,12 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import * as edits from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { withAllowed } from './explicit.ts';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { begin, current, heard, isPlaying, queue, queueSync } from './now.ts';
+import { isSkipped, sayNotDownloaded } from './playable.ts';
 import { next, playSongs } from './player.ts';
 import { currentOf, entriesOf, type Entry, type Queue } from './queue.ts';
 import type { Update } from './queue-updates.ts';
@@ -41,6 +43,7 @@ export function removeEntries(ids: readonly edits.EntryId[]): boolean {
 /** Songs that are added to an empty queue start playing. */
 export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, message: string): void {
   if (isInParty() && !isPlaying.peek()) return void addToParty(songs).catch(showError);
+  if (songs.length > 0 && songs.every(isSkipped)) return sayNotDownloaded();
   if (current.peek() === undefined) return playSongs(songs, { isShuffled: false });
   withAllowed(songs, undefined, (allowed) => insertSongs(allowed, place, message));
 }
@@ -88,7 +91,7 @@ export function moveEntry(id: edits.EntryId, to: number): void {
 async function allAdded(): Promise<readonly (edits.Listed & { readonly song: SongJson | null })[]> {
   const list = queue.peek();
   const known = edits.nextInQueue(list);
-  if (list.after === 0 || known.at(-1) !== list.entries.at(-1)) return known;
+  if (!isConnected.peek() || list.after === 0 || known.at(-1) !== list.entries.at(-1)) return known;
   const all = [];
   for (let offset = list.before + list.index + 1; ; offset += HTTP_PAGE_SONGS_MAX) {
     const query = { offset, limit: HTTP_PAGE_SONGS_MAX };
@@ -101,8 +104,10 @@ async function allAdded(): Promise<readonly (edits.Listed & { readonly song: Son
 /** Empties "Next in queue". The album or playlist plays on. */
 export async function clearQueue(message: string): Promise<void> {
   const added = await allAdded();
-  const songs = added.flatMap(({ song }) => song?.id ?? []);
-  const undo = (): Promise<void> =>
-    queueSync.update({ insert: { songs, firstEntry: edits.newEntryId(), place: 'next' } });
+  const songs = added.flatMap(({ song }) => song ?? []);
+  const undo = (): void => {
+    const insert = { songs: songs.map(({ id }) => id), firstEntry: edits.newEntryId(), place: 'next' } as const;
+    edit(edits.inserted(queue.peek(), entriesOf(songs, insert.firstEntry, true), insert), { insert });
+  };
   if (removeEntries(added.map(({ id }) => id))) showToast(message, undo);
 }

@@ -16,7 +16,8 @@ import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
 import { PlayTracker } from './play-tracker.ts';
-import { keepPlace, keptPlace } from './place.ts';
+import { keepPlace } from './place.ts';
+import { isSkipped } from './playable.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { type PlayerPosition, QueueSync, type RemoteQueue, type ReportOptions } from './queue-sync.ts';
@@ -78,7 +79,7 @@ const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
 /** The song that follows by itself. */
 const upcoming = computed(() => {
   if (sleep.value?.atMs === null) return undefined;
-  const at = queues.indexAfter(queue.value, repeat.value);
+  const at = queues.indexAfter(queue.value, repeat.value, { isSkipped });
   return at === undefined ? undefined : queue.value.entries[at]?.song;
 });
 
@@ -141,7 +142,10 @@ function placeNow(): PlayerPosition | undefined {
   );
 }
 
-const remember = (): void => keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds: placeNow()?.seconds ?? 0 });
+export function remember(): void {
+  const seconds = placeNow()?.seconds ?? 0;
+  keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds, repeat: repeat.peek(), sleep: sleep.peek() });
+}
 
 /** Saves the place after something that a listener would want to find again, on any device.
  *  @param start a new list, which the current entry belongs to */
@@ -175,7 +179,10 @@ engine.on((event) => {
     if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) keepInTurn();
   } else if (event.kind === 'song') {
     if (playsHere.peek()) heard.end();
-    const index = queues.indexAfter(queue.value, repeat.value);
+    // The connection may have changed since the engine was given this song.
+    const index = queues.indexAfter(queue.value, repeat.value, {
+      isSkipped: (song) => song.id !== event.song.id && isSkipped(song),
+    });
     if (index !== undefined) queue.value = { ...queue.value, index };
     heard.begin(current.value, false);
     standAt(0);
@@ -232,7 +239,7 @@ setInterval(() => {
 }, LOOK_MS);
 
 // Somebody may open the page anew, from the machine that has taken over. It may not know the place yet.
-handover.subscribe((isNew) => isNew && keep());
+handover.subscribe((isNew) => isNew && !queueSync.isDetached && keep());
 
 addEventListener('pagehide', remember);
 
@@ -268,14 +275,4 @@ function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
   if (action === 'resume') engine.resume();
   // Unlike a seek, a new start makes up for the time that the engine takes to load.
   else if (action !== 'none') begin(isRunning ? seconds : 0, { isRunning, paused: false });
-}
-
-/** Gets ready to resume where this browser stopped. */
-export function restorePlace(): void {
-  const kept = keptPlace();
-  if (kept === undefined || current.peek() !== undefined) return;
-  queueSync.show(kept.owner);
-  queue.value = kept.queue;
-  heard.begin(current.value, false);
-  begin(kept.seconds, { paused: true });
 }

@@ -3,6 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { PartyJson } from '../../../lib/api/party.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
 import { afterPlayingChanges, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isGuest, hasAccess, profile } from '../../api/session.ts';
@@ -47,13 +48,16 @@ effect(() => {
 });
 
 /** True if the player shows the party's queue. */
-export const isAtParty = computed(() => party.value.queue !== null && isSame(party.value.queue, shown.value));
+export const isAtParty = computed(
+  () => isConnected.value && party.value.queue !== null && isSame(party.value.queue, shown.value),
+);
 
 /** Whether the listener has opened the page of the party that is running. */
 export const hasJoined = signal(false);
 
 /** Whether the songs that the listener picks may be meant for the party. */
 export const isInParty = (): boolean =>
+  isConnected.peek() &&
   party.peek().queue !== null &&
   (hasJoined.peek() || isAtParty.peek() || party.peek().people.some((name) => isSameName(name, profile.peek())));
 

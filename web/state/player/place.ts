@@ -1,4 +1,6 @@
 // Remembers what this browser was playing, so that it is there at once after a reload, at the exact second.
+import { signal } from '@preact/signals';
+import type { QueueJson } from '../../../lib/api/playback.ts';
 import { session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import type { Queue } from './queue.ts';
@@ -8,7 +10,12 @@ const STORED = 'place';
 /** Enough to play on until a peer has sent the queue. */
 const KEPT_SONGS = 20;
 
-export interface KeptPlace {
+/** What has changed in the queue without the peers knowing: only the position in it, or its songs too. */
+export const unsent = signal<'list' | 'place' | undefined>(undefined);
+
+/** Releases before 0.5 didn't store the optional fields. */
+export interface KeptPlace extends Partial<Pick<QueueJson, 'repeat' | 'sleep'>> {
+  readonly unsent?: typeof unsent.value;
   readonly owner: Owner;
   readonly queue: Queue;
   readonly seconds: number;
@@ -17,16 +24,18 @@ export interface KeptPlace {
 const userHere = (): string | null => session.peek()?.user?.name ?? null;
 
 /** This has to be quick, since the page may be closing. */
-export function keepPlace({ owner, queue, seconds }: KeptPlace): void {
+export function keepPlace({ queue, ...place }: KeptPlace): void {
   const { entries, index, before, after } = queue;
   const kept = entries.slice(index, index + KEPT_SONGS);
   const rest = entries.length - index - kept.length;
   const short = { ...queue, entries: kept, index: 0, before: before + index, after: after + rest };
-  store(STORED, JSON.stringify({ owner, queue: short, seconds, user: userHere() }));
+  const networkTag = session.peek()?.networkTags?.[0];
+  store(STORED, JSON.stringify({ ...place, queue: short, unsent: unsent.peek(), user: userHere(), networkTag }));
 }
 
-/** Nobody resumes what another account was playing. */
+/** Nobody resumes what another account, or another house at this address, was playing. */
 export function keptPlace(): KeptPlace | undefined {
-  const place = storedJson<KeptPlace & { readonly user: string | null }>(STORED);
+  const place = storedJson<KeptPlace & { readonly user: string | null; readonly networkTag?: string }>(STORED);
+  if (place?.networkTag && session.peek()?.networkTags?.includes(place.networkTag) === false) return undefined;
   return place?.queue?.entries[0] !== undefined && place.user === userHere() ? place : undefined;
 }

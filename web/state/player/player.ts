@@ -2,15 +2,21 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import {
+  cleared,
   type EntryId,
   indexOfEntry,
   jumpedWithAdded,
   newEntryId,
   nextInQueue,
+  shuffled,
   started,
 } from '../../../lib/music/queue-edits.ts';
+import { isConnected } from '../../api/connection.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
-import { showError } from '../../components/toast.tsx';
+import { showError, showToast } from '../../components/toast.tsx';
+import { common } from '../../locales/texts.ts';
+import { isAbandoned } from './abandoned.ts';
+import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
 import { withAllowed } from './explicit.ts';
 import { resumeSeconds } from './bookmarks.ts';
 import {
@@ -31,13 +37,19 @@ import {
 } from './now.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import { onlineDevices, isMine, shown, activeDevices } from './shared-queue.ts';
+import { isMine, shown, activeDevices } from './shared-queue.ts';
 import { unlessInUse } from './takeover.ts';
+import { snapshotOf } from '../../../lib/playback/homecoming.ts';
+
+/** Music that is under way may wait for a computer, but none starts without one. */
+const isRefused = (song: SongJson): boolean => isSkipped(song) || (state.peek() === 'idle' && !canPlay(song));
 
 function jumpTo(index: number | undefined): void {
   const target = queue.value.entries[index ?? -1];
   if (index === undefined || target === undefined) return;
-  const keepAdded = nextInQueue(queue.value).length > 0 && index !== queue.value.index + 1;
+  if (isRefused(target.song)) return sayNotDownloaded();
+  const keepAdded =
+    nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
   queue.value = { ...queue.value, ...(keepAdded ? jumpedWithAdded(queue.value, index) : { index }) };
   heard.begin(current.value, true);
   begin(current.value && resumeSeconds(current.value));
@@ -46,18 +58,18 @@ function jumpTo(index: number | undefined): void {
 
 /** Music that somebody begins sounds where the player says so. If nothing is on there, that is here. */
 function soundWhereShown(): void {
-  const isOn = (id: string): boolean => id === device || onlineDevices.peek()?.includes(id) !== false;
-  if (!activeDevices.peek().some(isOn)) activeDevices.value = [device];
+  if (activeDevices.peek().every(isAbandoned)) activeDevices.value = [device];
   if (activeDevices.peek().includes(device)) becomePlayerTab();
 }
 
 /** Counts what people chose to play. */
 let choices = 0;
+export const latestChoice = (): number => choices;
 
 export interface Start {
   /** Index of the first song to play. Default: the first one, or any one if the list is shuffled. */
   readonly at?: number | undefined;
-  readonly source?: queues.Source | undefined;
+  readonly source?: SourceUpdate | undefined;
   /** Default: as the last list. */
   readonly isShuffled?: boolean;
   /** The starting position in that song. Default: the listener's bookmark. */
@@ -74,7 +86,7 @@ export const fitted = (source: SourceUpdate): SourceUpdate => ({
 });
 
 /** Plays a list from one of its songs on. */
-export function playSongs(songs: readonly SongJson[], start: Start & { readonly source?: SourceUpdate } = {}): void {
+export function playSongs(songs: readonly SongJson[], start: Start = {}): void {
   if (songs.length === 0) return;
   const choice = (choices += 1);
   withAllowed(songs, start.at, (allowed, at) => {
@@ -84,6 +96,7 @@ export function playSongs(songs: readonly SongJson[], start: Start & { readonly 
 
 function playAllowed(songs: readonly SongJson[], start: Start, choice: number): void {
   const requested = start.at === undefined ? songs : songs.slice(start.at, start.at + 1);
+  if (!requested.some(canPlay)) return sayNotDownloaded();
   unlessInUse({ devices: queueSync.ownDevices(), requested }, () => {
     const firstEntry = startList(songs, start);
     start.rest?.().then((rest) => {
@@ -95,20 +108,29 @@ function playAllowed(songs: readonly SongJson[], start: Start, choice: number): 
   });
 }
 
+/** The song that starts a list if the listener chose none. */
+function firstIndex(songs: readonly SongJson[], isShuffled = false): number {
+  if (!isShuffled) return Math.max(0, songs.findIndex(canPlay));
+  const playable = songs.flatMap((song, i) => (canPlay(song) ? i : []));
+  return playable[Math.floor(Math.random() * playable.length)] ?? 0;
+}
+
 /** @returns the id of the first song's entry */
 function startList(songs: readonly SongJson[], start: Start): EntryId {
   const before = isMine(shown.peek()) ? queue.peek() : queues.EMPTY;
   const { isShuffled = before.source.isShuffled, source } = start;
-  const { at: index = start.isShuffled ? Math.floor(Math.random() * songs.length) : 0 } = start;
+  const { at: index = firstIndex(songs, start.isShuffled) } = start;
   const firstEntry = newEntryId();
   const entries = queues.entriesOf(songs, firstEntry, false);
-  // The peer does the shuffling. Until it has answered, only the first song is known.
-  const list = isShuffled ? { entries: entries.slice(index, index + 1), index: 0 } : { entries, index };
-  const { name = '', href = '' } = source ?? {};
+  // Downloads can't wait for a peer to shuffle them. Otherwise only the first song is known until it has answered.
+  const shufflesHere = isShuffled && (hasDownloads() || !isConnected.peek());
+  const whole = { entries, index };
+  const list = shufflesHere ? shuffled(whole) : isShuffled ? cleared(whole) : whole;
+  const { name = '', href = '', isLibrary = false } = source ? fitted(source) : {};
   queue.value = {
     ...queues.EMPTY,
     ...started(before, list),
-    source: { ...queues.EMPTY.source, name, href, isShuffled },
+    source: { ...queues.EMPTY.source, name, href, isShuffled, isLibrary },
   };
   heard.begin(current.value, true);
   quietly(() => {
@@ -116,15 +138,22 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
     soundWhereShown();
     begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
   });
+  const how = { devices: activeDevices.value, isJump: true };
+  if (shufflesHere) {
+    for (const update of snapshotOf(queue.peek()).updates) void queueSync.update(update);
+    keep(how, { index: 0, repeat: repeat.peek() });
+    return firstEntry;
+  }
   const ids = songs.map(({ id }) => id);
   const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
-  keep({ devices: activeDevices.value, isJump: true }, { ...update, ...(source && { source: fitted(source) }) });
+  keep(how, { ...update, ...(source && { source: fitted(source) }) });
   return firstEntry;
 }
 
 /** Starts a radio, or a shuffle of the whole library. The peer chooses the songs.
  *  @param onStarted called once it is playing */
 export function playEndless(source: SourceUpdate, onStarted?: () => void): void {
+  if (!isConnected.peek()) return showToast(common.needsComputer);
   const choice = (choices += 1);
   const start = async (): Promise<void> => {
     queueSync.showOwn();
@@ -137,7 +166,7 @@ export function playEndless(source: SourceUpdate, onStarted?: () => void): void 
       devices: activeDevices.peek(),
     });
     await queueSync.fetchShown();
-    if (choice === choices && queue.peek().source.name !== '') onStarted?.();
+    if (choice === choices && isConnected.peek() && queue.peek().source.name !== '') onStarted?.();
   };
   unlessInUse({ devices: queueSync.ownDevices() }, () => void start().catch(showError));
 }
@@ -159,6 +188,8 @@ export function toggle(): void {
     engine.pause();
     return keep({ isToggle: true });
   }
+  if (state.value === 'idle' && !canPlay(current.value))
+    return jumpTo(queues.indexAfter(queue.value, repeat.value, { isSkipped }) ?? queue.value.index);
   soundWhereShown();
   if (state.value === 'idle') begin(position.value);
   else engine.resume();
@@ -167,14 +198,16 @@ export function toggle(): void {
   if (engine.wanted() !== undefined) engine.seek(engine.position);
 }
 
-export const next = (): void => jumpTo(queues.indexAfter(queue.value, repeat.value, true));
+export const next = (): void => jumpTo(queues.indexAfter(queue.value, repeat.value, { isAsked: true, isSkipped }));
 
 /** Seconds after which "back" means the start of this song. */
 const RESTART_SECONDS = 3;
 
 export function previous(): void {
-  if (engine.position > RESTART_SECONDS || queue.value.index === 0) seek(0);
-  else jumpTo(queue.value.index - 1);
+  const { entries, index } = queue.value;
+  const earlier = entries.slice(0, index).findLastIndex(({ song }) => !isSkipped(song));
+  if (engine.position > RESTART_SECONDS || earlier < 0) seek(0);
+  else jumpTo(earlier);
 }
 
 export function seek(seconds: number): void {

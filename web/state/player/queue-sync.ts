@@ -78,12 +78,14 @@ export class QueueSync {
   /** The state of a queue that was left playing on this device. The page may not be allowed to pause it. */
   #abandoned = '';
   #hasListed = false;
+  /** Receives the updates instead of a peer, while the page is running the queue by itself. */
+  #local: ((update: Update) => void) | undefined;
   readonly #refresh = oneAtATime(() => this.#fetchAll());
   readonly #updates = new QueueUpdates({
     isPlayer: () => playsHere.peek(),
     onSent: (hasDropped) => {
       // A press that failed is taken back, even if no peer answers any more.
-      if (hasDropped && this.#fetched && isShown(this.#fetched.page)) this.#apply(this.#fetched.page);
+      if (hasDropped && !this.#local && this.#fetched && isShown(this.#fetched.page)) this.#apply(this.#fetched.page);
       this.#refresh();
     },
   });
@@ -99,6 +101,34 @@ export class QueueSync {
     });
   }
 
+  get isDetached(): boolean {
+    return this.#local !== undefined;
+  }
+
+  /** The shown queue as a peer last sent it; undefined if this page has changed it since. */
+  get confirmed(): QueueJson | undefined {
+    return this.#fetched?.state === undefined ? undefined : this.#fetched.page;
+  }
+
+  get hasUnsent(): boolean {
+    return !this.#updates.isEmpty;
+  }
+
+  /** Stops following the peers. @returns the updates of the shown queue that may not have reached them */
+  detach(local: (update: Update) => void): readonly Update[] {
+    this.#local = local;
+    this.#setDevices(activeDevices.peek());
+    return this.#updates.takeBack(shown.peek());
+  }
+
+  /** Follows the peers again. @param owner the queue that this page's music is about to be sent to */
+  attach(owner?: Owner): void {
+    this.#local = undefined;
+    this.#invalidate();
+    if (owner) selectedQueue.value = owner;
+    else this.#refresh();
+  }
+
   /** The position at which this entry should be heard now; undefined while this page is playing alone. */
   target(entry: number | undefined): number | undefined {
     if (!this.#timeline || !playsInGroup.peek() || !isTimed()) return undefined;
@@ -111,7 +141,7 @@ export class QueueSync {
     selectedQueue.value = owner;
     this.#invalidate();
     if (update.devices) this.#handOff(update.devices);
-    return this.#updates.add(owner, update);
+    return this.#local ? Promise.resolve(this.#local(update)) : this.#updates.add(owner, update);
   }
 
   /** @param start a new list, which the current entry belongs to */
@@ -134,7 +164,7 @@ export class QueueSync {
   correct(seconds: number): void {
     const timeline = this.#timeline;
     if (!timeline?.playing || playsInGroup.peek() || !isTimed() || !this.#updates.isEmpty || this.#handoff) return;
-    if (Math.abs(secondsAt(timeline, networkNow()) - seconds) < DRIFT_SECONDS_MAX) return;
+    if (this.#local || Math.abs(secondsAt(timeline, networkNow()) - seconds) < DRIFT_SECONDS_MAX) return;
     const actual = anchorAt(seconds, networkNow());
     this.#timeline = { ...timeline, ...actual };
     // A response that is on its way still has the previous position.
@@ -177,6 +207,7 @@ export class QueueSync {
   /** Fetches the shown queue, and passes any change on to the player.
    *  @param isListed whether the peer is known to have it. Release 0.2 has the queue, but not this route. */
   async fetchShown(isListed = true): Promise<void> {
+    if (this.#local) return;
     const [owner, count, before] = [shown.peek(), this.#updates.count, this.#fetched?.page];
     const request = { params: owner, query: { version: before?.version } };
     const response = await api('GET /api/queues/:person/:id/entries', request).catch((error: Error) => {
@@ -193,6 +224,7 @@ export class QueueSync {
 
   async #fetchAll(): Promise<void> {
     await playerTabChosen;
+    if (this.#local) return;
     // The shown queue is usually the one that has changed, and its devices should not have to wait.
     const hasFetched = this.#hasListed && queues.peek().some(isShown);
     if (hasFetched) await this.fetchShown();
@@ -220,7 +252,7 @@ export class QueueSync {
 
   /** Local changes take precedence over a response that was requested before them. */
   #hasChangedSince(count: number): boolean {
-    return !this.#updates.isEmpty || this.#updates.count !== count;
+    return this.isDetached || !this.#updates.isEmpty || this.#updates.count !== count;
   }
 
   #invalidate(): void {

@@ -9,11 +9,21 @@ export type Update = BodyOf<'POST /api/queues/:person/:id'>;
 
 /** Updates with only these fields can be merged, since each replaces the one before. */
 const PLACE_FIELDS = ['entry', 'song', 'positionMs', 'placeAtMs', 'playing', 'devices'];
-const isPlace = (update: Update): boolean => Object.keys(update).every((field) => PLACE_FIELDS.includes(field));
+export const isPlace = (update: Update): boolean => Object.keys(update).every((field) => PLACE_FIELDS.includes(field));
 
 /** After a failover the page may be talking to an older version, which doesn't know the edits. */
 const isOlderPeer = (error: unknown): boolean =>
   error instanceof ApiError && error.message.startsWith('unknown parameter');
+
+async function post(owner: Owner, update: Update, signal: AbortSignal): Promise<void> {
+  try {
+    await api('POST /api/queues/:person/:id', { params: owner, body: update, signal });
+  } catch (error) {
+    if (!(error instanceof ApiError && error.code === 'BAD_USAGE' && update.insert?.entries)) throw error;
+    // Releases before 0.5 number the entries themselves, so they forget the order from before a shuffle.
+    await post(owner, { ...update, insert: { ...update.insert, entries: undefined } }, signal);
+  }
+}
 
 export interface QueueUpdatesOptions {
   /** Whether this page plays the music. If so, it carries on while no peer answers, and sends its changes later. A press
@@ -29,6 +39,7 @@ export class QueueUpdates {
   count = 0;
   readonly #waiting: { readonly owner: Owner; readonly update: Update }[] = [];
   readonly #options: QueueUpdatesOptions;
+  #cancel = new AbortController();
   #sending: Promise<void> | undefined;
 
   constructor(options: QueueUpdatesOptions) {
@@ -49,6 +60,14 @@ export class QueueUpdates {
     return this.send();
   }
 
+  /** Gives up on all updates that have not arrived. @returns those for one queue */
+  takeBack(owner: Owner): Update[] {
+    // A request that arrived late could replace what another device is playing by then.
+    this.#cancel.abort();
+    this.#cancel = new AbortController();
+    return this.#waiting.splice(0).flatMap((one) => (isSame(one.owner, owner) ? one.update : []));
+  }
+
   send(): Promise<void> {
     this.#sending ??= this.#sendAll();
     return this.#sending;
@@ -60,8 +79,9 @@ export class QueueUpdates {
     let hasDropped = false;
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       try {
-        await api('POST /api/queues/:person/:id', { params: first.owner, body: first.update });
+        await post(first.owner, first.update, this.#cancel.signal);
       } catch (error) {
+        if (this.#waiting[0] !== first) continue;
         if (isOlderPeer(error)) markUnresponsive(machines.peek()[0]?.url ?? '');
         const mayPass = !(error instanceof ApiError) || error.status >= 429 || isOlderPeer(error);
         // A radio that could not be started must not surprise the listener later.

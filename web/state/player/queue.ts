@@ -2,7 +2,7 @@
 import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { countAdded, type EntryId, type EntryList, type Listed } from '../../../lib/music/queue-edits.ts';
+import { countAdded, type EntryId, type EntryList, type Listed, nextPlayable } from '../../../lib/music/queue-edits.ts';
 
 export interface Entry extends Listed {
   readonly song: SongJson;
@@ -57,17 +57,18 @@ export function queueOf(page: QueuePage, shown: Queue): Queue {
   return { entries, index, source, added: page.added, before: offset, after: length - offset - listed.length };
 }
 
-/** Index of the song after the current one; undefined at the end.
- *  @param isAsked whether the listener pressed Next, which also leaves a song that is on repeat */
-export function indexAfter(
-  { entries, index, before, after }: Queue,
-  repeat: Repeat,
-  isAsked = false,
-): number | undefined {
-  if (entries.length === 0) return undefined;
-  if (repeat === 'one' && !isAsked) return index;
-  if (index + 1 < entries.length) return index + 1;
-  return repeat === 'off' || before + after > 0 ? undefined : 0;
+interface Step {
+  /** Whether the listener pressed Next, which also leaves a song that is on repeat. */
+  readonly isAsked?: boolean;
+  readonly isSkipped?: (song: SongJson) => boolean;
+}
+
+/** Index of the song after the current one; undefined at the end. */
+export function indexAfter(queue: Queue, repeat: Repeat, { isAsked, isSkipped }: Step = {}): number | undefined {
+  const song = currentOf(queue)?.song;
+  if (song && repeat === 'one' && !isAsked && !isSkipped?.(song)) return queue.index;
+  const wraps = repeat !== 'off' && queue.before + queue.after === 0;
+  return nextPlayable(queue, wraps, (entry) => !isSkipped?.(entry.song));
 }
 
 /** The upcoming songs that autoplay has chosen. */

@@ -1,6 +1,7 @@
 // Asks before music takes a speaker away from someone else, or from a party.
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { isConnected } from '../../api/connection.ts';
 import { device } from '../../api/this-device.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { openSheet } from '../../components/sheet.tsx';
@@ -34,7 +35,7 @@ function interrupted({ devices, isMove = false }: Takeover): QueueJson | undefin
 
 /** Calls `play` at once if that disturbs nobody, and otherwise only if the listener confirms. */
 export function unlessInUse(takeover: Takeover, play: () => void): void {
-  const queue = interrupted(takeover);
+  const queue = isConnected.peek() ? interrupted(takeover) : undefined;
   const requested = isInParty() ? takeover.requested : undefined;
   if (queue === undefined && requested === undefined) return play();
   const devices = queue?.devices.filter((id) => takeover.devices.includes(id)) ?? [];

@@ -1,5 +1,9 @@
 // The computer from which the music comes. When another one takes over, this place tells it for some seconds.
-import { effect, signal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
+import { isConnected } from '../../api/connection.ts';
+import { isStored } from '../../api/offline.ts';
+import { current } from '../../state/player/now.ts';
+import { playsHere } from '../../state/player/shared-queue.ts';
 import { elsewhere, speakerProblem } from '../../state/player/devices.ts';
 import { openDevices } from '../devices/open-devices.ts';
 import { devices, player as words } from '../../locales/texts.ts';
@@ -8,6 +12,9 @@ import { type Handover, handover, machines } from '../../api/machines.ts';
 import './source.css';
 
 const TOLD_MS = 6_000;
+
+/** Whether the music comes from a computer, rather than from this browser's storage. */
+export const isStreaming = computed(() => isConnected.value && !(playsHere.value && isStored(current.value?.id ?? '')));
 
 const told = signal<Handover | null>(null);
 
@@ -37,7 +44,7 @@ const Problem = () => (
 /** The place on a large screen. */
 export function Source() {
   if (speakerProblem.value !== undefined) return <Problem />;
-  return elsewhere.value === undefined ? <Machine /> : <Elsewhere />;
+  return elsewhere.value === undefined ? isStreaming.value ? <Machine /> : null : <Elsewhere />;
 }
 
 const Machine = () => (

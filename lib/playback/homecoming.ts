@@ -1,0 +1,62 @@
+// Decides what to send to the peers after a browser's player has been without them. These functions are pure.
+import type { QueueJson, QueueSourceJson } from '../api/playback.ts';
+import { QUEUE_SONGS_MAX } from '../limits.ts';
+import { type EntryList, type Listed, nextInQueue } from '../music/queue-edits.ts';
+import type { Input } from '../api/request.ts';
+
+interface Queue extends EntryList<Listed & { readonly song: { readonly id: string } }> {
+  readonly source: QueueSourceJson;
+}
+
+type Update = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
+
+/** The most entries that are stored in the browser or sent home: two weeks of music, in 400 kB. */
+export const KEPT_ENTRIES_MAX = 5_000;
+const PLAYED_ENTRIES_MIN = 100;
+
+/** The index of the first entry to keep. Upcoming songs matter more than played ones. */
+export const firstKept = (index: number, length: number): number =>
+  Math.max(0, Math.min(index - PLAYED_ENTRIES_MIN, length - KEPT_ENTRIES_MAX));
+
+/** Whether another device is playing a queue, or has it paused. */
+export const isUsedElsewhere = (queue: Pick<QueueJson, 'devices'> | undefined, device: string): boolean =>
+  queue?.devices.some((id) => id !== device) === true;
+
+/** The id of a queue that this device can replace. Spare ids derive from its own, so that they don't pile up. */
+export function freeQueueId(own: readonly Pick<QueueJson, 'devices' | 'id'>[], device: string): string {
+  const used = new Set(own.filter((queue) => isUsedElsewhere(queue, device)).map(({ id }) => id));
+  let id = device;
+  for (let spare = 0; used.has(id); spare += 1) id = device.slice(0, -4) + spare.toString(16).padStart(4, '0');
+  return id;
+}
+
+/**
+ * At most four updates that recreate a queue in exactly this order, and the index of its current song in the result.
+ * A peer would shuffle a list again, so the queue starts with one song and the others are inserted. It stays paused
+ * meanwhile, to keep autoplay from extending it.
+ */
+export function snapshotOf(queue: Queue): { readonly updates: readonly Update[]; readonly index: number } {
+  const from = firstKept(queue.index, queue.entries.length);
+  const entries = queue.entries.slice(from, from + KEPT_ENTRIES_MAX);
+  const index = queue.index - from;
+  const [first] = entries;
+  if (first === undefined) return { updates: [{ songs: [], playing: false }], index };
+  const { name, href, isShuffled, isLibrary, radio } = queue.source;
+  const source = { name, href, isLibrary, ...(radio && { radio: radio.from }) };
+  // Releases before 0.5 count up from this id, and must stay clear of the rest of a list that is still loading.
+  const spareId = first.id + (isShuffled ? QUEUE_SONGS_MAX : 0);
+  const insert = (start: number, end: number, isAdded: boolean): Update[] => {
+    const some = entries.slice(start, end);
+    const ids = { songs: some.map(({ song }) => song.id), entries: some.map(({ id }) => id) };
+    return some.length === 0 ? [] : [{ insert: { ...ids, firstEntry: spareId + start, place: 'next', isAdded } }];
+  };
+  const afterAdded = index + 1 + nextInQueue({ entries, index }).length;
+  const firstAdded = entries[index]?.isAdded ? Math.max(1, index) : index + 1;
+  const updates = [
+    { songs: [first.song.id], firstEntry: first.id, source, shuffle: isShuffled, playing: false },
+    ...insert(afterAdded, entries.length, false),
+    ...insert(firstAdded, afterAdded, true),
+    ...insert(1, firstAdded, false),
+  ];
+  return { updates, index };
+}

@@ -1,0 +1,58 @@
+import t from 'tap';
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
+import { type Contents, editedContents } from '../../../peer/playback/edit-queue.ts';
+import { NO_SOURCE } from '../../../peer/user-data/queues/queue.ts';
+import { freeQueueId, KEPT_ENTRIES_MAX, snapshotOf } from '../../../lib/playback/homecoming.ts';
+
+type Queue = Parameters<typeof snapshotOf>[0];
+
+const ADDED = 900_000;
+
+const queueOf = (ids: readonly number[], index: number): Queue => ({
+  entries: ids.map((id) => ({ id, song: { id: `song ${id}` }, isAdded: id >= ADDED })),
+  index,
+  source: { href: '', isLibrary: false, radio: null, name: 'Mix', isShuffled: true },
+});
+
+const apply = (contents: Contents, update: object): Contents =>
+  editedContents(contents, update as QueueUpdate, { now: 0, first: undefined });
+
+function atHome(queue: Queue, { isOlder = false } = {}): Contents {
+  const { updates, index } = snapshotOf(queue);
+  const sent = updates.map((one) => (isOlder && one.insert ? { insert: { ...one.insert, entries: undefined } } : one));
+  return [...sent, { index }].reduce<Contents>(apply, { entries: [], index: 0, source: NO_SOURCE });
+}
+
+t.test('a snapshot keeps the order that the listener saw, also without the ids that 0.4 refuses', async (t) => {
+  const queue = queueOf([4, 1, 3, ADDED, 6, 2, 5], 2);
+  for (const isOlder of [false, true]) {
+    const { entries, index, source } = atHome(queue, { isOlder });
+    t.same(
+      entries.map(({ song, isAdded }) => [song, isAdded]),
+      queue.entries.map(({ song, isAdded }) => [song.id, isAdded]),
+    );
+    t.same([index, source.name, source.isShuffled], [2, 'Mix', true]);
+  }
+  const unshuffled = apply(atHome(queue), { shuffle: false }).entries.map(({ id }) => id);
+  t.same(unshuffled, [1, 2, 3, ADDED, 4, 5, 6]);
+});
+
+t.test('the snapshot of a very long queue is bounded, and stays at its song', async (t) => {
+  const { entries, index } = atHome(queueOf([...Array(20_000).keys()], 9_000));
+  t.same([entries.length, entries[index]?.id], [KEPT_ENTRIES_MAX, 9_000]);
+});
+
+t.test('inserted songs need one id each', async (t) => {
+  for (const entries of [[7], [7, 7], [7, 8, 9]])
+    t.throws(() => apply(atHome(queueOf([1], 0)), { insert: { songs: ['a', 'b'], entries } }), { code: 'BAD_USAGE' });
+});
+
+t.test('a phone never replaces a queue that another device uses', async (t) => {
+  const phone = 'a'.repeat(32);
+  for (const devices of [[], [phone]]) t.equal(freeQueueId([{ id: phone, devices }], phone), phone);
+  const taken = { id: phone, devices: [phone, 'speaker'] };
+  const spare = freeQueueId([taken], phone);
+  t.not(spare, phone);
+  t.equal(freeQueueId([taken, { id: spare, devices: [phone] }], phone), spare);
+  t.notOk([phone, spare].includes(freeQueueId([taken, { id: spare, devices: ['desktop'] }], phone)));
+});

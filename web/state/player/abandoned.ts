@@ -1,0 +1,19 @@
+// Decides when Play no longer means the device that the music was last on.
+import { device } from '../../api/this-device.ts';
+import { networkNow } from '../../api/time.ts';
+import { deviceWith } from './devices.ts';
+import { queueSync } from './now.ts';
+import { onlineDevices } from './shared-queue.ts';
+
+/** After a pause this long, the listener has probably walked away from a browser. A speaker stays chosen. */
+const PAUSED_MS_MAX = 10 * 60_000;
+
+/** Whether another device is offline, or is a browser that has long been paused. */
+export function isAbandoned(id: string): boolean {
+  if (id === device) return false;
+  if (onlineDevices.peek()?.includes(id) === false) return true;
+  const queue = queueSync.confirmed;
+  if (!queue?.devices.includes(id) || queue.playing || (deviceWith(id)?.type ?? 'speaker') === 'speaker') return false;
+  // The page's clock stands still while a phone sleeps, but the queue is fetched again afterwards.
+  return Math.max(networkNow(), queue.placeAtMs) - queue.savedAtMs >= PAUSED_MS_MAX;
+}

@@ -1,0 +1,156 @@
+// Takes the queue over when no computer responds, and hands it back when one does.
+import { computed, effect, untracked } from '@preact/signals';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import { SLEEP_MINUTES_MAX } from '../../../lib/limits.ts';
+import { api } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
+import { changes } from '../../api/live.ts';
+import { offline } from '../../api/offline.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { hasAccess } from '../../api/session.ts';
+import { becomePlayerTab, device, isPlayerTab } from '../../api/this-device.ts';
+import { applyTimeSample, networkNow } from '../../api/time.ts';
+import { preloadModules } from '../../components/lazy-module.ts';
+import { showToast } from '../../components/toast.tsx';
+import { common } from '../../locales/texts.ts';
+import { freeQueueId, isUsedElsewhere, snapshotOf } from '../../../lib/playback/homecoming.ts';
+import { applyLocally, runLocalQueue } from './local-queue.ts';
+import * as now from './now.ts';
+import { keptPlace, unsent } from './place.ts';
+import { canPlay, hasDownloads } from './playable.ts';
+import { isPlace, type Update } from './queue-updates.ts';
+import { activeDevices, isMine, isSame, type Owner, ownQueue, playsHere, queues, shown } from './shared-queue.ts';
+import { followList, rememberList, withWholeList } from './whole-list.ts';
+
+const { current, engine, isPlaying, queue, queueSync, repeat, sleep } = now;
+
+/** A short outage is replayed, which keeps other people's edits and a list of any length. More takes a snapshot. */
+const REPLAYED_UPDATES_MAX = 20;
+
+/** The updates that the peers have missed. Undefined if they need a snapshot instead. */
+let missed: Update[] | undefined = [];
+/** Whether the listener chose what plays. Otherwise this page rejoins the devices that it was playing with. */
+let hasChosen = false;
+
+function record(update: Update): void {
+  if (update.playing) becomePlayerTab();
+  if (applyLocally(update)) missed = undefined;
+  hasChosen ||= update.playing !== undefined;
+  // The final state of these is sent anyway.
+  const isState = Object.keys(update).every((field) => ['sleep', 'repeat', 'ended'].includes(field));
+  if (!isState && missed) {
+    if (isPlace(update) && isPlace(missed.at(-1) ?? {})) missed.pop();
+    if (missed.push(update) > REPLAYED_UPDATES_MAX) missed = undefined;
+  }
+  unsent.value = missed?.every(isPlace) ? 'place' : 'list';
+  now.remember();
+}
+
+function leave(): void {
+  if (queueSync.isDetached) return;
+  const waiting = queueSync.detach(record);
+  // A radio can't start without a computer, and a new list makes earlier updates pointless.
+  const possible = waiting.filter(({ songs }) => songs?.length !== 0);
+  const start = possible.findLastIndex(({ songs }) => songs !== undefined);
+  const wasRemote = !playsHere.peek();
+  const song = current.peek();
+  const takesOver = isPlaying.peek() && possible.some(({ playing }) => playing) && song !== undefined && canPlay(song);
+  const updates = wasRemote && !takesOver ? [] : possible.slice(Math.max(0, start));
+  if (updates.length === 0 && waiting.length > 0) showToast(common.needsComputer);
+  now.quietly(() => {
+    if (wasRemote && now.state.peek() !== 'idle') {
+      const pressedAtMs = updates.findLast(({ positionMs }) => positionMs !== undefined)?.positionMs;
+      now.standAt(pressedAtMs === undefined ? engine.position : pressedAtMs / 1000);
+      engine.stop();
+    }
+    activeDevices.value = [device];
+    if (wasRemote && takesOver) now.begin(now.position.peek());
+  });
+  if (hasDownloads()) queue.value = withWholeList(queue.peek());
+  if (wasRemote && takesOver) missed = undefined;
+  updates.forEach(record);
+}
+
+function sleepUpdate(): NonNullable<Update['sleep']> {
+  const timer = sleep.peek();
+  if (timer === null) return {};
+  if (timer.atMs === null) return { afterSong: true };
+  return { afterMs: Math.min(Math.max(0, Math.round(timer.atMs - networkNow())), SLEEP_MINUTES_MAX * 60_000) };
+}
+
+/** Sends this page's music to a queue that no other device is using. */
+function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer: Update['sleep']): Promise<void> {
+  const list = withWholeList(queue.peek());
+  const isSameList = list.entries.some(({ id }) => id === home?.entry) || missed?.some(({ songs }) => songs);
+  const replay = isSameList && !isUsedElsewhere(home, device) ? missed : undefined;
+  const snapshot = replay ? undefined : snapshotOf(list);
+  const owner: Owner = replay ? shown.peek() : { ...ownQueue.peek(), id: freeQueueId(all.filter(isMine), device) };
+  queueSync.attach(owner);
+  for (const update of replay ?? snapshot?.updates ?? []) void queueSync.update(update);
+  now.keep({ devices: [device] }, snapshot && { index: snapshot.index, song: current.peek()?.id });
+  return queueSync.update({ repeat: repeat.peek(), sleep: timer });
+}
+
+const comeHome = oneAtATime(async () => {
+  if (!queueSync.isDetached) return;
+  // After a restart, the list is only whole once the downloads have been read.
+  if (unsent.peek()) await (offline.ready ?? preloadModules().then(() => offline.ready));
+  const sentAt = performance.now();
+  const all = await api('GET /api/queues');
+  if (!isConnected.peek()) return;
+  const timer = sleepUpdate();
+  if (all[0]) applyTimeSample(all[0].placeAtMs, sentAt);
+  queues.value = all;
+  const home = all.find((one) => isSame(one, shown.peek()));
+  const isStillThere = home?.playing === true && home.devices.includes(device);
+  const rejoins = isStillThere && (unsent.peek() === undefined || (!hasChosen && isUsedElsewhere(home, device)));
+  const hasNews = isPlayerTab.peek() && !rejoins && (isPlaying.peek() || unsent.peek() !== undefined);
+  const sent = hasNews ? sendHome(all, home, timer) : queueSync.attach();
+  [missed, hasChosen] = [[], false];
+  await sent;
+  if (queueSync.isDetached || unsent.peek() === undefined) return;
+  unsent.value = undefined;
+  now.remember();
+});
+
+/** Gets ready to resume where this browser stopped. */
+export function restorePlace(): void {
+  const kept = keptPlace();
+  if (kept === undefined || current.peek() !== undefined) return;
+  queueSync.show(kept.owner);
+  if (kept.unsent) leave();
+  if (kept.unsent === 'list') missed = undefined;
+  unsent.value = kept.unsent;
+  queue.value = kept.queue;
+  repeat.value = kept.repeat ?? 'off';
+  sleep.value = kept.sleep && (kept.sleep.atMs ?? Infinity) > networkNow() ? kept.sleep : null;
+  now.heard.begin(current.value, false);
+  // The stored audio may not have been read yet, so it is loaded when someone presses Play.
+  if (isConnected.peek()) now.begin(kept.seconds, { paused: true });
+  else now.standAt(kept.seconds);
+  if (isConnected.peek()) comeHome();
+}
+
+effect(() => {
+  void changes.playing.value;
+  if (!isConnected.value) untracked(leave);
+  else if (hasAccess.value) untracked(comeHome);
+});
+
+const entries = computed(() => queue.value.entries);
+const canLeave = computed(hasDownloads);
+const followShown = oneAtATime(() => followList(shown.peek(), () => queue.peek()));
+
+effect(() => {
+  if (entries.value.length === 0 || !canLeave.value || !isPlayerTab.value) return;
+  const isAway = !isConnected.value;
+  // The command that made this change has to finish first.
+  queueMicrotask(() => {
+    now.remember();
+    if (!isAway && !queueSync.isDetached) return followShown();
+    const whole = (queue.value = withWholeList(queue.peek()));
+    rememberList(whole.entries, whole.index);
+  });
+});
+
+runLocalQueue();

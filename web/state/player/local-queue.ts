@@ -1,0 +1,131 @@
+// Does the peer's part of the queue's work while there is none. The player's commands make all other edits themselves.
+import { computed, effect, untracked } from '@preact/signals';
+import * as edits from '../../../lib/music/queue-edits.ts';
+import { isConnected } from '../../api/connection.ts';
+import { downloaded } from '../../api/offline.ts';
+import { networkNow } from '../../api/time.ts';
+import { bookmarkLocally, resumeSeconds } from './bookmarks.ts';
+import { isTurnedOff } from './explicit.ts';
+import {
+  current,
+  engine,
+  heard,
+  isPlaying,
+  keep,
+  queue,
+  queueSync,
+  remember,
+  repeat,
+  sleep,
+  standAt,
+  state,
+} from './now.ts';
+import { unsent } from './place.ts';
+import { isSkipped, sayNotDownloaded, shuffledDownloads } from './playable.ts';
+import { next } from './player.ts';
+import { entriesOf, indexAfter } from './queue.ts';
+import type { Update } from './queue-updates.ts';
+
+/** The number of songs by which a shuffle of the library grows. */
+const BATCH_SONGS = 250;
+/** Timers stand still while a phone sleeps or its clock is set, so the sleep timer checks the time instead. */
+const SLEEP_CHECK_MS = 500;
+/** A phone may close the page without notice, so the position is saved this often. */
+const SAVE_MS = 3_000;
+
+/** @returns true if the order is now a random one, which a peer could not repeat */
+export function applyLocally({ insert, shuffle, songs, sleep: timer, ended }: Update): boolean {
+  if (timer?.afterMs !== undefined) sleep.value = { atMs: Math.round(networkNow() + timer.afterMs) };
+  else if (timer && !timer.afterSong) sleep.value = null;
+  if (ended !== undefined && !isPlaying.peek()) stopAfterSong();
+  const before = queue.peek();
+  const { isShuffled, isLibrary, radio } = before.source;
+  if (insert?.place === 'end' && insert.isAdded === false) {
+    const { firstEntry = edits.newEntryId() } = insert;
+    const entries = insert.songs.flatMap((id, i) => {
+      const song = downloaded.peek().songs.get(id);
+      return song && !isTurnedOff(song) ? entriesOf([song], firstEntry + i, false) : [];
+    });
+    const longer = edits.inserted(before, entries, { place: 'end' });
+    queue.value = { ...before, ...(isShuffled ? edits.withUpcomingShuffled(longer) : longer) };
+    return isShuffled;
+  }
+  // If part of the list is unknown here, the peer shuffles it later.
+  if (shuffle === undefined || songs || isLibrary || radio || before.before + before.after > 0) return false;
+  queue.value = { ...before, ...(shuffle ? edits.shuffled(before) : edits.unshuffled(before)) };
+  return shuffle;
+}
+
+/** Gets ready for the next song, or for the first one if the queue has run out. */
+function stopAfterSong(): void {
+  const list = queue.peek();
+  const index = indexAfter(list, repeat.peek(), { isSkipped }) ?? indexAfter(list, 'all', { isSkipped }) ?? list.index;
+  queue.value = { ...list, index };
+  if (sleep.peek()?.atMs === null) sleep.value = null;
+  heard.begin(current.peek(), false);
+  standAt(current.value ? resumeSeconds(current.value) : 0);
+  keep();
+}
+
+const hasNext = computed(() => indexAfter(queue.value, repeat.value, { isSkipped, isAsked: true }) !== undefined);
+
+function extendLibraryShuffle(): void {
+  const queued = new Set(queue.peek().entries.map(({ song }) => song.id));
+  const all = shuffledDownloads().map(({ id }) => id);
+  const unheard = all.filter((id) => !queued.has(id));
+  const songs = (unheard.length > 0 ? unheard : all.filter((id) => id !== current.peek()?.id)).slice(0, BATCH_SONGS);
+  if (songs.length > 0)
+    void queueSync.update({ insert: { songs, firstEntry: edits.newEntryId(), place: 'end', isAdded: false } });
+}
+
+/** Moves on from a song that has run out of audio. */
+function skipStalled(): void {
+  if (hasNext.peek()) return next();
+  engine.pause();
+  sayNotDownloaded();
+}
+
+/** Runs `work` whenever `isDue` holds away from home, but never in the middle of one of the player's commands. */
+function whenAway(isDue: () => boolean, work: () => void): void {
+  const check = (): boolean => !isConnected.value && isDue();
+  effect(() => void (check() && queueMicrotask(() => untracked(check) && work())));
+}
+
+function savePosition(): void {
+  const song = current.peek();
+  if (song === undefined || isConnected.peek()) return;
+  const positionMs = Math.max(0, Math.round(engine.position * 1000));
+  bookmarkLocally(song, positionMs < song.durationMs - 2 * SAVE_MS ? positionMs : 0);
+  unsent.value ??= 'place';
+  remember();
+}
+
+export function runLocalQueue(): void {
+  effect(() => {
+    if (isConnected.value || !isPlaying.value) return undefined;
+    const timer = setInterval(savePosition, SAVE_MS);
+    return () => {
+      clearInterval(timer);
+      if (state.peek() === 'paused') savePosition();
+    };
+  });
+  whenAway(
+    () =>
+      queue.value.source.isLibrary && isPlaying.value && indexAfter(queue.value, 'off', { isSkipped }) === undefined,
+    extendLibraryShuffle,
+  );
+  whenAway(
+    () => isPlaying.value && state.value !== 'playing' && current.value !== undefined && isSkipped(current.value),
+    skipStalled,
+  );
+  effect(() => {
+    const atMs = sleep.value?.atMs;
+    if (isConnected.value || atMs == null) return undefined;
+    const timer = setInterval(() => {
+      if (networkNow() < atMs) return;
+      sleep.value = null;
+      if (isPlaying.peek()) engine.pause();
+    }, SLEEP_CHECK_MS);
+    return () => clearInterval(timer);
+  });
+}

@@ -1,0 +1,25 @@
+// Which songs can play right now. Without a computer, those are the ones that this browser has stored.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { shuffle } from '../../../lib/music/queue-edits.ts';
+import { isConnected } from '../../api/connection.ts';
+import { downloaded, isStored } from '../../api/offline.ts';
+import { showToast } from '../../components/toast.tsx';
+import { common } from '../../locales/texts.ts';
+import { withoutHidden } from './hidden-songs.ts';
+import { isAudiobook } from './bookmarks.ts';
+import { isTurnedOff } from './explicit.ts';
+
+export const canPlay = (song: SongJson): boolean => isConnected.value || isStored(song.id);
+
+export const hasDownloads = (): boolean => downloaded.value.songs.size > 0;
+
+/** A browser without downloads has nothing better to play, so its queue waits for a computer instead of skipping. */
+export const isSkipped = (song: SongJson): boolean => !canPlay(song) && hasDownloads();
+
+export const sayNotDownloaded = (): void => showToast(common.notDownloadedMore);
+
+/** The downloads that a shuffle of the library may play, in random order. */
+export const shuffledDownloads = (): SongJson[] =>
+  shuffle(
+    withoutHidden([...downloaded.peek().songs.values()]).filter((song) => !isAudiobook(song) && !isTurnedOff(song)),
+  );

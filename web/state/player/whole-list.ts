@@ -1,0 +1,70 @@
+// Remembers the entries around the part of the queue that the page shows, so that a long list goes on away from home.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
+import type { Listed } from '../../../lib/music/queue-edits.ts';
+import { api } from '../../api/client.ts';
+import { downloaded } from '../../api/offline.ts';
+import { store, storedJson } from '../../api/stored.ts';
+import { firstKept, KEPT_ENTRIES_MAX } from '../../../lib/playback/homecoming.ts';
+import type { Entry, Queue } from './queue.ts';
+import type { Owner } from './shared-queue.ts';
+
+const STORED = 'whole-queue';
+
+type Row = readonly [entry: number, song: string, isAdded: boolean];
+
+/** The rows only apply to a queue that has the same random entry ids, so never to another person's. */
+let rows: readonly Row[] | undefined;
+/** The position of the first row in its queue, and that queue's length. */
+let span = { offset: 0, length: 0 };
+/** After a restart, only the downloads among these songs are known. */
+const songs = new Map<string, SongJson>();
+
+const allRows = (): readonly Row[] => (rows ??= storedJson<Row[]>(STORED) ?? []);
+
+export function rememberList(entries: readonly (Listed & { readonly song: SongJson | null })[], index = 0): void {
+  span = { offset: firstKept(index, entries.length), length: entries.length };
+  const kept = entries.slice(span.offset, span.offset + KEPT_ENTRIES_MAX);
+  songs.clear();
+  for (const { song } of kept) if (song) songs.set(song.id, song);
+  rows = kept.map(({ id, song, isAdded }) => [id, song?.id ?? '', isAdded]);
+  store(STORED, JSON.stringify(rows));
+}
+
+/** Remembers the list of the shown queue, and fetches the rest of it if that has changed. */
+export async function followList(owner: Owner, queue: () => Queue): Promise<void> {
+  const { entries, index, before, after } = queue();
+  if (before + after === 0) return rememberList(entries, index);
+  const length = before + entries.length + after;
+  if (length === span.length && entries.every(({ id }, i) => allRows()[before + i - span.offset]?.[0] === id)) return;
+  const from = firstKept(before + index, length);
+  const all = [];
+  for (let offset = from; offset < Math.min(length, from + KEPT_ENTRIES_MAX); offset += HTTP_PAGE_SONGS_MAX) {
+    const query = { offset, limit: HTTP_PAGE_SONGS_MAX };
+    all.push(...((await api('GET /api/queues/:person/:id/entries', { params: owner, query })).entries ?? []));
+  }
+  const current = queue().entries[queue().index]?.id;
+  if (!all.some(({ id }) => id === current)) return;
+  rememberList(all);
+  span = { offset: from, length };
+}
+
+/** The queue with the remembered entries before and after its own. It is unchanged if they belong to another list. */
+export function withWholeList(queue: Queue): Queue {
+  if (queue.before + queue.after === 0) return queue;
+  const shown = new Set(queue.entries.map(({ id }) => id));
+  const places = new Map(allRows().map(([id], at) => [id, at]));
+  const first = queue.entries.map(({ id }) => places.get(id)).find((at) => at !== undefined);
+  if (first === undefined) return queue;
+  const last = allRows().findLastIndex(([id]) => shown.has(id));
+  const entriesIn = (start: number, end?: number): Entry[] =>
+    allRows()
+      .slice(start, end)
+      .flatMap(([id, songId, isAdded]) => {
+        const song = songs.get(songId) ?? downloaded.peek().songs.get(songId);
+        return song && !shown.has(id) ? { id, song, isAdded } : [];
+      });
+  const earlier = entriesIn(0, first);
+  const entries = [...earlier, ...queue.entries, ...entriesIn(last + 1)];
+  return { source: queue.source, entries, index: earlier.length + queue.index, before: 0, after: 0 };
+}

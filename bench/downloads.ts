@@ -1,4 +1,4 @@
-// Measures downloads in Chromium beside plain HTTP on a 100 Mbit/s link, and how soon the offline player opens.
+// Measures downloads in Chromium beside plain HTTP on a 100 Mbit/s link, and how fast the app is with them.
 //   node build/bench/downloads.js
 import '../test/lab/world.ts'; // first: it runs this file again in its own namespaces
 import { join } from 'node:path';
@@ -10,10 +10,9 @@ import { musicFolder } from '../test/lab/music.ts';
 import { apiOf, startPeer } from '../test/lab/peers.ts';
 import { SMALL_BYTES, writeMusic } from './scale/music-folder.ts';
 
-declare const document: { querySelector(selector: string): unknown };
-
 const LARGE = { count: 20, soundBytes: 6e6 };
 const SMALL = { first: LARGE.count, count: 1_980, soundBytes: SMALL_BYTES };
+const CPU_SLOWDOWN = 4;
 const TIMEOUT_MS = 300_000;
 
 const lab = await Lab.create({ name: 'downloads', hosts: 2 });
@@ -23,7 +22,8 @@ for (const range of [LARGE, SMALL]) writeMusic(musicFolder(computer), range);
 const peer = await startPeer(computer, { folders: [musicFolder(computer)] });
 await peer.process.event('scanned', TIMEOUT_MS);
 const api = await apiOf(peer);
-const ids = (await api.search('')).sort((a, b) => b.sizeBytes - a.sizeBytes).map(({ id }) => id);
+const library = await api.search('');
+const ids = library.toSorted((a, b) => b.sizeBytes - a.sizeBytes).map(({ id }) => id);
 const options = launchOptions(phone, (await findChromium()) as string);
 
 async function openBrowser(): Promise<Page> {
@@ -45,6 +45,43 @@ async function downloadMs(page: Page, songs: readonly string[]): Promise<number>
   return msOf(() => page.locator('[title=Downloaded]').waitFor());
 }
 
+/** A page script that types a query, and returns the time until the frame that shows its results. */
+const searchScript = (query: string): string => `(async () => {
+  const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  const field = document.querySelector('.search-page-field input');
+  const type = async (value) => {
+    const start = performance.now();
+    Object.assign(field, { value }).dispatchEvent(new Event('input'));
+    do await frame();
+    while (!document.querySelector('.search-results .song') !== !value);
+    return Math.round(performance.now() - start);
+  };
+  await type('');
+  await new Promise((resolve) => setTimeout(resolve, 500));
+  return type(${JSON.stringify(query)});
+})()`;
+
+async function measureApp(where: string): Promise<void> {
+  const page = await openBrowser();
+  await page.setViewportSize({ width: 390, height: 844 });
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  await page.addInitScript(`new MutationObserver(() => {
+    if (!window.openedAt && document.querySelector('.home-albums a')) window.openedAt = Date.now();
+  }).observe(document, { childList: true, subtree: true })`);
+  const start = Date.now();
+  await page.goto(url, { waitUntil: 'commit' });
+  await page.locator('.home-albums a').first().waitFor();
+  const openMs = (await page.evaluate<number>('openedAt')) - start;
+  await page.locator('.tabs a[href="/search"]').click();
+  await page.locator('.search-page-field input').focus();
+  const searchMs: number[] = [];
+  for (const [i, { title }] of library.slice(0, 7).entries())
+    searchMs.push(await page.evaluate(searchScript(title.slice(0, i + 1))));
+  console.log(`${where}: opens in ${openMs} ms, searches in ${searchMs.join(', ')} ms`);
+  await page.context().close();
+}
+
 await lab.rate(phone, '100mbit');
 const large = ids.splice(0, LARGE.count);
 const plainMs = await msOf(() =>
@@ -56,10 +93,7 @@ console.log(
 );
 while (ids.length > 0) console.log(`up to 400 more tiny songs: ${await downloadMs(online, ids.splice(0, 400))} ms`);
 await online.context().close();
+await measureApp('at home');
 await lab.cable(phone, 'down');
-const offline = await openBrowser();
-console.log(
-  `offline player: ${await msOf(() => offline.goto(url).then(() => offline.waitForFunction(() => document.querySelector('.row'))))} ms`,
-);
-await offline.context().close();
+await measureApp('away');
 await lab.close();

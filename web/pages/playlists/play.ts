@@ -2,11 +2,12 @@
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
-import { api } from '../../api/client.ts';
+import { api, isNotDownloaded } from '../../api/client.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import type { View, ViewedPlaylist } from './view.ts';
+import { loadedItems } from './use-playlist.ts';
 import { showToast } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -64,5 +65,12 @@ export async function playPlaylist(
     showToast(words.nothingToPlay);
     return { songs: [], source };
   };
-  await playWhenLoaded(firstSongs());
+  // A playlist that isn't downloaded stays on screen away from home, and some of its songs may be.
+  const songsOnScreen = (error: unknown): PlayRequest => {
+    if (!isNotDownloaded(error)) throw error;
+    const loaded = loadedItems(id);
+    const items = loaded.filter((item) => item !== undefined);
+    return { ...(at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, loaded[at])), source };
+  };
+  await playWhenLoaded(firstSongs().catch(songsOnScreen));
 }

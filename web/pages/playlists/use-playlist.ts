@@ -266,6 +266,10 @@ function openPlaylist(id: string): OpenPlaylist {
   return playlist;
 }
 
+/** The rows of an open playlist, with undefined for those that haven't been loaded. */
+export const loadedItems = (id: string): (ItemJson | undefined)[] =>
+  Array.from({ length: kept.get(id)?.total.peek() ?? 0 }, (_, i) => kept.get(id)?.at(i));
+
 /** Height of a row in the list of songs. */
 export const ROW_PIXELS = 56;
 

@@ -56,8 +56,11 @@ async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredA
 async function storeExtras({ id, cover }: SongJson, store: DownloadStore, signal: AbortSignal): Promise<void> {
   const keep = async (kind: 'covers' | 'lyrics', key: string, path: string): Promise<void> => {
     if (await store.get(kind, key)) return;
-    const response = await fetchFromComputer(path, { signal });
-    const blob = response.ok && (await response.blob());
+    const response = await fetchFromComputer(path, { signal }).catch(async (error: unknown) => {
+      // Another song of the album may have stored the cover meanwhile.
+      if (!(await store.get(kind, key))) throw error;
+    });
+    const blob = response?.ok && (await response.blob());
     if (blob && !signal.aborted) await store.set(kind, key, blob);
   };
   await keep('lyrics', id, urlOf('GET /api/songs/:id/lyrics', { params: { id } }));

@@ -1,0 +1,48 @@
+// What pages show while the downloads are their source.
+import t from 'tap';
+import { SALT, WINDOW } from './app-parts/house.ts';
+import { toneHouse } from './away-parts/phone-music.ts';
+import { Phone } from './away-parts/phone.ts';
+import { withChromium } from './engine-parts/browser.ts';
+
+t.setTimeout(180_000);
+
+t.test('away, pages show the downloads and likes of their owner only', withChromium, async (t) => {
+  t.setTimeout(180_000);
+  const house = await toneHouse(t);
+  const { id } = await house.api('playlists', { name: 'Mixed', songs: ['Low Tide', 'Kettle'].map(house.songId) });
+  await house.api('stars', { starred: true, songs: ['Driftwood', 'Blue Plates'].map(house.songId) });
+  const phone = await Phone.start(t, house);
+  const { page } = phone;
+  const shown = (text: string) => page.locator('main').getByText(text).filter({ visible: true }).first();
+  await phone.download(house.albumPath(WINDOW.name));
+  await phone.go(`/playlists/${id}`);
+  await shown('Low Tide').waitFor();
+
+  phone.link.set('refuse');
+  await page.locator('.song.not-downloaded').waitFor();
+  await shown('Kettle').tap();
+  t.ok(await phone.hears('Kettle'), 'a downloaded song plays from a playlist that is not downloaded');
+  await phone.go(house.albumPath(WINDOW.name));
+  await phone.tap('Like this album');
+
+  await phone.open();
+  await page.getByRole('heading', { name: 'Downloads' }).waitFor();
+  await page.waitForTimeout(700);
+  await page.screenshot({ path: '/tmp/team/shots/source-home.png' });
+  await phone.go(house.albumPath(SALT.name));
+  await shown('Not downloaded').waitFor();
+  await phone.go('/liked');
+  await shown('Blue Plates').waitFor();
+  t.equal(await page.locator('main .song').count(), 1);
+  await phone.go('/albums?only=loved');
+  await page.locator('main .tile', { hasText: WINDOW.name }).waitFor();
+
+  await page.evaluate("dispatchEvent(new StorageEvent('storage', { key: 'profile', newValue: 'Ben' }))");
+  for (const path of [house.albumPath(WINDOW.name), '/albums', '/liked', '/songs', '/']) {
+    await phone.go(path);
+    await page.waitForTimeout(300);
+    await shown(WINDOW.artist).waitFor({ state: 'hidden' });
+  }
+  t.same(phone.errors, []);
+});

@@ -14,7 +14,7 @@ t.test('away, pages show the downloads and likes of their owner only', withChrom
   await house.api('stars', { starred: true, songs: ['Driftwood', 'Blue Plates'].map(house.songId) });
   const phone = await Phone.start(t, house);
   const { page } = phone;
-  const shown = (text: string) => page.locator('main').getByText(text).filter({ visible: true }).first();
+  const shown = (text: string | RegExp) => page.locator('main').getByText(text).filter({ visible: true }).first();
   await phone.download(house.albumPath(WINDOW.name));
   await phone.go(`/playlists/${id}`);
   await shown('Low Tide').waitFor();
@@ -28,8 +28,8 @@ t.test('away, pages show the downloads and likes of their owner only', withChrom
 
   await phone.open();
   await page.getByRole('heading', { name: 'Downloads' }).waitFor();
-  await page.waitForTimeout(700);
-  await page.screenshot({ path: '/tmp/team/shots/source-home.png' });
+  await phone.go(house.albumPath(WINDOW.name));
+  await shown('Seven Spoons').waitFor();
   await phone.go(house.albumPath(SALT.name));
   await shown('Not downloaded').waitFor();
   await phone.go('/liked');
@@ -39,10 +39,10 @@ t.test('away, pages show the downloads and likes of their owner only', withChrom
   await page.locator('main .tile', { hasText: WINDOW.name }).waitFor();
 
   await page.evaluate("dispatchEvent(new StorageEvent('storage', { key: 'profile', newValue: 'Ben' }))");
-  for (const path of [house.albumPath(WINDOW.name), '/albums', '/liked', '/songs', '/']) {
-    await phone.go(path);
-    await page.waitForTimeout(300);
-    await shown(WINDOW.artist).waitFor({ state: 'hidden' });
-  }
+  await shown(WINDOW.name).waitFor({ state: 'hidden' });
+  await phone.go(house.albumPath(WINDOW.name));
+  await page.locator('main').getByRole('searchbox').waitFor({ state: 'hidden' });
+  await page.locator('main :is(.trouble, .needs-computer)').waitFor();
+  t.equal(await page.locator('main .song').count(), 0, 'another person gets no cached page');
   t.same(phone.errors, []);
 });

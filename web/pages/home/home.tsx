@@ -62,7 +62,7 @@ function RecentlyPlayed({ sources }: { readonly sources: readonly RecentSourceJs
     <section>
       <div class="heading">
         <h2>{isFromDownloads.value ? common.downloadsPage : words.recent}</h2>
-        {!isFromDownloads.value && <a href="/history">{words.history}</a>}
+        {isFromDownloads.value ? <a href="/downloads">{words.allNew}</a> : <a href="/history">{words.history}</a>}
       </div>
       <ul class="home-albums" ref={list}>
         {sources.map((source) => (

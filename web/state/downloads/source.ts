@@ -1,7 +1,7 @@
 // Makes the downloads the app's source while no computer is in reach.
 import { batch, computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { isConnected } from '../../api/connection.ts';
-import { changes } from '../../api/live.ts';
+import { changes, userDataChanged } from '../../api/live.ts';
 import { downloaded, isFromDownloads, offline, ownerChanges, sourceChanges, STORED_HEADER } from '../../api/offline.ts';
 import type { Downloader } from './downloader.ts';
 import { StoredLibrary } from './library/library.ts';
@@ -51,6 +51,8 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
   downloader.subscribe((active) => {
     if (previous?.lists.peek()?.length) ownerChanges.value += 1;
     previous = active;
+    // Likes, hidden songs and pins were requested before this store could answer.
+    if (!isConnected.peek()) userDataChanged();
   });
 
   library.subscribe((now) => (downloaded.value = now));

@@ -10,11 +10,12 @@ import { marks as words } from '../../locales/texts.ts';
 import { isExplicitOff } from '../player/explicit.ts';
 import { hidden, isAmong } from '../player/hidden-songs.ts';
 import { likedIdsFromPages } from './compat/liked-ids.ts';
-import { offline } from '../../api/offline.ts';
+import { offline, ownerChanges } from '../../api/offline.ts';
 
 export { isAmong, recordingOf, withoutHidden } from '../player/hidden-songs.ts';
 
 const loved = signal<ReadonlySet<string>>(new Set());
+ownerChanges.subscribe(() => (loved.value = hidden.value = new Set()));
 
 /** Changes when songs are hidden, or shown again. */
 export const hiddenCount = computed(() => hidden.value.size);
@@ -50,7 +51,7 @@ const readLoved = oneAtATime(async () => {
 });
 
 effect(() => {
-  void [changes.ownHidden.value, changes.privacy.value, profile.value];
+  void [changes.ownHidden.value, changes.privacy.value, profile.value, ownerChanges.value];
   if (!isExplicitOff.peek()) isExplicitOff.value = undefined;
   if (hasAccess.value) readHidden();
 });
@@ -62,7 +63,7 @@ effect(() => {
 });
 
 effect(() => {
-  void [changes.ownStars.value, profile.value];
+  void [changes.ownStars.value, profile.value, ownerChanges.value];
   if (hasAccess.value) readLoved();
 });
 

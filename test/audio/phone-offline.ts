@@ -133,6 +133,7 @@ t.test(
     await page.goto(`${url}/playlists/${playlist.id}`);
     await press('Download to this device');
     await page.getByRole('link', { name: 'Downloaded', exact: true }).waitFor();
+    await until('the app is stored', PATIENCE_MS, () => page.evaluate("'offline-player' in localStorage"), Boolean);
     await attic.spawn(process.execPath, ['-e', OTHER_SITE], { name: 'site' }).event('ready', PATIENCE_MS);
     await page.goto(`http://${attic.address}:8000/`);
     // Chromium evicts by size times age in whole seconds, so a cache that is refilled within a second loses everything.
@@ -141,7 +142,8 @@ t.test(
     await lab.cable(phone, 'down');
     await restartBrowser();
     await open();
-    await press(/Train/);
+    await page.getByRole('link', { name: 'Train' }).first().click();
+    await page.getByRole('heading', { name: 'Train', level: 1 }).waitFor();
     const since = transcript.nowMs;
     await press('Play');
     t.strictSame(
@@ -149,9 +151,10 @@ t.test(
       [3, 2, 5],
       'the playlist plays after a restart and other browsing',
     );
-    await page.getByRole('slider').fill('70');
+    await page.locator('.player a[href="/playing"]:visible').first().click();
+    await page.locator('main .seek input').fill('70');
     await hears(5, 70);
-    await press('Like');
+    await press('Like this song');
     await press('Pause');
     const pausedAt = Date.now();
 
@@ -160,7 +163,9 @@ t.test(
     await lab.cable(phone, 'up');
     const sent: string[] = [];
     page.on('request', (request) => sent.push(`${request.method()} ${request.url()}`));
-    await page.getByRole('link', { name: 'Open your library' }).click();
+    await page.goBack();
+    const otherLibrary = page.getByRole('link', { name: 'Open the library on this Wi-Fi' });
+    await Promise.all([page.waitForEvent('load'), otherLibrary.click()]);
     await page.getByRole('link', { name: 'Downloads' }).click();
     await page.getByText('No downloads yet').waitFor();
     t.strictSame(
@@ -170,7 +175,7 @@ t.test(
     );
     await friend.process.kill();
     await open();
-    await page.getByRole('button', { name: /Train/ }).waitFor();
+    await page.getByRole('link', { name: 'Train' }).first().waitFor();
 
     peer = await startPeer(study, { folders, program: nextRelease(join(study.directory, 'next')) });
     await page.locator('html[data-next] .tabs').waitFor();
@@ -199,6 +204,7 @@ t.test(
     await restartBrowser();
     await peer.process.kill();
     await open();
+    await page.waitForURL(({ hostname }) => hostname !== study.address);
     await page.locator('.tabs').waitFor();
     t.equal(new URL(page.url()).hostname, attic.address, 'another computer opens the app when the first is off');
   },

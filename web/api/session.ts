@@ -100,9 +100,6 @@ export async function openSession(): Promise<void> {
   session.value = now;
 }
 
-/** The app's address on a computer that answers, but that the stored app can't connect to. */
-export const otherLibrary = signal<string | undefined>(undefined);
-
 /** Describes the listener for the stored app. Fields are copied by name, because a new session contains its token. */
 export function describeListener(): Listener {
   const { open = false, user = null } = session.value ?? {};

@@ -1,7 +1,7 @@
 // Decides what the stored app does when the launcher finds a computer. It usually reconnects like any open page.
-import { isConnected } from '../api/live.ts';
-import { otherLibrary } from '../api/session.ts';
+import { isConnected } from '../api/connection.ts';
 import { isPlaying } from '../state/player/now.ts';
+import { otherLibrary } from '../widgets/layout/other-library.tsx';
 
 /** By this offer, the app has had time to reconnect. The computer must be in another network, or need a login. */
 const OFFERS_BEFORE_ASKING = 2;

@@ -1,5 +1,5 @@
 // Gives the stored app what it would otherwise ask a computer for: the listener, the network and its computers.
-import { isConnected } from '../api/live.ts';
+import { isConnected } from '../api/connection.ts';
 import { machines, networkTags } from '../api/machines.ts';
 import { NOBODY, resumeSession } from '../api/session.ts';
 import { storedJson } from '../api/stored.ts';

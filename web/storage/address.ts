@@ -5,6 +5,10 @@ const PARKED = '#at=/';
 
 export const parkedAddress = (): string => `/${PARKED}${location.href.slice(location.origin.length + 1)}`;
 
+/** Loads the current page again. Unlike `location.reload()`, this lets the cached launcher answer. */
+export const reopen = (): void =>
+  isSecureContext || location.pathname === '/' ? location.reload() : location.replace(parkedAddress());
+
 /** Undoes `parkedAddress`, and removes the parameter that the launcher adds to get past the browser's cache. */
 export function restoreAddress(): void {
   const { origin, pathname, search, hash } = location;

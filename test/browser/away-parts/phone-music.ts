@@ -43,6 +43,7 @@ export interface ToneHouse {
   readonly peer: Peer;
   /** Restarts the computer, which gets another port. */
   restart(): Promise<void>;
+  readonly music: string;
   songId(title: string): string;
   albumPath(name: string): string;
   /** Names the songs for the result of `tones()`. Silence is '', and songs that overlap are joined by ' + '. */
@@ -78,6 +79,7 @@ export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW,
       await peer.stop();
       peer = await start();
     },
+    music: where.music,
     songId: (title) => songs.find((song) => song.title === title)!.id,
     albumPath: (name) => `/albums/${songs.find((song) => song.album === name)!.albumId}`,
     titleOf: (tones) => tones.map((hz) => titles[Math.round((hz - LOWEST_HZ) / STEP_HZ)] ?? `${hz} Hz`).join(' + '),

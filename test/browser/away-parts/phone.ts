@@ -35,9 +35,9 @@ export class Phone {
   }
 
   /** Starts a phone that shows the listener's home page. */
-  static async start(t: Test, house: ToneHouse): Promise<Phone> {
+  static async start(t: Test, house: ToneHouse, peerUrl = house.peer.httpUrl): Promise<Phone> {
     const profile = await mkdtemp(join(tmpdir(), 'phone-'));
-    const phone = new Phone(house, await Link.to(t, house.peer.httpUrl), profile);
+    const phone = new Phone(house, await Link.to(t, peerUrl), profile);
     await phone.#launch();
     t.teardown(async () => {
       await phone.page.context().close();

@@ -16,6 +16,7 @@ export const frame: Texts['frame'] = {
   toHome: 'Ir a Inicio',
   offline: 'Sin conexión. Puedes escuchar tus descargas.',
   outOfReach: 'sin conexión',
+  otherLibrary: 'Abrir la biblioteca de este wifi',
   noAnswer: 'No se puede conectar con ningún ordenador.',
   noAnswerMore: 'Comprueba que este dispositivo está conectado al wifi de casa. Reconectando…',
   keys: {

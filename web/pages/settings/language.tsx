@@ -4,13 +4,14 @@ import { chosenLanguage, LANGUAGE_KEY } from '../../locales/language.ts';
 import { LANGUAGES } from '../../locales/languages.ts';
 import { Section } from '../../components/forms/section.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
+import { reopen } from '../../storage/address.ts';
 
 const CHOICES = [{ code: undefined, name: words.automatic }, ...LANGUAGES];
 
 /** Reloads the page, because modules read their texts when they load. */
 function chooseLanguage(code: string | undefined): void {
   store(LANGUAGE_KEY, code ?? '');
-  location.reload();
+  reopen();
 }
 
 export const LanguageSetting = () => (

@@ -1,5 +1,5 @@
 // Keeps a tab usable away from home over plain HTTP, where a reload or any but the bare address needs a computer.
-import { isConnected } from '../../api/live.ts';
+import { isConnected } from '../../api/connection.ts';
 import { stored } from '../../api/stored.ts';
 import { parkedAddress, restoreAddress } from '../../storage/address.ts';
 import { PLAYER_KEY } from '../../storage/launch.ts';

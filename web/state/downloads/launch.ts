@@ -1,20 +1,17 @@
 // Prepares this browser to open the app while its computer is out of reach.
 import { computed, effect, signal } from '@preact/signals';
-import { isConnected } from '../../api/live.ts';
+import { isConnected } from '../../api/connection.ts';
 import { machines, networkTags } from '../../api/machines.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isWebKit } from '../../api/platform.ts';
 import { describeListener, hasName, isGuest, profile, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { frame } from '../../locales/texts.ts';
-import { APP_END, type Launch, LAUNCH_KEY, PLAYER_KEY, type StoredPlayer } from '../../storage/launch.ts';
+import { type AppScript, fetchApp, replaceApp } from '../../storage/app-script.ts';
+import { type Launch, LAUNCH_KEY, PLAYER_KEY, type StoredPlayer } from '../../storage/launch.ts';
 import { isPortable } from './ahead.ts';
 import { knownHere, type Owner, owner } from './owner.ts';
 import './keep-tab.ts';
-
-/** The app is only stored if this much of `localStorage` stays free, which is enough for 2,000 unsent plays. */
-const RESERVED_CHARACTERS = 500_000;
-const RESERVED_KEY = 'reserved';
 
 export const hasLaunchFailed = signal(false);
 
@@ -48,32 +45,26 @@ async function installLauncher(): Promise<void> {
     throw new Error('this computer has no launcher');
   if (!serviceWorker) return isWebKit() ? cacheAsPage() : undefined;
   await (await caches.open('launcher')).put('/', response);
-  await serviceWorker.register('/service-worker.js');
+  // The launcher's policy forbids registering, but a page that it opened has its worker already.
+  if (!serviceWorker.controller) await serviceWorker.register('/service-worker.js');
 }
 
-/** Makes the stored app open for this person, and replaces its script in the same write if there is a newer one. */
-function saveFor(who: Owner, newer?: Pick<StoredPlayer, 'script' | 'etag'>): void {
-  const app = newer ?? storedJson<StoredPlayer>(PLAYER_KEY);
-  if (!app || owner.peek() !== who) return;
-  const player: StoredPlayer = { ...app, store: who.store.name, mayLike: !isGuest.value, listener: describeListener() };
-  try {
-    if (newer) localStorage.setItem(RESERVED_KEY, ' '.repeat(RESERVED_CHARACTERS));
-    localStorage.setItem(PLAYER_KEY, JSON.stringify(player));
-  } finally {
-    localStorage.removeItem(RESERVED_KEY);
-  }
+const playerFor = (who: Owner, app: AppScript): StoredPlayer => ({
+  ...app,
+  store: who.store.name,
+  mayLike: !isGuest.peek(),
+  listener: describeListener(),
+});
+
+/** Makes the app that is already stored open for this person. */
+function saveFor(who: Owner): void {
+  const app = storedJson<StoredPlayer>(PLAYER_KEY);
+  if (app && owner.peek() === who) localStorage.setItem(PLAYER_KEY, JSON.stringify(playerFor(who, app)));
 }
 
 async function installApp(who: Owner): Promise<void> {
-  const etag = storedJson<StoredPlayer>(PLAYER_KEY)?.etag;
-  // A copy in the HTTP cache could push the launcher out of it.
-  const response = await fetch('/offline-player.js', {
-    cache: 'no-store',
-    headers: etag ? { 'if-none-match': etag } : {},
-  });
-  const script = await response.text();
-  if (script.trimEnd().endsWith(APP_END)) saveFor(who, { script, etag: response.headers.get('etag') });
-  else if (!etag) throw new Error('this computer has no app to store');
+  const app = await fetchApp(storedJson<StoredPlayer>(PLAYER_KEY)?.etag);
+  if (app && owner.peek() === who && launchOwner.peek() === who) replaceApp(playerFor(who, app));
 }
 
 /** The person whose downloads the stored app should open. */
@@ -88,7 +79,8 @@ effect(() => {
 
 const install = oneAtATime(async () => {
   const who = launchOwner.peek();
-  if (!who) return;
+  // While another computer is answering, this page's own address may belong to a stranger.
+  if (!who || machines.peek()[0]?.url !== location.origin) return;
   try {
     await installLauncher().finally(() => installApp(who));
     hasLaunchFailed.value = false;

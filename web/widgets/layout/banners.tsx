@@ -8,6 +8,7 @@ import { ExpiredLink } from './expired-link.tsx';
 import { IndexingBanner } from './indexing-banner.tsx';
 import { MovedBanner } from './moved-banner.tsx';
 import { NetworkBanner } from './network-banner.tsx';
+import { OtherLibrary } from './other-library.tsx';
 import { StorageBanner } from './storage-banner.tsx';
 import { UnrestrictedBanner } from './unrestricted-banner.tsx';
 
@@ -40,5 +41,8 @@ export const Banners = (): VNode =>
       <IndexingBanner />
     </>
   ) : (
-    <OfflineBanner />
+    <>
+      <OfflineBanner />
+      <OtherLibrary />
+    </>
   );

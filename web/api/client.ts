@@ -11,7 +11,6 @@ import {
 } from '../../lib/api/request.ts';
 import { recordGuestRequest } from './guest-activity.ts';
 import { type FailoverRequest, fetchWithFailover, NoResponseError } from './machines.ts';
-import { STORED_HEADER } from './offline.ts';
 
 /** An error response from the API, with its code and message. */
 export class ApiError extends Error {
@@ -79,11 +78,8 @@ export const api = <Name extends JsonRoute>(
   ) as Promise<Output<Name>>;
 
 /** Like `fetchWithFailover`, but throws NoResponseError instead of answering from the downloads. */
-export async function fetchFromComputer(path: string, request?: FailoverRequest): Promise<Response> {
-  const response = await fetchWithFailover(path, request);
-  if (response.headers.has(STORED_HEADER)) throw new NoResponseError(undefined);
-  return response;
-}
+export const fetchFromComputer = (path: string, request?: FailoverRequest): Promise<Response> =>
+  fetchWithFailover(path, { ...request, needsComputer: true });
 
 /** Like `api`, for answers that are saved or copied. The downloads are only a part of the library, so they never count. */
 export const askComputer = <Name extends JsonRoute>(

@@ -65,8 +65,6 @@ export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_TO
   });
 }
 
-export { isConnected };
-
 /** Counts reconnections, so that failed requests can be retried. */
 export const reconnections = signal(0);
 

@@ -126,6 +126,8 @@ export interface FailoverRequest extends Omit<RequestInit, 'headers' | 'signal'>
   readonly signal?: AbortSignal | undefined;
   /** Whether the body is streamed. Otherwise it has been read completely when the response is returned. */
   readonly isStream?: boolean;
+  /** Whether a stored answer won't do. */
+  readonly needsComputer?: boolean;
   /** The address of the computer to ask first. */
   readonly preferred?: string | undefined;
   /** Recognises a refusal that only means that this machine lacks something, so that all others are asked. */
@@ -226,15 +228,15 @@ function isSongExtra(path: string): boolean {
 /** Answers a request from a computer or, while away, from what this browser has stored.
  *  @throws NoResponseError if neither has an answer */
 export async function fetchWithFailover(path: string, request: FailoverRequest = {}): Promise<Response> {
-  const isRead = (request.method ?? 'GET') === 'GET';
+  const mayUseStored = (request.method ?? 'GET') === 'GET' && !request.needsComputer;
   const readStored = async (): Promise<Response | undefined> =>
-    isRead && !isConnected.peek() ? offline.respond?.(path) : undefined;
+    mayUseStored && !isConnected.peek() ? offline.respond?.(path) : undefined;
 
   if (!isConnected.peek()) {
     const stored = await readStored();
     if (stored?.ok) return stored;
     // A computer may have come back since the last probe. Views reload then, but a write or a song can't wait for that.
-    const isUrgent = !isRead || request.isStream;
+    const isUrgent = !mayUseStored || request.isStream;
     await (isUrgent && isUnreachable.peek() ? checkQuickly() : connection.settled());
     request.signal?.throwIfAborted();
     if (!isConnected.peek()) return stored ?? Promise.reject(new NoResponseError(undefined));
@@ -244,7 +246,7 @@ export async function fetchWithFailover(path: string, request: FailoverRequest =
   let timer: ReturnType<typeof setTimeout> | undefined;
   const storedMeanwhile = new Promise<Response>((resolve) => {
     const offer = (): void => void offline.respond?.(path).then((one) => one?.ok && resolve(one), console.warn);
-    if (!isRead) return;
+    if (!mayUseStored) return;
     stopWatching = isConnected.subscribe((isNow) => isNow || offer());
     if (isSongExtra(path)) timer = setTimeout(offer, EXTRAS_MS);
   });

@@ -19,9 +19,6 @@ export const offline: {
   forgetAfter?: (logout: Promise<unknown>) => Promise<void>;
 } = { audio: new Map() };
 
-/** Every response of `offline.respond` has this header. */
-export const STORED_HEADER = 'x-stored';
-
 /** `partial` means that some of a page's songs are downloaded. */
 export type DownloadState = 'downloaded' | 'partial';
 

@@ -96,12 +96,12 @@ t.test('a computer that is busy for six seconds loses no request', async (t) => 
   page.network = (url) => free.then(() => home(url));
   const requests = [page.ask('/api/first', POST)];
   await pass(4_000);
-  requests.push(page.ask('/api/second', POST), page.ask('/api/status'));
+  requests.push(page.ask('/api/second', POST), page.ask('/api/albums', { needsComputer: true }));
   await pass(2_500);
   for (const { outcome } of requests) t.equal(outcome, 'computer');
   t.same(
     page.sent.filter((url) => !url.endsWith(SESSION)),
-    ['/api/first', '/api/second', '/api/status'],
+    ['/api/first', '/api/second', '/api/albums'],
   );
   t.same(page.states, [true, false, true]);
 });

@@ -20,7 +20,7 @@ const web = await webModules(
 
 t.test('a stored answer never passes for that of a computer', async (t) => {
   web.isConnected.value = false;
-  web.offline.respond = async () => Response.json(['stored'], { headers: { [web.STORED_HEADER]: '1' } });
+  web.offline.respond = async () => Response.json(['stored']);
   t.same(await web.api('GET /api/playlists'), ['stored']);
   await t.rejects(web.askComputer('GET /api/playlists'), /no machine/);
 });

@@ -1,6 +1,6 @@
 // The downloads on this device: their progress, their quality and the space that they use.
 import type { VNode } from 'preact';
-import { isConnected } from '../../api/live.ts';
+import { isConnected } from '../../api/connection.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { showError, showToast } from '../../components/toast.tsx';

@@ -1,7 +1,7 @@
 // Makes the browser's storage match what one person wants in it: fetches what is missing, and deletes the rest.
 import { batch, signal } from '@preact/signals';
 import { ApiError, isNotFound } from '../../api/client.ts';
-import { isConnected } from '../../api/live.ts';
+import { isConnected } from '../../api/connection.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { store as remember, stored } from '../../api/stored.ts';
 import { isPlayerTab } from '../../api/this-device.ts';

@@ -2,21 +2,20 @@
 import { batch, computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { isConnected } from '../../api/connection.ts';
 import { changes, userDataChanged } from '../../api/live.ts';
-import { downloaded, isFromDownloads, offline, ownerChanges, sourceChanges, STORED_HEADER } from '../../api/offline.ts';
+import { downloaded, isFromDownloads, offline, ownerChanges, sourceChanges } from '../../api/offline.ts';
 import type { Downloader } from './downloader.ts';
 import { StoredLibrary } from './library/library.ts';
 import { listenerOf } from './library/listener.ts';
 import { routeFor } from './library/routes.ts';
 import type { Owner } from './owner.ts';
 
-const headers = { [STORED_HEADER]: '1' };
 const NOT_DOWNLOADED = { error: { code: 'NOT_DOWNLOADED', message: 'this is not downloaded' } };
 
 async function respond(path: string, { store, outbox }: Owner, library: StoredLibrary): Promise<Response | undefined> {
   const [, cover, song] = /^\/api\/(?:covers\/([^/?]+)|songs\/(\w+)\/lyrics)/.exec(path) ?? [];
   const id = cover ?? song;
   const blob = id && (await store.get(cover ? 'covers' : 'lyrics', id));
-  if (blob) return new Response(blob, { headers });
+  if (blob) return new Response(blob);
   // Without downloads, an empty library would only hide that the computers are out of reach.
   const route = library.lists.size > 0 && routeFor(path);
   if (!route) return undefined;
@@ -24,7 +23,7 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
     const [remembered, liked] = await Promise.all([store.get('remembered', ''), store.get('liked', '')]);
     return listenerOf(remembered, liked, outbox.all());
   });
-  return new Response(JSON.stringify(answer ?? NOT_DOWNLOADED), { status: answer ? 200 : 503, headers });
+  return new Response(JSON.stringify(answer ?? NOT_DOWNLOADED), { status: answer ? 200 : 503 });
 }
 
 export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): void {

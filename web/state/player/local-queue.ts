@@ -25,6 +25,7 @@ import { isSkipped, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { next } from './player.ts';
 import { entriesOf, indexAfter } from './queue.ts';
 import type { Update } from './queue-updates.ts';
+import { resumeAfterGap } from './resume-after-gap.ts';
 
 /** The number of songs by which a shuffle of the library grows. */
 const BATCH_SONGS = 250;
@@ -82,6 +83,7 @@ function extendLibraryShuffle(): void {
 function skipStalled(): void {
   if (hasNext.peek()) return next();
   engine.pause();
+  resumeAfterGap();
   sayNotDownloaded();
 }
 

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { isConnected } from '../../api/live.ts';
+import { isConnected } from '../../api/connection.ts';
 import { handover, machines } from '../../api/machines.ts';
 import { showError } from '../../components/toast.tsx';
 import { movedBanner as words } from '../../locales/texts.ts';

@@ -1,0 +1,40 @@
+// What the phone does when its link fails in the middle of something.
+import t from 'tap';
+import { SOON_MS, until } from '../lab/until.ts';
+import { SALT, WINDOW } from './app-parts/house.ts';
+import { toneHouse } from './away-parts/phone-music.ts';
+import { Phone } from './away-parts/phone.ts';
+import { withChromium } from './engine-parts/browser.ts';
+
+t.setTimeout(180_000);
+
+t.test('a song resumes after a gap, and a like survives closing the page', withChromium, async (t) => {
+  t.setTimeout(180_000);
+  const house = await toneHouse(t);
+  const phone = await Phone.start(t, house);
+  await phone.download(house.albumPath(WINDOW.name));
+  await phone.go(house.albumPath(SALT.name));
+  await phone.page.getByText('Low Tide').first().waitFor();
+  await phone.page.route('**/audio*', (route) => route.abort());
+  await Promise.all([phone.page.waitForRequest('**/audio*'), phone.tap('Play')]);
+  await phone.page.locator('.player [aria-label=Pause]').waitFor();
+  phone.link.set('refuse');
+  await phone.page.locator('.player [aria-label=Play]').waitFor();
+  await phone.page.unrouteAll();
+  phone.link.set('pass');
+  await phone.hears(...Object.keys(SALT.songs));
+
+  await phone.go(house.albumPath(WINDOW.name));
+  await phone.page.getByRole('heading', { name: WINDOW.name }).waitFor();
+  phone.link.set('drop');
+  await phone.tap('Like this album');
+  await phone.page.goto('about:blank');
+  phone.link.set('refuse');
+  phone.link.set('pass');
+  await phone.open();
+  const liked = async (): Promise<number> => {
+    const { albums, songs } = await house.api('stars/ids');
+    return albums.length + songs.length;
+  };
+  t.equal((await until('the like arrives', SOON_MS, liked, Boolean)).value, 1);
+});

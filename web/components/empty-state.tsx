@@ -8,6 +8,7 @@ import { Button } from './controls.tsx';
 import { Icon } from './icon.tsx';
 import './empty-state.css';
 import { ComputerNotice, lacksComputer, NeedsComputer } from './needs-computer.tsx';
+import { isFromDownloads } from '../api/offline.ts';
 
 interface NothingProps {
   readonly title: string;
@@ -28,6 +29,14 @@ export const EmptyState = ({ title, text, isPage = false, children }: NothingPro
     {children}
   </section>
 );
+
+/** The empty state of a part of the library. Offline, it must not suggest that the library itself is empty. */
+export const EmptyList = (props: NothingProps) =>
+  isFromDownloads.value ? (
+    <EmptyState title={common.noneDownloaded} text={common.onlyDownloads} />
+  ) : (
+    <EmptyState {...props} />
+  );
 
 const OfflinePage = ({ text }: { readonly text: string }) => (
   <div class="needs-computer">

@@ -31,6 +31,7 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await phone.download(house.albumPath(WINDOW.name));
   await phone.go('/albums');
   await page.locator('.tile', { hasText: SALT.name }).waitFor();
+  await page.locator('.tile .download-mark').waitFor();
   t.strictSame(await page.locator('.tile:has(.download-mark) h3').allTextContents(), [WINDOW.name]);
   await phone.go(`/playlists/${id}`);
   await row('Kettle').getByRole('img', { name: 'Downloaded' }).waitFor();
@@ -78,8 +79,13 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await phone.tap('Cancel');
   await page.locator('.downloads h2 a').tap();
   await page.getByRole('heading', { name: WINDOW.name, level: 1 }).waitFor();
-  await phone.go('/downloads');
-  await phone.tap(`Remove download of ${WINDOW.name}`);
-  await phone.tap('Remove');
-  await page.getByText('No downloads yet').waitFor();
+  await phone.go('/playlists');
+  await page.getByText('Nothing downloaded here').waitFor();
+
+  await phone.go('/settings');
+  await page.getByText('Español').tap();
+  await page.locator('.top').getByRole('link', { name: 'Descargas' }).tap();
+  await phone.tap(`Eliminar la descarga de ${WINDOW.name}`);
+  await phone.tap('Eliminar');
+  await page.getByText('Todavía no hay descargas').waitFor();
 });

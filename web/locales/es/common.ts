@@ -51,6 +51,8 @@ export const common: Texts['common'] = {
     'No se puede conectar con ningún ordenador. Comprueba que este dispositivo está conectado al wifi de casa.',
   needsComputer: 'Para esto hace falta uno de tus ordenadores. Conéctate al wifi de casa.',
   dimmedNeedComputer: 'Las opciones atenuadas necesitan uno de tus ordenadores.',
+  noneDownloaded: 'Aquí no hay nada descargado',
+  onlyDownloads: 'Sin conexión solo se muestran tus descargas.',
   notOffline: 'No disponible sin conexión',
   downloaded: 'Descargado',
   notDownloaded: 'Sin descargar',

@@ -36,11 +36,14 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
   };
   return (
     <li>
-      <h2 class="cut">
-        <a href={list.href} dir="auto">
-          {list.name}
-        </a>
-      </h2>
+      <div class="line">
+        <h2 class="cut">
+          <a href={list.href} dir="auto">
+            {list.name}
+          </a>
+        </h2>
+        <IconButton icon="close" class="push" label={words.remove(list.name)} onClick={askIfOffline} />
+      </div>
       <p class="soft">
         {done === total ? `${common.downloaded} · ${common.songs(total)}` : words.progress(done, total)}
         {failed > 0 && ` · ${words.failed(failed)}`}
@@ -56,7 +59,6 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
         {done < total && (failed > 0 || active.isFull.value) && (
           <Button {...needsComputer(() => active.retry())}>{words.retry}</Button>
         )}
-        <IconButton icon="close" class="push" label={words.remove(list.name)} onClick={askIfOffline} />
       </div>
     </li>
   );

@@ -1,5 +1,5 @@
 // The list of albums.
-import { EmptyState } from '../../components/empty-state.tsx';
+import { EmptyList } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
@@ -29,12 +29,12 @@ function Order({ order, choose }: { readonly order: string; readonly choose: (ch
 
 const NoAlbums = ({ q, only, order }: Choice) => {
   if (q) return <NoMatches text={q} />;
-  if (only === 'loved') return <EmptyState title={words.noLovedAlbums} text={words.noLovedMore} />;
-  if (order === 'played') return <EmptyState title={words.nonePlayed} text={words.nonePlayedMore} />;
+  if (only === 'loved') return <EmptyList title={words.noLovedAlbums} text={words.noLovedMore} />;
+  if (order === 'played') return <EmptyList title={words.nonePlayed} text={words.nonePlayedMore} />;
   return (
-    <EmptyState title={words.noAlbums} text={words.noAlbumsMore}>
+    <EmptyList title={words.noAlbums} text={words.noAlbumsMore}>
       <UploadLink />
-    </EmptyState>
+    </EmptyList>
   );
 };
 

@@ -1,5 +1,5 @@
 // The list of artists.
-import { EmptyState } from '../../components/empty-state.tsx';
+import { EmptyList } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { ArtistTile } from './artist-tile.tsx';
@@ -9,8 +9,8 @@ import { NoMatches } from '../../components/no-matches.tsx';
 
 const NoArtists = ({ q, only }: Choice) => {
   if (q) return <NoMatches text={q} />;
-  if (only === 'loved') return <EmptyState title={words.noLovedArtists} text={words.noLovedMore} />;
-  return <EmptyState title={words.noArtists} text={words.noArtistsMore} />;
+  if (only === 'loved') return <EmptyList title={words.noLovedArtists} text={words.noLovedMore} />;
+  return <EmptyList title={words.noArtists} text={words.noArtistsMore} />;
 };
 
 export function Artists() {

@@ -5,7 +5,7 @@ import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { hueOf } from '../../components/hue.ts';
-import { EmptyState, LoadError } from '../../components/empty-state.tsx';
+import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import './shelf.css';
@@ -89,7 +89,7 @@ export function Genres() {
         {large.length > 0 && <p class="soft">{words.wide}</p>}
       </div>
       {value === undefined && (error === undefined ? <Waiting /> : <LoadError error={error} />)}
-      {value !== undefined && large.length === 0 && <EmptyState title={words.none} text={words.noneMore} />}
+      {value !== undefined && large.length === 0 && <EmptyList title={words.none} text={words.noneMore} />}
       <div class="shelf-board">
         {large.map((genre) => (
           <Shelf key={genre.id} genre={genre} most={large[0]?.songs ?? 1} />

@@ -1,7 +1,7 @@
 // Liked Songs, most recently liked first.
 import { useMemo, useState } from 'preact/hooks';
 import type { PlaylistSort } from '../../../lib/api/playlists.ts';
-import { EmptyState, LoadError } from '../../components/empty-state.tsx';
+import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { liked as words, playlists } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
@@ -69,11 +69,11 @@ function Content() {
           {shown.length > 0 ? <SongList songs={shown} source={source} /> : <NoMatches text={filter} />}
         </>
       ) : (
-        <EmptyState title={words.none} text={words.noneMore}>
+        <EmptyList title={words.none} text={words.noneMore}>
           <a class="button" href="/songs">
             {words.browse}
           </a>
-        </EmptyState>
+        </EmptyList>
       )}
     </>
   );

@@ -7,7 +7,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { isGuest } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { EmptyState, LoadError } from '../../components/empty-state.tsx';
+import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { imports, playlists as words } from '../../locales/later-texts.ts';
@@ -127,13 +127,13 @@ const Waiting = () => (
 );
 
 const None = () => (
-  <EmptyState title={words.none} text={words.noneMore}>
+  <EmptyList title={words.none} text={words.noneMore}>
     {!isGuest.value && (
       <Button icon="plus" class="main" {...needsComputer(() => openSheet(newSheet()))}>
         {words.makeOne}
       </Button>
     )}
-  </EmptyState>
+  </EmptyList>
 );
 
 export function Playlists() {

@@ -18,6 +18,7 @@ import { Section } from '../../components/forms/section.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { useUsers } from '../../state/users.ts';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 const rankOf = ({ rank, endsAtMs }: UserJson): string =>
   `${words.ranks[rank]}${endsAtMs === null ? '' : ` ${words.until(date(endsAtMs))}`}`;
@@ -35,7 +36,7 @@ const Me = ({ user }: { readonly user: UserJson }) => (
     <span class="line wrap">
       {!isGuest.value && <Button onClick={() => openRename({ from: user.name })}>{words.rename}</Button>}
       {!isGuest.value && <Button onClick={() => openPassword(user, true)}>{words.password}</Button>}
-      <Button icon="door" onClick={() => void logOut().catch(showError)}>
+      <Button icon="door" {...needsComputer(() => void logOut().catch(showError))}>
         {words.logOut}
       </Button>
     </span>

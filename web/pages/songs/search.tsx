@@ -22,6 +22,7 @@ import { EmptySearch } from './empty-search.tsx';
 import { rememberSearch } from './recent-searches.ts';
 import { withVersion } from '../../components/names.ts';
 import { PageMark } from '../../components/download-mark.tsx';
+import { isFromDownloads } from '../../api/offline.ts';
 
 const SONGS = 8;
 const ALBUMS = 6;
@@ -226,7 +227,7 @@ export function Search() {
       {query !== '' && isEmpty && (
         <section role="status">
           <h2 dir="auto">{words.none(of)}</h2>
-          <p class="soft">{words.noneMore}</p>
+          <p class="soft">{isFromDownloads.value ? common.onlyDownloads : words.noneMore}</p>
         </section>
       )}
       {query !== '' && found !== undefined && !isEmpty && (

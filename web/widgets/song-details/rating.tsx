@@ -7,6 +7,7 @@ import { IconButton } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import './rating.css';
 import { songDetails as words } from '../../locales/later-texts.ts';
+import { needsComputer } from '../../components/needs-computer.tsx';
 
 const STARS = [1, 2, 3, 4, 5] as const;
 type Stars = (typeof STARS)[number];
@@ -34,7 +35,7 @@ export function Rating({ song }: { readonly song: string }) {
           class={stars <= shown ? 'filled' : ''}
           label={words.stars(stars)}
           aria-pressed={stars === shown}
-          onClick={() => rate(stars === shown ? null : stars)}
+          {...needsComputer(() => rate(stars === shown ? null : stars))}
         />
       ))}
     </div>

@@ -10,9 +10,9 @@ t.setTimeout(240_000);
 
 const DESKTOP = 'd'.repeat(32);
 
-async function setUp(t: Test) {
+async function setUp(t: Test, album = SALT) {
   t.setTimeout(120_000);
-  const house = await toneHouse(t);
+  const house = await toneHouse(t, [WINDOW, album]);
   const phone = await Phone.start(t, house);
   await phone.download(house.albumPath(SALT.name));
   const device = await phone.page.evaluate<string>('localStorage.device');
@@ -47,7 +47,7 @@ async function setUp(t: Test) {
   };
 }
 
-t.test('a long queue goes on away from home, and comes back beside the one in use', withChromium, async (t) => {
+t.test('a long queue goes on away, and returns beside the one in use', { ...withChromium }, async (t) => {
   const { house, phone, device, queue, phonePlays, leave, press } = await setUp(t);
   // The phone stores half an hour of its queue, so the songs that it has to skip come after that.
   const titles = [...Array(20).fill('Low Tide'), ...Array(300).fill('Kettle'), 'Driftwood', 'Harbour Light'];
@@ -75,7 +75,7 @@ t.test('a long queue goes on away from home, and comes back beside the one in us
   t.same(phone.errors, []);
 });
 
-t.test('Play means here once the other browser is out of reach or long paused', withChromium, async (t) => {
+t.test('Play means here once the other browser is out of reach or long paused', { ...withChromium }, async (t) => {
   const { house, phone, queue, phonePlays, leave, press } = await setUp(t);
   const desktop = new AbortController();
   t.teardown(() => desktop.abort());
@@ -118,5 +118,36 @@ t.test('Play means here once the other browser is out of reach or long paused', 
   await press('Play');
   await phone.hears('Low Tide');
   await phone.page.unrouteAll({ behavior: 'ignoreErrors' });
+  t.same(phone.errors, []);
+});
+
+t.test('an audiobook keeps its chapter away, and its queue reaches 0.4', { ...withChromium }, async (t) => {
+  const { house, phone, queue, phonePlays, leave, press } = await setUp(t, { ...SALT, genre: 'Audiobook' });
+  await leave();
+  await phone.page.locator('main .song').getByText('Harbour Light').tap();
+  await phone.hears('Harbour Light');
+  await press('Pause');
+  await phone.hears('');
+  await phone.page.evaluate("addEventListener('pagehide', () => localStorage.removeItem('place'))");
+  await phone.open();
+  await phone.go(house.albumPath(SALT.name));
+  await phone.page.locator('main .song').first().waitFor();
+  await phone.page
+    .locator('main')
+    .getByRole('button', { name: /^(Play|Resume)$/ })
+    .first()
+    .tap();
+  await phone.hears('Harbour Light');
+  await phone.go('/playing');
+  await phone.page.locator('.queue .song').last().waitFor();
+  await press('Shuffle');
+  const seen = await phone.page.evaluate("JSON.parse(localStorage['whole-queue']).map((row) => row[1])");
+
+  await phone.page.route('**/api/queues/*/*', (route) =>
+    route.continue({ postData: route.request().postData()?.replace('"entries"', '"unknown"') }),
+  );
+  phone.link.set('pass');
+  t.same((await queue(await phonePlays('Harbour Light'))).songs, seen);
+  await phone.hears('Harbour Light');
   t.same(phone.errors, []);
 });

@@ -31,7 +31,10 @@ const NEXT = 8;
 /** Plays songs from anywhere in the genre. */
 function play({ id, songs }: GenreJson, source: Source): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, songs - SONGS));
-  const coming = api('GET /api/genres/:id/songs', { params: { id }, query: { limit: SONGS, offset } });
+  const from = (first: number) =>
+    api('GET /api/genres/:id/songs', { params: { id }, query: { limit: SONGS, offset: first } });
+  // The answer may come from the downloads, which have fewer songs.
+  const coming = from(offset).then((tracks) => (tracks.songs.length === 0 && offset > 0 ? from(0) : tracks));
   return playWhenLoaded(coming.then((tracks) => ({ songs: withoutHidden(tracks.songs), source, isShuffled: true })));
 }
 

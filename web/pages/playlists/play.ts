@@ -6,6 +6,7 @@ import { api, isNotDownloaded } from '../../api/client.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
+import { readList } from '../../state/player/read-list.ts';
 import type { View, ViewedPlaylist } from './view.ts';
 import { loadedItems } from './use-playlist.ts';
 import { showToast } from '../../components/toast.tsx';
@@ -16,8 +17,13 @@ type Playable = Pick<ViewedPlaylist, 'id' | 'name' | 'songs' | 'view' | 'matchin
 /** The most that one response holds. */
 const PAGE = 1_000;
 
+const pageAt = (id: string, offset: number, view?: View) => ({
+  params: { id },
+  query: { ...view, offset, limit: PAGE },
+});
+
 const itemsFrom = async (id: string, offset: number, view?: View): Promise<readonly ItemJson[]> =>
-  (await api('GET /api/playlists/:id', { params: { id }, query: { ...view, offset, limit: PAGE } })).items;
+  (await api('GET /api/playlists/:id', pageAt(id, offset, view))).items;
 
 /** All items of a playlist, or of its view if it has one. */
 export async function allItems({ id, songs, view, matching = songs }: Omit<Playable, 'name'>): Promise<ItemJson[]> {
@@ -58,7 +64,7 @@ export async function playPlaylist(
   };
   const firstSongs = async (): Promise<PlayRequest> => {
     for (let first = pending.shift(); first !== undefined; first = pending.shift()) {
-      const items = await itemsFrom(id, first, view);
+      const { items } = await readList(source.href, 'GET /api/playlists/:id', pageAt(id, first, view));
       const start = at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, items[at - first]);
       if (start.songs.length > 0) return { ...start, source, rest };
     }

@@ -32,9 +32,12 @@ let missed: Update[] | undefined = [];
 /** Whether the listener chose what plays. Otherwise this page rejoins the devices that it was playing with. */
 let hasChosen = false;
 
-function record(update: Update): void {
+/** The devices are left out, since someone may be using them by the time that this page is home. */
+function record({ devices: _devices, ...update }: Update): void {
   if (update.playing) becomePlayerTab();
   if (applyLocally(update)) missed = undefined;
+  // The earlier updates may have been meant for someone else's queue.
+  if (update.songs && !missed?.every(isPlace)) missed = undefined;
   hasChosen ||= update.playing !== undefined;
   // The final state of these is sent anyway.
   const isState = Object.keys(update).every((field) => ['sleep', 'repeat', 'ended'].includes(field));
@@ -56,7 +59,8 @@ function leave(): void {
   const song = current.peek();
   const takesOver = isPlaying.peek() && possible.some(({ playing }) => playing) && song !== undefined && canPlay(song);
   const updates = wasRemote && !takesOver ? [] : possible.slice(Math.max(0, start));
-  if (updates.length === 0 && waiting.length > 0) showToast(common.needsComputer);
+  if (updates.length === 0 && waiting.some(({ source }) => !(source?.isLibrary && hasDownloads())))
+    showToast(common.needsComputer);
   now.quietly(() => {
     if (wasRemote && now.state.peek() !== 'idle') {
       const pressedAtMs = updates.findLast(({ positionMs }) => positionMs !== undefined)?.positionMs;
@@ -67,7 +71,7 @@ function leave(): void {
     if (wasRemote && takesOver) now.begin(now.position.peek());
   });
   if (hasDownloads()) queue.value = withWholeList(queue.peek());
-  if (wasRemote && takesOver) missed = undefined;
+  if (wasRemote || possible.some(({ insert }, i) => i < start && insert?.place === 'queue')) missed = undefined;
   updates.forEach(record);
 }
 
@@ -119,7 +123,7 @@ export function restorePlace(): void {
   if (kept === undefined || current.peek() !== undefined) return;
   queueSync.show(kept.owner);
   if (kept.unsent) leave();
-  if (kept.unsent === 'list') missed = undefined;
+  if (kept.unsent === 'list' || (queueSync.isDetached && kept.owner.id !== device)) missed = undefined;
   unsent.value = kept.unsent;
   queue.value = kept.queue;
   repeat.value = kept.repeat ?? 'off';

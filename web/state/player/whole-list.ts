@@ -36,17 +36,23 @@ export async function followList(owner: Owner, queue: () => Queue): Promise<void
   const { entries, index, before, after } = queue();
   if (before + after === 0) return rememberList(entries, index);
   const length = before + entries.length + after;
-  if (length === span.length && entries.every(({ id }, i) => allRows()[before + i - span.offset]?.[0] === id)) return;
+  const known = allRows()
+    .slice(before - span.offset, span.length - after - span.offset)
+    .filter(([, song]) => song !== '');
+  if (known.length === entries.length && known.every(([id], i) => entries[i]?.id === id)) return;
   const from = firstKept(before + index, length);
   const all = [];
-  for (let offset = from; offset < Math.min(length, from + KEPT_ENTRIES_MAX); offset += HTTP_PAGE_SONGS_MAX) {
+  let total = length;
+  for (let offset = from; offset < Math.min(total, from + KEPT_ENTRIES_MAX); offset += HTTP_PAGE_SONGS_MAX) {
     const query = { offset, limit: HTTP_PAGE_SONGS_MAX };
-    all.push(...((await api('GET /api/queues/:person/:id/entries', { params: owner, query })).entries ?? []));
+    const page = await api('GET /api/queues/:person/:id/entries', { params: owner, query });
+    all.push(...(page.entries ?? []));
+    total = page.length;
   }
   const current = queue().entries[queue().index]?.id;
   if (!all.some(({ id }) => id === current)) return;
   rememberList(all);
-  span = { offset: from, length };
+  span = { offset: from, length: total };
 }
 
 /** The queue with the remembered entries before and after its own. It is unchanged if they belong to another list. */

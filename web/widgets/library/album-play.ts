@@ -1,6 +1,5 @@
 // Actions for a whole album.
 import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
-import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { common, radio, songMenu as words } from '../../locales/texts.ts';
@@ -9,6 +8,7 @@ import { navigate } from '../../components/navigate.ts';
 import { resumeChapter } from '../../state/player/bookmarks.ts';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
+import { readList } from '../../state/player/read-list.ts';
 import { isLiked, toggleLike, withoutHidden } from '../../state/library/marks.ts';
 import { addToPlaylist, addToQueue, correct, playNext } from '../song-list/song-menu.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
@@ -18,7 +18,7 @@ export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source =
 /** Plays an album of which only the cover is on the page. */
 export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
   playWhenLoaded(
-    api('GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
+    readList(sourceOf(album).href, 'GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
       const songs = withoutHidden(tracks);
       return { songs, source: sourceOf(album), isShuffled: false, ...resumeChapter(songs) };
     }),

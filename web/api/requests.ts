@@ -32,7 +32,7 @@ const PAGE_STATUSES = [200, 403, 404, 405, 503];
 
 const isIntercepted = ({ status, headers }: Response): boolean =>
   GATEWAY_STATUSES.includes(status) ||
-  (PAGE_STATUSES.includes(status) && /^text\/html/.test(headers.get('content-type') ?? ''));
+  (PAGE_STATUSES.includes(status) && (headers.get('content-type') ?? '').startsWith('text/html'));
 
 const mayBeCached = ({ headers }: Response): boolean => /max-age=[1-9]/.test(headers.get('cache-control') ?? '');
 

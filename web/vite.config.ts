@@ -19,9 +19,9 @@ const oxc = { jsx: { runtime: 'automatic', importSource: 'preact' } } as const;
 /** All builds share this plugin, so that LICENSES.txt covers the stored app too. */
 const licences = notices();
 
-/** Bundles a module of offline/ into a script that needs no other file. */
+/** Bundles a module into a script that needs no other file. */
 async function standalone(name: string, define: Record<string, string> = {}): Promise<string> {
-  const entry = fileURLToPath(new URL(`offline/${name}`, import.meta.url));
+  const entry = fileURLToPath(new URL(name, import.meta.url));
   const [{ output }] = (await build({
     configFile: false,
     logLevel: 'warn',
@@ -49,11 +49,11 @@ const offlineFiles: Plugin = {
       .map(({ source }) => source)
       .join('');
     const page = await readFile(new URL('index.html', import.meta.url), 'utf8');
-    const launcher = `<script type="module">${await standalone('launcher.ts')}</script>`;
+    const launcher = `<script type="module">${await standalone('offline/launcher.ts')}</script>`;
     const files = {
       'launcher.html': page.replace(/<script.*<\/script>/, () => launcher),
       'offline-player.js': `${await standalone('stored-app.ts', { APP_STYLE: JSON.stringify(style) })}\n${APP_END}`,
-      'service-worker.js': await standalone('service-worker.ts'),
+      'service-worker.js': await standalone('offline/service-worker.ts'),
     };
     for (const [fileName, source] of Object.entries(files)) this.emitFile({ type: 'asset', fileName, source });
   },

@@ -1,7 +1,7 @@
 // The entry of the stored app: the whole app in one script, which the launcher runs from the browser's storage.
-import { loadFirstTexts, loadLaterTexts } from '../locales/language.ts';
-import { restoreAddress } from '../storage/address.ts';
-import type { OpenPlayer, StoredPlayer } from '../storage/launch.ts';
+import { loadFirstTexts, loadLaterTexts } from './locales/language.ts';
+import { restoreAddress } from './storage/address.ts';
+import type { OpenPlayer, StoredPlayer } from './storage/launch.ts';
 
 /** The app's style sheets, which vite.config.ts fills in. */
 declare const APP_STYLE: string;
@@ -18,10 +18,10 @@ function loadStyle(): Promise<unknown> {
 async function start(stored: StoredPlayer): Promise<ReturnType<OpenPlayer>> {
   restoreAddress();
   await Promise.all([loadStyle(), loadFirstTexts(), loadLaterTexts()]);
-  (await import('./start-away.ts')).startAway(stored);
-  await import('../state/downloads/downloads.ts');
-  await import('../main.tsx');
-  return (await import('./offer-library.ts')).offerLibrary;
+  (await import('./offline/start-away.ts')).startAway(stored);
+  await import('./state/downloads/downloads.ts');
+  await import('./main.tsx');
+  return (await import('./offline/offer-library.ts')).offerLibrary;
 }
 
 const openApp: OpenPlayer = (stored) => {

@@ -42,7 +42,7 @@ async function downloadMs(page: Page, songs: readonly string[]): Promise<number>
   const { id } = await api.post<{ id: string }>('/api/playlists', { profile: 'Anna', name: `Trip ${songs[0]}`, songs });
   await page.goto(`${url}/playlists/${id}#listener=Anna`);
   await page.getByLabel('Download to this device').click();
-  return msOf(() => page.locator('[title=Downloaded]').waitFor());
+  return msOf(() => page.locator('a[title=Downloaded]').waitFor());
 }
 
 /** A page script that types a query, and returns the time until the frame that shows its results. */

@@ -63,8 +63,14 @@ export class StoredLibrary implements Downloaded {
   get pages(): ReadonlyMap<string, DownloadState> {
     if (this.#pages) return this.#pages;
     const pages = new Map<string, DownloadState>();
-    for (const id of this.#byAlbum().keys()) pages.set(`/albums/${id}`, 'partial');
-    for (const id of this.#credits().keys()) pages.set(`/artists/${id}`, 'partial');
+    // This runs after each song that arrives, so it avoids the work of grouping.
+    const [albums, artists] = [new Set<string>(), new Set<string>()];
+    for (const song of this.songs.values()) {
+      if (song.albumId) albums.add(song.albumId);
+      for (const { id } of creditsOf(song)) artists.add(id);
+    }
+    for (const id of albums) pages.set(`/albums/${id}`, 'partial');
+    for (const id of artists) pages.set(`/artists/${id}`, 'partial');
     for (const { href, songs } of this.lists.values()) {
       const done = songs.filter(({ id }) => this.songs.has(id)).length;
       if (done > 0) pages.set(href, done === songs.length ? 'downloaded' : 'partial');

@@ -20,6 +20,8 @@ const RETRY_MS = 60_000;
 /** After giving way to the music, so that a slow connection doesn't carry the same bytes again and again. */
 const REST_MS = 15_000;
 const TICK_MS = 1_000;
+/** Checking stored songs without a pause competes with opening the app and the first searches. */
+const CHECKS_PER_TICK = 25;
 
 export const DOWNLOAD_QUALITIES = ['original', 'high', 'normal', 'low'] as const;
 export const downloadQuality = signal(DOWNLOAD_QUALITIES.find((each) => each === stored('download-quality')) ?? 'high');
@@ -131,7 +133,9 @@ export class Downloader {
   }
 
   async #dropUnreadable(audio: ReadonlyMap<string, StoredAudio>): Promise<void> {
+    let checked = 0;
     for (const [id, one] of audio) {
+      if (++checked % CHECKS_PER_TICK === 0) await new Promise((resolve) => setTimeout(resolve, TICK_MS));
       if (this.#isClosed) return;
       if (!(await isReadable(one)) && this.audio.get(id) === one) this.audio.delete(id);
     }

@@ -8,6 +8,14 @@ const STEP_MS = 50;
 const SESSION = '/api/session';
 const POST = { method: 'POST' };
 
+// Other test files may share this process.
+for (const name of ['fetch', 'location', 'document', 'addEventListener', 'sessionStorage']) {
+  const before = Object.getOwnPropertyDescriptor(globalThis, name);
+  t.teardown(
+    () => void (before ? Reflect.defineProperty(globalThis, name, before) : Reflect.deleteProperty(globalThis, name)),
+  );
+}
+
 type Network = (url: string) => Promise<Response>;
 const house =
   (tag: string): Network =>

@@ -1,0 +1,105 @@
+// Presses the controls of the table, and looks for controls that the table lacks.
+import { isDeepStrictEqual } from 'node:util';
+import type { Control, Outcome } from './tasks-controls.ts';
+import { DOWNLOADED, type Library } from './tasks-library.ts';
+import { elements, NAME_OF, type Screen } from './tasks-screen.ts';
+
+export interface Scene {
+  readonly screen: Screen;
+  readonly library: Library;
+  readonly isAway: boolean;
+}
+
+const STARTS_MUSIC = /^(Play|Shuffle|Resume|Radio|Start (over|radio))\b/;
+const NEEDS_COMPUTER = /^This needs one of your computers/;
+
+const haveSameSongs = (a: readonly string[], b: readonly string[]): boolean =>
+  isDeepStrictEqual(new Set(a), new Set(b));
+
+const currentTitle = ({ driver }: Screen): Promise<string> =>
+  driver.evaluate("document.querySelector('.playing-song strong').textContent");
+
+/** Waits until the queue is as wanted, and its current song is the one that sounds. */
+async function playsQueue(screen: Screen, isWanted: (queue: string[]) => boolean): Promise<void> {
+  await screen.go('/playing');
+  await screen.until(
+    'the right queue and its first song',
+    async () => ({ queue: await screen.queue(), heard: await screen.driver.heard() }),
+    ({ queue, heard }) => heard === queue[0] && isWanted(queue),
+  );
+}
+
+async function playsNext(screen: Screen, songs: readonly string[]): Promise<void> {
+  await screen.go('/playing');
+  await screen.sees('.queue h3', 'Next in queue');
+  const queue = await screen.until(
+    `${songs} to follow`,
+    () => screen.queue(),
+    (titles) => songs.every((title, index) => titles[index + 1] === title),
+  );
+  await screen.tap('main .queue-next .song-play');
+  await screen.hears(queue[1]!);
+  // Added songs would stay in the queue when the next list starts.
+  if (songs.length !== 1) await screen.tap('.queue button', 'Clear');
+  await screen.becomes(() => screen.has('.queue h3', 'Next in queue'), false);
+}
+
+async function check({ screen, isAway }: Scene, outcome: Outcome, title: string): Promise<void> {
+  switch (outcome.kind) {
+    case 'song':
+    case 'resumes':
+      return screen.hears(title);
+    case 'plays':
+      return playsQueue(screen, (queue) => isDeepStrictEqual(queue, outcome.songs));
+    case 'shuffles':
+      await playsQueue(screen, (queue) => isDeepStrictEqual(queue.toSorted(), outcome.songs.toSorted()));
+      return screen.sees('main .player-controls [aria-pressed=true]', 'Shuffle');
+    case 'queues':
+      return playsNext(screen, outcome.songs);
+    case 'any':
+      return playsQueue(screen, (queue) => (isAway ? haveSameSongs(queue, DOWNLOADED) : queue.length > 1));
+    case 'radio':
+      if (isAway) return screen.sees('.toast', NEEDS_COMPUTER);
+      await screen.until('the radio to open', () => screen.driver.evaluate("location.search.startsWith('?name=')"));
+      return playsQueue(screen, (queue) => queue.length > 1);
+  }
+}
+
+export async function press(scene: Scene, route: string, { at, name, isInMenu, outcome }: Control): Promise<void> {
+  const { screen, library } = scene;
+  // Starting in silence proves that the control made the sound. The player's own Shuffle only reorders.
+  if (route !== '/playing' || name !== 'Shuffle') await screen.pause();
+  await screen.go(library.pathOf(route));
+  let title = await currentTitle(screen);
+  if (isInMenu) {
+    await screen.tap(at);
+    await screen.choose(name);
+  } else {
+    const label = await screen.tap(at, name);
+    if (outcome.kind === 'song') title = label.replace('Play ', '');
+  }
+  await check(scene, outcome, title);
+}
+
+/** The names of the controls on a page and in its menus that start music, but aren't among the known ones. */
+export async function unknownControls(scene: Scene, route: string, known: readonly Control[]): Promise<string[]> {
+  const { screen, library } = scene;
+  await screen.go(library.pathOf(route));
+  for (const { at } of known) await screen.sees(at);
+  await screen.becomes(() => screen.has('main .waiting, main [aria-busy=true]'), false);
+  // One song of a list stands for all of them.
+  const covered = known.map(({ at, name, outcome }) => elements(at, outcome.kind === 'song' ? undefined : name));
+  const unknown: string[] = await screen.driver.evaluate(
+    `${elements('main button', STARTS_MUSIC)}.filter((one) => ![${covered}].flat().includes(one)).map(${NAME_OF})`,
+  );
+  // All songs have the same menu, which is opened on the page of a single song.
+  const openers = `main [aria-haspopup=menu]${route === '/songs/:id' ? '' : ':not(.song *)'}`;
+  for (const opener of await screen.names(openers)) {
+    await screen.tap(openers, opener);
+    await screen.sees('.menu');
+    const items = await screen.names('.menu button', STARTS_MUSIC);
+    unknown.push(...items.filter((item) => !known.some(({ name, isInMenu }) => isInMenu && name === item)));
+    await screen.tap('.menu-title');
+  }
+  return unknown;
+}

@@ -1,0 +1,72 @@
+// Runs one table of listening tasks in each state that a phone's connection can be in.
+import { readFileSync } from 'node:fs';
+import type { Test } from 'tap';
+import type { Link, LinkState } from './phone-link.ts';
+import { CONTROLS } from './tasks-controls.ts';
+import { LIKED, type Library } from './tasks-library.ts';
+import { LISTENING, startAlbum } from './tasks-listening.ts';
+import { press, type Scene, unknownControls } from './tasks-press.ts';
+import { type Driver, Screen } from './tasks-screen.ts';
+
+interface State {
+  readonly name: string;
+  readonly link: LinkState;
+  readonly restarts?: boolean;
+}
+
+export const STATES: readonly State[] = [
+  { name: 'at home', link: 'pass' },
+  { name: 'after leaving with the app open', link: 'refuse' },
+  { name: 'when opened with no network', link: 'refuse', restarts: true },
+  { name: 'while packets are silently dropped', link: 'drop' },
+];
+
+const ROUTES = [...readFileSync('web/app.tsx', 'utf8').matchAll(/ path="(\/.*?)"/g)].map((match) => match[1]!);
+
+async function download({ screen, library }: Scene): Promise<void> {
+  for (const route of ['/albums/:id', '/playlists/:id', '/liked']) {
+    await screen.go(library.pathOf(route));
+    await screen.tap('main button', 'Download to this device');
+    await screen.sees('main .actions a', 'Downloaded');
+  }
+  await screen.until('the app to be stored', () => screen.driver.evaluate("'offline-player' in localStorage"));
+}
+
+/** @param phone shows the listener's home page, and has stored nothing yet */
+export async function runTasks(t: Test, state: State, library: Library, phone: Driver, link: Link): Promise<void> {
+  const screen = new Screen(phone);
+  const scene = { screen, library, isAway: state.link !== 'pass' };
+  const controlsOf = (route: string) => (CONTROLS[route] ?? []).filter((one) => !(scene.isAway && one.isOnlyAtHome));
+  // Each task builds on the last one, so the first failure ends the run.
+  const task = async (title: string, run: () => Promise<unknown>): Promise<void> => {
+    await run().catch((cause) => Promise.reject(new Error(`${title}: ${cause.message}`, { cause })));
+    t.pass(title);
+  };
+
+  await download(scene);
+  link.set(state.link);
+  if (state.restarts) await phone.restart();
+
+  // The first tap doesn't wait for the app to notice that it has left.
+  await task('Play with an empty queue', () =>
+    press(scene, '/', { at: '.player button', name: 'Play', outcome: { kind: 'any' } }),
+  );
+  for (const route of Object.keys(CONTROLS))
+    for (const control of controlsOf(route))
+      await task(`${control.name} on ${route}`, () => press(scene, route, control));
+
+  await startAlbum(scene);
+  await screen.pause();
+  t.ok(ROUTES.includes('/albums/:id'), 'the routes of the app were found');
+  for (const route of new Set([...ROUTES, ...Object.keys(CONTROLS)]))
+    t.strictSame(await unknownControls(scene, route, controlsOf(route)), [], `every control on ${route} has a row`);
+
+  for (const [title, run] of Object.entries(LISTENING))
+    await task(title, () => startAlbum(scene).then(() => run(scene)));
+
+  t.equal(await screen.has('.no-answer'), scene.isAway, 'the app says whether it is offline');
+  link.set('pass');
+  await task('the like reaches the computer', () =>
+    screen.becomes(async () => (await library.api('stars')).total, LIKED.length + 1),
+  );
+}

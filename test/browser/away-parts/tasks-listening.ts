@@ -1,6 +1,6 @@
 // The listening tasks other than starting music. Each begins on Now playing, with the album's first song sounding.
 import { ALBUM, LIKED } from './tasks-library.ts';
-import type { Scene } from './tasks-press.ts';
+import { COVER_BUTTON, type Scene } from './tasks-press.ts';
 import { elements, type Screen } from './tasks-screen.ts';
 
 const CONTROLS = 'main .player-controls button';
@@ -31,6 +31,18 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
     await screen.becomes(() => screen.names('.search-results .song-title'), ['Driftwood']);
     await screen.tap('.search-results .song-play');
     await screen.hears('Driftwood');
+  },
+
+  async 'play an album from its cover'({ screen }) {
+    await screen.go('/liked');
+    await screen.tap('main .actions button', 'Play');
+    await screen.hears('Harbour Light');
+    await screen.go('/albums');
+    // Only a device with a mouse shows this button, so it can't be tapped.
+    const button = `document.querySelector('${COVER_BUTTON}[aria-label="Play Kitchen Window"]')`;
+    await screen.until('the cover', () => screen.driver.evaluate(`${button} !== null`));
+    await screen.driver.evaluate(`${button}.click()`);
+    await screen.hears('Kettle');
   },
 
   async 'read the lyrics'({ screen }) {

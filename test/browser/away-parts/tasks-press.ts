@@ -10,6 +10,9 @@ export interface Scene {
   readonly isAway: boolean;
 }
 
+/** The Play button on an album's cover. It is the same on every page, and has a listening task of its own. */
+export const COVER_BUTTON = 'main .tile .lamp';
+
 const STARTS_MUSIC = /^(Play|Shuffle|Resume|Radio|Start (over|radio))\b/;
 const NEEDS_COMPUTER = /^This needs one of your computers/;
 
@@ -89,6 +92,7 @@ export async function unknownControls(scene: Scene, route: string, known: readon
   await screen.becomes(() => screen.has('main .waiting, main [aria-busy=true]'), false);
   // One song of a list stands for all of them.
   const covered = known.map(({ at, name, outcome }) => elements(at, outcome.kind === 'song' ? undefined : name));
+  covered.push(elements(COVER_BUTTON));
   const unknown: string[] = await screen.driver.evaluate(
     `${elements('main button', STARTS_MUSIC)}.filter((one) => ![${covered}].flat().includes(one)).map(${NAME_OF})`,
   );

@@ -27,6 +27,8 @@ export function elements(selector: string, name: string | RegExp = /^/): string 
 /** Finds the point to tap. If the page moves under the finger, the click is cancelled so that it can be repeated. */
 const AIM = `((element) => {
   if (!element || element.disabled) return 'missing or disabled';
+  // With a mouse, some buttons only unfold under the pointer or the focus.
+  if (matchMedia('(hover: hover)').matches) element.focus();
   element.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' });
   const { left, top, width, height } = element.getBoundingClientRect();
   const point = [Math.round(left + width / 2), Math.round(top + height / 2)];

@@ -1,6 +1,8 @@
 // What pages show while the downloads are their source.
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import t from 'tap';
-import { SALT, WINDOW } from './app-parts/house.ts';
+import { knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';
 import { withChromium } from './engine-parts/browser.ts';
@@ -45,4 +47,24 @@ t.test('away, pages show the downloads and likes of their owner only', withChrom
   await page.locator('main :is(.trouble, .needs-computer)').waitFor();
   t.equal(await page.locator('main .song').count(), 0, 'another person gets no cached page');
   t.same(phone.errors, []);
+});
+
+t.test('a download keeps songs whose files were deleted, until they leave its list', withChromium, async (t) => {
+  t.setTimeout(180_000);
+  const house = await toneHouse(t);
+  await house.api('stars', { starred: true, songs: ['Driftwood', 'Low Tide'].map(house.songId) });
+  const phone = await Phone.start(t, house);
+  await phone.download('/liked');
+  await phone.go('/downloads');
+
+  await rm(join(house.music, SALT.name), { recursive: true });
+  await house.peer.core.folders.rescan();
+  await knowsSongs(house.peer, Object.keys(WINDOW.songs).length);
+  await house.api('stars', { starred: false, songs: [house.songId('Low Tide')] });
+  await phone.page.getByText('Downloaded · 1 song').waitFor();
+  phone.link.set('refuse');
+  await phone.open();
+  await phone.go('/liked');
+  await phone.page.locator('main .song').getByText('Driftwood').tap();
+  t.ok(await phone.hears('Driftwood'));
 });

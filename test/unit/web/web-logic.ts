@@ -12,11 +12,11 @@ const always = (property: fc.IProperty<any>): void => fc.assert(property, { seed
 
 t.test('Next leaves a song that is on repeat, and only a queue that the page has in full starts over', async (t) => {
   const { indexAfter, EMPTY } = await webModule('state/player/queue.ts');
-  const last = { ...EMPTY, entries: [{}, {}], index: 1 };
+  const last = { ...EMPTY, entries: [{ song: {} }, { song: {} }], index: 1 };
   t.equal(indexAfter(last, 'off'), undefined);
   t.equal(indexAfter(last, 'all'), 0);
   t.equal(indexAfter(last, 'one'), 1);
-  t.equal(indexAfter(last, 'one', true), 0);
+  t.equal(indexAfter(last, 'one', { isAsked: true }), 0);
   t.equal(indexAfter({ ...last, before: 500 }, 'all'), undefined);
 });
 

@@ -5,14 +5,22 @@ import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX as limit } from '../../../lib
 import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
 import { askComputer } from '../../api/client.ts';
 import { NoResponseError } from '../../api/machines.ts';
+import { isStored } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import type { Download } from '../../storage/downloads.ts';
-import { isAmong } from '../library/marks.ts';
+import { isAmong, recordingOf } from '../library/marks.ts';
 import { isAtHome, type Owner } from './owner.ts';
+
+interface Row {
+  /** Null while the library lacks the song. */
+  readonly song: SongJson | null;
+  readonly songId?: string;
+  readonly item?: NonNullable<Download['items']>[number];
+}
 
 interface Page {
   readonly about: Pick<Download, 'name' | 'album' | 'playlist'>;
-  readonly rows: readonly { readonly song: SongJson | null; readonly item?: NonNullable<Download['items']>[number] }[];
+  readonly rows: readonly Row[];
 }
 
 async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
@@ -22,7 +30,8 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
       params: { id },
       query: { offset, limit },
     });
-    return { about: { name: playlist.name, playlist }, rows: items.map(({ song, ...item }) => ({ song, item })) };
+    const rows = items.map(({ song, ...item }) => ({ song, songId: item.songId, item }));
+    return { about: { name: playlist.name, playlist }, rows };
   }
   if (kind === 'liked') {
     const { stars } = await askComputer('GET /api/stars', { query: { profile: profile.peek(), offset, limit } });
@@ -32,13 +41,17 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
   return { about: { name: album.name, album }, rows: tracks.slice(offset, offset + limit).map((song) => ({ song })) };
 }
 
+/** A stored song that has left the library stays while the list names it, because this may be its last copy. */
 export async function currentList(download: Download, hidden: HiddenJson): Promise<Download> {
   const first = await pageOf(download, 0);
   const pages = [first];
   while (pages.at(-1)?.rows.length === limit) pages.push(await pageOf(download, pages.length * limit));
   const hiddenIds = new Set(hidden.songs);
+  const stored = new Map<string | undefined, SongJson>();
+  for (const song of download.songs) if (isStored(song.id)) stored.set(song.id, song).set(recordingOf(song), song);
   const rows = pages
     .flatMap((page) => page.rows)
+    .map(({ song, songId, item }) => ({ song: song ?? stored.get(songId), item }))
     .flatMap(({ song, item }) => (song && !isAmong(song, hiddenIds) ? { song, item } : []));
   const songs = rows.map(({ song }) => song);
   const allowed = hidden.explicitOff

@@ -1,7 +1,8 @@
 // The keys of a song list. Space is left to the page, where it plays and pauses.
 import { showError, showToast } from '../../components/toast.tsx';
 import { songKeys } from './song-menu.ts';
-import { itemAt, lengthOf, type List, movesInto, type Picked, playRow, songsOf } from './list.ts';
+import { itemAt, lengthOf, type List, movesInto, type Picked, songsOf } from './list.ts';
+import { playRow } from './play-row.ts';
 import type { Selection } from './selection.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { common } from '../../locales/texts.ts';

@@ -2,9 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { Pages } from '../../components/lists/pages.ts';
-import { isSongOutOfReach } from '../../components/download-mark.tsx';
-import { showToast } from '../../components/toast.tsx';
-import { common } from '../../locales/texts.ts';
 
 /** Items that are fetched as they are needed. */
 export interface LongItems<T> extends Pick<Pages<T>, 'at' | 'total' | 'version' | 'want'> {
@@ -66,14 +63,6 @@ export const itemAt = <T>({ items }: List<T>, index: number): T | undefined =>
 export function indexOfKey<T>(list: List<T>, key: string): number | undefined {
   const { items } = list;
   return isShort(items) ? items.findIndex((item) => list.keyOf(item) === key) : items.indexOf?.(key);
-}
-
-/** Plays a row, or says why it can't be played. */
-export function playRow<T>(list: List<T>, { item, index }: Picked<T>): void {
-  const song = list.songOf(item);
-  if (song === null) return;
-  if (isSongOutOfReach(song)) showToast(common.notDownloadedMore);
-  else list.onPlay(item, index);
 }
 
 export const songsOf = <T>(list: List<T>, picked: readonly Picked<T>[]): SongJson[] =>

@@ -62,6 +62,12 @@ t.test('a download keeps songs whose files were deleted, until they leave its li
   await knowsSongs(house.peer, Object.keys(WINDOW.songs).length);
   await house.api('stars', { starred: false, songs: [house.songId('Low Tide')] });
   await phone.page.getByText('Downloaded · 1 song').waitFor();
+  const queueFetched = phone.page.waitForResponse((response) => response.url().includes('/entries') && response.ok());
+  await phone.tap('Play');
+  await queueFetched;
+  await phone.go('/playing');
+  await phone.page.locator('main').getByText('Driftwood').first().waitFor();
+  t.ok(await phone.hears('Driftwood'), 'it plays at home');
   phone.link.set('refuse');
   await phone.open();
   await phone.go('/liked');

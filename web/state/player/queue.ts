@@ -3,6 +3,7 @@ import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../../lib/api
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { countAdded, type EntryId, type EntryList, type Listed, nextPlayable } from '../../../lib/music/queue-edits.ts';
+import { isStored } from '../../api/offline.ts';
 
 export interface Entry extends Listed {
   readonly song: SongJson;
@@ -38,7 +39,7 @@ export const currentOf = ({ entries, index }: Queue): Entry | undefined => entri
 export const entriesOf = (songs: readonly SongJson[], first: EntryId, isAdded: boolean): Entry[] =>
   songs.map((song, i) => ({ id: first + i, song, isAdded }));
 
-/** Leaves out songs that are no longer in the library.
+/** Leaves out songs that are no longer in the library, unless this browser has stored them.
  *  @param shown its songs are reused, so that the player sees no change where there is none */
 export function queueOf(page: QueuePage, shown: Queue): Queue {
   const { entries: listed, next, offset, length, source } = page;
@@ -48,11 +49,13 @@ export function queueOf(page: QueuePage, shown: Queue): Queue {
   const entries = [...listed, ...wrapped].flatMap(({ song, ...entry }) => {
     const before = known.get(entry.id);
     // After a failover, the queue may come from an older computer, which doesn't know the station that is playing.
-    const isKept = song ? before?.id === song.id : before?.isStation && page.playing && entry.id === page.entry;
+    const isOnAir = before?.isStation && page.playing && entry.id === page.entry;
+    const isKept = song ? before?.id === song.id : isOnAir || (before && isStored(before.id));
     const kept = isKept ? before : song;
     return kept ? [{ ...entry, song: kept }] : [];
   });
-  const played = listed.slice(0, page.index - offset).filter(({ song }) => song !== null).length;
+  const keptIds = new Set(entries.map(({ id }) => id));
+  const played = listed.slice(0, page.index - offset).filter(({ id }) => keptIds.has(id)).length;
   const index = Math.max(0, Math.min(played, entries.length - 1));
   return { entries, index, source, added: page.added, before: offset, after: length - offset - listed.length };
 }

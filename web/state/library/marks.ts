@@ -2,6 +2,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api, type BodyOf, inGroups, isNotFound } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, profile } from '../../api/session.ts';
@@ -46,8 +47,22 @@ const readHidden = oneAtATime(async () => {
   hidden.value = new Set(songs);
 });
 
+let lastRead: { readonly name: string; readonly ids: ReadonlySet<string> } | undefined;
+
+/** Stores the changes of other devices at once, because the phone may leave before it next updates its downloads. */
+function storeChanges(before: ReadonlySet<string>, now: ReadonlySet<string>): void {
+  const added = [...now].filter((id) => !before.has(id));
+  const removed = [...before].filter((id) => !now.has(id));
+  if (added.length > 0) offline.setLiked?.(added, true);
+  if (removed.length > 0) offline.setLiked?.(removed, false);
+}
+
 const readLoved = oneAtATime(async () => {
-  loved.value = await lovedBy(profile.peek());
+  const name = profile.peek();
+  const ids = await lovedBy(name);
+  if (isConnected.peek() && name === profile.peek() && lastRead?.name === name) storeChanges(lastRead.ids, ids);
+  lastRead = { name, ids };
+  loved.value = ids;
 });
 
 effect(() => {

@@ -95,5 +95,5 @@ while (ids.length > 0) console.log(`up to 400 more tiny songs: ${await downloadM
 await online.context().close();
 await measureApp('at home');
 await lab.cable(phone, 'down');
-await measureApp('away');
+for (let start = 0; start < 5; start++) await measureApp('away');
 await lab.close();

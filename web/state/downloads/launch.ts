@@ -59,7 +59,10 @@ const playerFor = (who: Owner, app: AppScript): StoredPlayer => ({
 /** Makes the app that is already stored open for this person. */
 function saveFor(who: Owner): void {
   const app = storedJson<StoredPlayer>(PLAYER_KEY);
-  if (app && owner.peek() === who) localStorage.setItem(PLAYER_KEY, JSON.stringify(playerFor(who, app)));
+  if (!app || owner.peek() !== who) return;
+  // Writing the whole script again would delay every start.
+  const isCurrent = app.store === who.store.name && JSON.stringify(app.listener) === listenerText.peek();
+  if (!isCurrent) localStorage.setItem(PLAYER_KEY, JSON.stringify(playerFor(who, app)));
 }
 
 async function installApp(who: Owner): Promise<void> {

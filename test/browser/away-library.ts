@@ -2,6 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import { SOON_MS, until } from '../lab/until.ts';
 import { knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';
@@ -73,4 +74,23 @@ t.test('a download keeps songs whose files were deleted, until they leave its li
   await phone.go('/liked');
   await phone.page.locator('main .song').getByText('Driftwood').tap();
   t.ok(await phone.hears('Driftwood'));
+});
+
+t.test('the app still opens if the link fails while it is renewing its start page', withChromium, async (t) => {
+  t.setTimeout(180_000);
+  const house = await toneHouse(t, [WINDOW]);
+  const phone = await Phone.start(t, house);
+  const { page, link } = phone;
+  await phone.download(house.albumPath(WINDOW.name));
+  link.set('refuse');
+  await page.locator('.no-answer').waitFor();
+  await page.exposeFunction('cutLink', () => link.set('refuse'));
+  await page.evaluate(`{
+    const real = fetch;
+    const cutAndFetch = (...args) => cutLink().then(() => real(...args)).finally(() => (window.hasTried = true));
+    void (window.fetch = (...args) => (args[0] === '/' ? cutAndFetch(...args) : real(...args)));
+  }`);
+  link.set('pass');
+  await until('the start page is requested', SOON_MS, () => page.evaluate('window.hasTried'), Boolean);
+  await t.resolves(phone.open());
 });

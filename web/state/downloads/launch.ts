@@ -13,6 +13,9 @@ import { isPortable } from './ahead.ts';
 import { knownHere, type Owner, owner } from './owner.ts';
 import './keep-tab.ts';
 
+/** A cached launcher lasts a year. */
+const LAUNCHER_RENEWAL_MS = 90 * 24 * 60 * 60_000;
+
 export const hasLaunchFailed = signal(false);
 
 export function rememberComputers(): void {
@@ -37,12 +40,23 @@ function cacheAsPage(): void {
   document.head.append(page);
 }
 
+const fetchLauncher = (cache: RequestCache): Promise<Response> => fetch('/', { cache, headers: { 'x-launcher': '1' } });
+
+const isLauncher = async (response: Response): Promise<boolean> =>
+  response.ok && (await response.clone().text()).includes(PLAYER_KEY);
+
+/** A reload drops the cached page before the new one arrives. The link may fail in between, so a recent one stays. */
+async function cacheLauncher(): Promise<Response> {
+  const cached = await fetchLauncher('force-cache');
+  const ageMs = Date.now() - Date.parse(cached.headers.get('date') ?? '');
+  return ageMs < LAUNCHER_RENEWAL_MS && (await isLauncher(cached)) ? cached : fetchLauncher('reload');
+}
+
 /** Plain HTTP has no service workers, so there the launcher only takes the app's place in the HTTP cache. */
 async function installLauncher(): Promise<void> {
   const { serviceWorker } = navigator as Partial<Navigator>;
-  const response = await fetch('/', { cache: serviceWorker ? 'no-store' : 'reload', headers: { 'x-launcher': '1' } });
-  if (!response.ok || !(await response.clone().text()).includes(PLAYER_KEY))
-    throw new Error('this computer has no launcher');
+  const response = await (serviceWorker ? fetchLauncher('no-store') : cacheLauncher());
+  if (!(await isLauncher(response))) throw new Error('this computer has no launcher');
   if (!serviceWorker) return isWebKit() ? cacheAsPage() : undefined;
   await (await caches.open('launcher')).put('/', response);
   // The launcher's policy forbids registering, but a page that it opened has its worker already.

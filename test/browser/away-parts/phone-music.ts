@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
+import { TEST_INTERNET } from '../../fixtures/station-server.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { COVER, knowsSongs, type MadeAlbum, SALT, WINDOW } from '../app-parts/house.ts';
 
@@ -67,7 +68,7 @@ export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW,
       await writeFile(join(folder, `${index + 1}.mp3`), Buffer.concat(parts));
     }
   }
-  const start = () => startPeerOf(t, where, { roles: ['users', 'recommendations'] });
+  const start = () => startPeerOf(t, where, { roles: ['users', 'recommendations'], internet: TEST_INTERNET });
   let peer = await start();
   await knowsSongs(peer, titles.length);
   const songs = await songsOf(peer);

@@ -1,10 +1,10 @@
 // The listening tasks other than starting music. Each begins on Now playing, with the album's first song sounding.
+import { SALT } from '../app-parts/house.ts';
 import { ALBUM, LIKED } from './tasks-library.ts';
-import { COVER_BUTTON, type Scene } from './tasks-press.ts';
-import { elements, type Screen } from './tasks-screen.ts';
+import { COVER_BUTTON, press, type Scene, secondOf, SEEK } from './tasks-press.ts';
+import type { Screen } from './tasks-screen.ts';
 
 const CONTROLS = 'main .player-controls button';
-const SEEK = 'main .seek input';
 
 /** A range input turns a value that is too large into its maximum. */
 const seekToEnd = (screen: Screen): Promise<void> => screen.fill(SEEK, '9999');
@@ -45,6 +45,29 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
     await screen.hears('Kettle');
   },
 
+  async 'shuffle the songs that match a filter'(scene) {
+    const outcome = { kind: 'shuffles', songs: Object.keys(SALT.songs) } as const;
+    await scene.screen.go('/songs');
+    await scene.screen.fill('.song-filters input', SALT.artist);
+    await scene.screen.becomes(() => scene.screen.names('main .song-title'), outcome.songs.toSorted());
+    await press(scene, '/songs', { at: '.songs-heading button', name: 'Shuffle all', outcome });
+  },
+
+  async 'start a song over from Home'({ screen }) {
+    await next(screen, 'Blue Plates');
+    await screen.fill(SEEK, '60');
+    await screen.pause();
+    await screen.go('/');
+    await screen.sees('.go-on button', /^Resume from 1:/);
+    // Only a wide screen shows this button, so it can't be tapped.
+    await screen.driver.evaluate(
+      "[...document.querySelectorAll('.go-on button')].find((one) => one.textContent === 'Start over').click()",
+    );
+    await screen.hears('Blue Plates');
+    await screen.pause();
+    await screen.sees('.go-on button', /^Resume from 0:/);
+  },
+
   async 'read the lyrics'({ screen }) {
     await screen.sees('.lyrics li', 'The kettle sings');
   },
@@ -66,7 +89,7 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
   },
 
   async 'repeat a song'({ screen }) {
-    const second = (): Promise<number> => screen.driver.evaluate(`${elements(SEEK)}[0].valueAsNumber`);
+    const second = () => secondOf(screen);
     await screen.tap(CONTROLS, 'Repeat');
     await screen.tap(CONTROLS, 'Repeat all');
     await screen.fill(SEEK, '60');

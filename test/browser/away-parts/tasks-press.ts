@@ -14,7 +14,7 @@ export interface Scene {
 export const COVER_BUTTON = 'main .tile .lamp';
 
 const STARTS_MUSIC = /^(Play|Shuffle|Resume|Radio|Start (over|radio))\b/;
-const NEEDS_COMPUTER = /^This needs one of your computers/;
+export const NEEDS_COMPUTER = /^This needs one of your computers/;
 
 const haveSameSongs = (a: readonly string[], b: readonly string[]): boolean =>
   isDeepStrictEqual(new Set(a), new Set(b));
@@ -22,8 +22,13 @@ const haveSameSongs = (a: readonly string[], b: readonly string[]): boolean =>
 const currentTitle = ({ driver }: Screen): Promise<string> =>
   driver.evaluate("document.querySelector('.playing-song strong').textContent");
 
+export const SEEK = 'main .seek input';
+
+/** The position in the song, on the Now playing page. */
+export const secondOf = ({ driver }: Screen): Promise<number> => driver.evaluate(`${elements(SEEK)}[0]?.valueAsNumber`);
+
 /** Waits until the queue is as wanted, and its current song is the one that sounds. */
-async function playsQueue(screen: Screen, isWanted: (queue: string[]) => boolean): Promise<void> {
+export async function playsQueue(screen: Screen, isWanted: (queue: string[]) => boolean): Promise<void> {
   await screen.go('/playing');
   await screen.until(
     'the right queue and its first song',

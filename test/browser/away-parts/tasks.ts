@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import type { Test } from 'tap';
 import type { Link, LinkState } from './phone-link.ts';
 import { CONTROLS } from './tasks-controls.ts';
+import { fillHouse } from './tasks-house.ts';
 import { LIKED, type Library } from './tasks-library.ts';
 import { LISTENING, startAlbum } from './tasks-listening.ts';
+import { OCCASIONAL } from './tasks-occasional.ts';
 import { press, type Scene, unknownControls } from './tasks-press.ts';
 import { type Driver, Screen } from './tasks-screen.ts';
 
@@ -43,9 +45,13 @@ export async function runTasks(t: Test, state: State, library: Library, phone: D
     t.pass(title);
   };
 
+  const enterState = async (): Promise<void> => {
+    link.set(state.link);
+    if (state.restarts) await phone.restart();
+  };
+
   await download(scene);
-  link.set(state.link);
-  if (state.restarts) await phone.restart();
+  await enterState();
 
   // The first tap doesn't wait for the app to notice that it has left.
   await task('Play with an empty queue', () =>
@@ -69,4 +75,17 @@ export async function runTasks(t: Test, state: State, library: Library, phone: D
   await task('the like reaches the computer', () =>
     screen.becomes(async () => (await library.api('stars')).total, LIKED.length + 1),
   );
+
+  // The phone sees these controls before it leaves again. Otherwise, their absence would prove nothing.
+  await screen.becomes(() => screen.has('.no-answer'), false);
+  await fillHouse(t, library);
+  await screen.go('/');
+  for (const name of ['Play here', 'Listen along', 'Play this song']) await screen.sees('main button', name);
+  await enterState();
+  for (const [title, { route, atHome, away }] of Object.entries(OCCASIONAL))
+    await task(title, async () => {
+      await screen.go(library.pathOf(route));
+      await (scene.isAway ? away : atHome)(scene);
+      await (scene.isAway ? screen.hears('') : screen.pause());
+    });
 }

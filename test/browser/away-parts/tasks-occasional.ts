@@ -1,0 +1,156 @@
+// The controls that only appear in a dialog or on some occasions, most of which `fillHouse` brings about.
+import { MIDDLE, STATION } from './tasks-house.ts';
+import { DOWNLOADED, LIKED } from './tasks-library.ts';
+import { NEEDS_COMPUTER, playsQueue, type Scene, secondOf } from './tasks-press.ts';
+import type { Screen } from './tasks-screen.ts';
+
+interface Occasional {
+  /** The page on which both parts begin, in silence. */
+  readonly route: string;
+  atHome(scene: Scene): Promise<unknown>;
+  away(scene: Scene): Promise<unknown>;
+}
+
+const pageNeedsComputer = ({ screen }: Scene) => screen.sees('main .needs-computer p', NEEDS_COMPUTER);
+
+const isAbsentFromHome =
+  (selector: string, name?: string) =>
+  async ({ screen }: Scene): Promise<void> => {
+    await screen.sees('main h2', 'Downloads');
+    await screen.becomes(() => screen.names(selector, name), []);
+  };
+
+async function plays(screen: Screen, selector: string, name: string, title: string): Promise<void> {
+  await screen.tap(selector, name);
+  await screen.hears(title);
+}
+
+export const OCCASIONAL: Readonly<Record<string, Occasional>> = {
+  'Play here': {
+    route: '/',
+    async atHome({ screen }) {
+      await plays(screen, '.go-on button', 'Play here', 'Low Tide');
+      await screen.go('/playing');
+      await screen.until(
+        'the song to continue',
+        () => secondOf(screen),
+        (now) => now >= MIDDLE,
+      );
+    },
+    away: isAbsentFromHome('.go-on button', 'Play here'),
+  },
+
+  'Listen along on Home': {
+    route: '/',
+    atHome: ({ screen }) => plays(screen, '.sounding button', 'Listen along', 'Driftwood'),
+    away: isAbsentFromHome('.sounding button', 'Listen along'),
+  },
+
+  'Play this song on Home': {
+    route: '/',
+    atHome: ({ screen }) => plays(screen, '.sounding button', 'Play this song', 'Harbour Light'),
+    away: isAbsentFromHome('.sounding button', 'Play this song'),
+  },
+
+  'Play in the versions sheet': {
+    route: '/albums/:id',
+    async atHome({ screen, library }) {
+      await screen.go(`/songs/${library.songId('Hum 1')}`);
+      await screen.tap('main .song [aria-haspopup=menu]');
+      await screen.choose('Details and rating');
+      await screen.tap('.sheet button', 'Split or merge');
+      for (const title of ['Hum 2', 'Hum 1']) await plays(screen, '.versions button', `Play ${title}`, title);
+      await screen.tap('.sheet button', 'Close');
+      await screen.becomes(() => screen.has('.sheet'), false);
+    },
+    async away({ screen }) {
+      await screen.tap('main .actions [aria-haspopup=menu]');
+      await screen.sees('.menu [aria-disabled=true]', 'Split or merge');
+      await screen.choose('Split or merge');
+      await screen.sees('.toast', NEEDS_COMPUTER);
+    },
+  },
+
+  'the preview of a smart playlist': {
+    route: '/playlists/smart',
+    async atHome({ screen }) {
+      // Without the second rule, which is about plays, it finds all liked songs. An earlier task has liked one more.
+      await screen.tap('.rule + .rule > button');
+      const found = () => screen.names('.preview .song-title');
+      await screen.becomes(async () => (await found()).toSorted(), ['Kettle', ...LIKED].toSorted());
+      const [first, second] = await found();
+      await plays(screen, '.preview button', 'Preview', first!);
+      await plays(screen, '.preview .song-play', `Play ${second}`, second!);
+    },
+    away: pageNeedsComputer,
+  },
+
+  'Play on a station': {
+    route: '/stations',
+    async atHome({ screen }) {
+      await screen.tap('.stations button', `Play ${STATION.name}`);
+      // A tone that belongs to no song is named by its frequency.
+      const isStation = (heard: string) => Math.abs(Number(heard.replace(' Hz', '')) - STATION.hertz) < 50;
+      await screen.until('the station', () => screen.driver.heard(), isStation);
+    },
+    away: pageNeedsComputer,
+  },
+
+  'the songs of a radio': {
+    route: '/radio/:id',
+    async atHome({ screen }) {
+      const [current, next] = ['.radio-song[aria-current]', '.radio-song[aria-current] + li'];
+      await screen.tap('main .actions button', 'Play');
+      // The computer chooses the first song too.
+      const first = await screen.until('the current song of the radio', async () => {
+        const heard = await screen.driver.heard();
+        return (await screen.has(`${current} .radio-play b`, heard)) ? heard : '';
+      });
+      await screen.pause();
+      await screen.tap(`${current} .radio-play`);
+      await screen.hears(first);
+      const title = await screen.tap(`${next} .radio-play`);
+      await screen.hears(title);
+      await screen.pause();
+      await plays(screen, 'main .actions button', 'Play', title);
+    },
+    away: pageNeedsComputer,
+  },
+
+  'Listen along and Resume at a party': {
+    route: '/party',
+    async atHome({ screen, library }) {
+      await plays(screen, '.party-follow button', 'Listen along', 'Seven Spoons');
+      await screen.pause();
+      await plays(screen, '.party-resume button', 'Resume', 'Seven Spoons');
+      const { queue } = (await (await fetch(`${library.peer.httpUrl}/api/party`)).json()) as any;
+      await library.api(`queues/${queue.person}/${queue.id}`, { playing: false, devices: [], profile: undefined });
+      await screen.hears('');
+      await plays(screen, '.party-resume button', 'Resume on this device', 'Seven Spoons');
+      await screen.pause();
+      await library.api('party/end', { profile: undefined });
+      await screen.sees('.party-intro');
+    },
+    away: pageNeedsComputer,
+  },
+
+  'the shuffle of the first run': {
+    route: '/',
+    async atHome({ screen }) {
+      await returnToFirstRun(screen);
+      await screen.hears('');
+      await screen.tap('.first-steps .lamp');
+      await playsQueue(screen, (queue) => [...DOWNLOADED, 'Hum 6'].every((title) => queue.includes(title)));
+      await screen.sees('main .player-controls [aria-pressed=true]', 'Shuffle');
+    },
+    async away(scene) {
+      await returnToFirstRun(scene.screen);
+      await isAbsentFromHome('.first-steps')(scene);
+    },
+  },
+};
+
+async function returnToFirstRun({ driver }: Screen): Promise<void> {
+  await driver.evaluate("localStorage.setItem('welcome', 'started')");
+  await driver.restart();
+}

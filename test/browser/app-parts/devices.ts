@@ -1,5 +1,5 @@
 // Music follows its listener from device to device, and people control and share what sounds elsewhere.
-import type { Page } from 'playwright-core';
+import type { Page, Route } from 'playwright-core';
 import type { Test } from 'tap';
 import { appTest } from './app-test.ts';
 import { twoComputers } from './two-computers.ts';
@@ -68,8 +68,18 @@ appTest('a press that the house did not hear changes nothing later', async (t, w
   await laptop.getByRole('button', { name: 'Play on This device', exact: true }).click();
   await phone.locator('.new-source', { hasText: 'on Anna’s computer' }).waitFor();
   watch.expect(UNREACHABLE);
+  // The link fails after the press. A phone that already knows that it is away would play its stored song instead.
+  let onPause = (route: Route): void => void route.continue();
+  await phone.route('**/api/queues/*/*', (route) =>
+    route.request().postDataJSON()?.playing === false ? onPause(route) : route.continue(),
+  );
+  const pause = new Promise<Route>((resolve) => (onPause = resolve));
+  await phone.locator('.player .lamp[aria-label=Pause]').click();
+  const request = await pause;
   await phone.context().setOffline(true);
-  await phone.locator('.player .lamp').click();
+  await request.abort();
+  await phone.locator('.no-answer').waitFor();
+  onPause = (route) => void route.continue();
   await laptop.getByRole('link', { name: 'Albums', exact: true }).click();
   await laptop.getByRole('button', { name: 'Play Salt Hours' }).click();
   await shows(laptop, 'Low Tide');

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { SOON_MS, until } from '../lab/until.ts';
 import { knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
+import { drawn } from './app-parts/visitor.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';
 import { withChromium } from './engine-parts/browser.ts';
@@ -93,4 +94,23 @@ t.test('the app still opens if the link fails while it is renewing its start pag
   link.set('pass');
   await until('the start page is requested', SOON_MS, () => page.evaluate('window.hasTried'), Boolean);
   await t.resolves(phone.open());
+});
+
+t.test('a pause right after Shuffle all is not mistaken for a computer that hangs', withChromium, async (t) => {
+  t.setTimeout(180_000);
+  const house = await toneHouse(t, [WINDOW]);
+  const phone = await Phone.start(t, house);
+  await phone.download(house.albumPath(WINDOW.name));
+  // The timers that this press starts are held back until the pause is on its way.
+  await phone.page.evaluate(`{
+    const real = setTimeout;
+    window.held = [];
+    window.setTimeout = (run) => void held.push(run);
+    document.querySelector('.player .lamp').click();
+    void (window.setTimeout = real);
+  }`);
+  await phone.hears(...Object.keys(WINDOW.songs));
+  await phone.page.evaluate("document.querySelector('.player .lamp').click(), held.forEach((run) => run())");
+  await drawn(phone.page);
+  t.equal(await phone.page.locator('.player .lamp').getAttribute('aria-label'), 'Play');
 });

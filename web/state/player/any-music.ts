@@ -1,7 +1,8 @@
 // The play button while nothing is chosen: it shuffles the whole library.
 import { isConnected } from '../../api/connection.ts';
 import { status } from '../../api/status.ts';
-import { current, queueSync } from './now.ts';
+import { current, queue, queueSync } from './now.ts';
+import { currentOf } from './queue.ts';
 import { hasDownloads, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { latestChoice, playEndless, playSongs, toggle } from './player.ts';
 import { player as words } from '../../locales/texts.ts';
@@ -17,10 +18,13 @@ export function shuffleLibrary(): void {
   const first = shuffledDownloads().slice(0, 1);
   const playDownload = (): void => playSongs(first, { source, isShuffled: false });
   if (!isConnected.peek()) return first.length > 0 ? playDownload() : sayNotDownloaded();
+  const before = currentOf(queue.peek())?.id;
   playEndless(source);
   const choice = latestChoice();
   setTimeout(() => {
-    if (choice === latestChoice() && (queueSync.hasUnsent || queueSync.isDetached)) playDownload();
+    // Once the computer's choice is showing, an unsent update is a later press, such as Pause.
+    if (choice !== latestChoice() || currentOf(queue.peek())?.id !== before) return;
+    if (queueSync.hasUnsent || queueSync.isDetached) playDownload();
   }, PATIENCE_MS);
 }
 

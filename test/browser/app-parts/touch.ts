@@ -1,5 +1,7 @@
 // Swipes and navigation on a phone.
 import type { Locator } from 'playwright-core';
+import { asMachine } from '../../fixtures/closed-house.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { following, PHONE, shows, titlesBecome, visit } from './visitor.ts';
@@ -67,4 +69,22 @@ appTest('a phone has a back arrow, tabs that keep their place, and Settings in o
   await phone.getByRole('link', { name: 'Settings', exact: true }).tap();
   await phone.locator('.jump').getByRole('link', { name: 'Language' }).tap();
   await phone.waitForFunction('scrollY > 0');
+});
+
+appTest('a finger can only reorder a playlist after a long press', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const all = await songsOf(peer);
+  const songs = Object.keys(WINDOW.songs).map((title) => all.find((song) => song.title === title)!.id);
+  const { id } = (await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Chill', songs })).json;
+  const phone = await watch.open(PHONE);
+  const row = phone.locator('.item', { hasText: 'Blue Plates' });
+  await visit(phone, `${peer.httpUrl}/playlists/${id}`, 'Ben');
+  await row.waitFor();
+  t.equal(await phone.locator('.grip:visible').count(), 0);
+  await row.dispatchEvent('pointerdown', { pointerType: 'touch' });
+  await row.locator('.grip').waitFor();
+  await row.dispatchEvent('pointerup', { pointerType: 'touch' });
+  await swipe(row.locator('.grip'), [0, -20], [0, -50], [0, -75]);
+  const titles = () => phone.locator('.item .song-title').allTextContents();
+  await titlesBecome(titles, ['Blue Plates', 'Kettle', 'Seven Spoons']);
 });

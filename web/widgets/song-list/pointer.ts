@@ -1,5 +1,5 @@
 // How a row reacts to a mouse and to a finger. A click selects and a double-click plays. A tap plays, a long press
-// selects, and a swipe to the right adds to the queue.
+// selects and enables the drag handles, and a swipe to the right adds to the queue.
 import type { HTMLAttributes } from 'preact';
 import { showError } from '../../components/toast.tsx';
 import { drag } from './drag.ts';
@@ -42,7 +42,7 @@ export function pointerHandlers<T>(
   return {
     onPointerDown(event) {
       press = { isTouch: event.pointerType === 'touch', isLong: false };
-      const isGrip = isOnControl(event, '.grip');
+      const isGrip = isOnControl(event, '.grip') && (!press.isTouch || selection.isByTouch.peek());
       const song = list.songOf(row.item);
       if (song && !isGrip) followSwipe(event, { right: () => press.isLong || addToQueue([song]) });
       if (event.button !== 0 || (!isGrip && isOnControl(event, 'button'))) return;

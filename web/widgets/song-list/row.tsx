@@ -119,7 +119,12 @@ export function Row<T>({
           onClick={(event) => openRowMenu(event, title, list, selection.around(list, row))}
         />
         {list.onMove && !lacksComputer(list) && (
-          <IconButton icon="grip" class="grip" label={words.move(title)} title={words.moveHow} />
+          <IconButton
+            icon="grip"
+            class={`grip ${selection.isByTouch.value ? 'touchable' : ''}`}
+            label={words.move(title)}
+            title={words.moveHow}
+          />
         )}
       </span>
     </div>

@@ -62,6 +62,7 @@ appTest(
       called: [{ artist: 'Nobody', title: 'Unowned', album: '', durationMs: 0 }],
     });
     await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
+    await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Friday' });
     const [laptop, phone] = [await watch.open(), await watch.open(PHONE)];
     await visit(laptop, `${peer.httpUrl}/playlists/${id}`, 'Anna');
     await laptop.getByText('1 of 2 songs in your library').waitFor();
@@ -70,7 +71,7 @@ appTest(
     t.equal(await laptop.locator('.suggested').getByText('Kettle').count(), 0);
     await titlesBecome(() => laptop.locator('.item .song-title').allTextContents(), ['Kettle', 'Blue Plates']);
     await laptop.locator('.actions .lamp').click();
-    await titlesBecome(() => laptop.locator('.side-lists .cut').allTextContents(), ['Sunday', 'Car']);
+    await titlesBecome(() => laptop.locator('.side-lists .cut').allTextContents(), ['Car', 'Sunday', 'Friday']);
 
     await asMachine(peer, `/api/playlists/${id}/rename`, { name: 'Monday' });
     await visit(phone, peer.httpUrl, 'Anna');

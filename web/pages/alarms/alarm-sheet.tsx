@@ -14,6 +14,7 @@ import { alarms as words } from '../../locales/later-texts.ts';
 import { intlFor } from '../../locales/shared/intl.ts';
 import { nameOfDevice } from '../../state/player/devices.ts';
 import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
+import { inLibraryOrder } from '../../state/playlists/your-library.ts';
 
 type Draft = Pick<AlarmJson, keyof typeof ALARM_DEFAULTS | 'time' | 'timeZone' | 'device'> & { readonly id?: string };
 type Choice = readonly [value: string, name: string];
@@ -47,7 +48,7 @@ function useMusic(q: string): readonly Choice[] {
   const mixes = useQuery('GET /api/mixes', { query: { profile: profile.value } }).value.value?.mixes ?? [];
   const albums = useQuery('GET /api/albums', { query: { limit: 50, ...(q && { q }) } }).value.value?.albums ?? [];
   const others = [
-    ...playlists.map(({ id, name }): Choice => [`playlist:${id}`, `${words.playlist}: ${name}`]),
+    ...inLibraryOrder(playlists).map(({ id, name }): Choice => [`playlist:${id}`, `${words.playlist}: ${name}`]),
     ...stations.map(({ id, name }): Choice => [`station:${id}`, `${words.station}: ${name}`]),
     ...mixes.map((mix): Choice => [`mix:${mix.key}`, `${words.mix}: ${nameOf(mix)}`]),
   ];

@@ -20,6 +20,7 @@ import {
   rulesIn,
 } from './rules.ts';
 import { smart as words, smartRules } from '../../locales/later-texts.ts';
+import { inLibraryOrder } from '../../state/playlists/your-library.ts';
 
 /** How many songs are left after each condition, and how many there are. */
 export interface Counts {
@@ -71,7 +72,11 @@ function Input({ condition: { field, op }, value, label, onChange }: InputProps)
 
 function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'>) {
   const { value: all = [] } = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value;
-  const names = new Set(all.filter(({ rules }) => rules === undefined).map(({ name }) => name));
+  const names = new Set(
+    inLibraryOrder(all)
+      .filter(({ rules }) => rules === undefined)
+      .map(({ name }) => name),
+  );
   return (
     <select
       class="button"

@@ -23,6 +23,7 @@ import { rememberSearch } from './recent-searches.ts';
 import { withVersion } from '../../components/names.ts';
 import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
+import { mineFirst } from '../../state/playlists/your-library.ts';
 
 const SONGS = 8;
 const ALBUMS = 6;
@@ -182,7 +183,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
         <section class="found-playlists">
           <h2>{words.playlists}</h2>
           <div class="line wrap">
-            {playlists.map(({ id, name, owner }) => (
+            {mineFirst(playlists).map(({ id, name, owner }) => (
               <a key={id} class="button" href={`/playlists/${id}`}>
                 <Person name={owner} />
                 <PageMark href={`/playlists/${id}`} />

@@ -1,10 +1,10 @@
-// The playlists as the listener has arranged them: pins, folders and hidden ones, with the most recent first.
+// The playlists as the listener has arranged them: pins, folders and hidden ones, with their own first.
 import { computed, effect, signal } from '@preact/signals';
 import type { OTHERS_PLAYLISTS, PlacementJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import { api, type BodyOf, inGroups } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { hasAccess, profile } from '../../api/session.ts';
+import { hasAccess, profile, profileIdOf } from '../../api/session.ts';
 import { containsWords } from '../../components/search-matches.ts';
 
 export const OTHERS: typeof OTHERS_PLAYLISTS = 'others';
@@ -53,6 +53,15 @@ export function isHidden({ id, owner }: PlaylistJson): boolean {
 const usedAtMs = ({ id, owner, createdAtMs }: PlaylistJson): number =>
   placementOf(id).playedAtMs ?? (owner === profile.value ? createdAtMs : 0);
 
+export const isMine = ({ owner }: Pick<PlaylistJson, 'owner'>): boolean =>
+  profileIdOf(owner) === profileIdOf(profile.value);
+
+/** Keeps the order otherwise. */
+export const mineFirst = <T extends Pick<PlaylistJson, 'owner'>>(all: readonly T[]): T[] => [
+  ...all.filter(isMine),
+  ...all.filter((one) => !isMine(one)),
+];
+
 export interface Arranged {
   readonly pinned: readonly PlaylistJson[];
   readonly folders: readonly { readonly name: string; readonly playlists: readonly PlaylistJson[] }[];
@@ -63,9 +72,10 @@ export interface Arranged {
 /** @param filter words of the name, the owner or the folder */
 export function arranged(all: readonly PlaylistJson[], filter = ''): Arranged {
   const folderOf = ({ id }: PlaylistJson): string => placementOf(id).folder ?? '';
-  const found = all
+  const recent = all
     .filter((one) => containsWords(`${one.name} ${one.owner} ${folderOf(one)}`, filter))
     .sort((a, b) => usedAtMs(b) - usedAtMs(a));
+  const found = mineFirst(recent);
   const visible = found.filter((one) => !isHidden(one));
   return {
     pinned: visible.filter(({ id }) => placementOf(id).isPinned),
@@ -75,4 +85,11 @@ export function arranged(all: readonly PlaylistJson[], filter = ''): Arranged {
     loose: visible.filter((one) => !placementOf(one.id).isPinned && !folderOf(one)),
     hidden: found.filter(isHidden),
   };
+}
+
+/** The library's order as one list. Hidden playlists come last. */
+export function inLibraryOrder(all: readonly PlaylistJson[]): PlaylistJson[] {
+  const { pinned, folders, loose, hidden } = arranged(all);
+  const visible = new Set([...pinned, ...folders.flatMap(({ playlists }) => playlists), ...loose]);
+  return [...mineFirst([...visible]), ...hidden];
 }

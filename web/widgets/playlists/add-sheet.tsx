@@ -6,7 +6,6 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { errorMessage } from '../../components/error-message.ts';
-import { profile } from '../../api/session.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';
@@ -18,6 +17,7 @@ import { plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
 import { addChosen, canEdit, createPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
+import { inLibraryOrder, isHidden, isMine } from '../../state/playlists/your-library.ts';
 import './sheets.css';
 
 export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;
@@ -75,10 +75,11 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
     PLAYLIST_TOPICS,
   ).value;
   const name = typed.value.trim();
-  const found = (all ?? [])
+  const found = inLibraryOrder(all ?? [])
+    .filter((one) => name !== '' || !isHidden(one))
     .filter((one) => one.rules === undefined && canEdit(one) && plain(one.name).includes(plain(name)))
     .sort((a, b) => Number(b.id === lastUsed.value?.id) - Number(a.id === lastUsed.value?.id));
-  const isTaken = found.some((one) => one.owner === profile.value && plain(one.name) === plain(name));
+  const isTaken = found.some((one) => isMine(one) && plain(one.name) === plain(name));
 
   const add = async (playlist: Pick<PlaylistJson, 'id' | 'name'>): Promise<void> => {
     closeSheet();
@@ -86,9 +87,9 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   };
   const make = async (): Promise<void> => add({ id: await createPlaylist({ name }), name });
   const groups = [
-    { title: words.ofTheHouse, some: found.filter((one) => !isOwn(one)) },
-    { title: words.yours, some: found.filter(isOwn) },
-  ].sort((a, b) => Number(b.some[0]?.id === lastUsed.value?.id) - Number(a.some[0]?.id === lastUsed.value?.id));
+    { title: words.yours, some: found.filter(isMine) },
+    { title: words.ofTheHouse, some: found.filter((one) => !isMine(one)) },
+  ];
   const enter = (event: Event): void => {
     event.preventDefault();
     const [first] = groups.flatMap(({ some }) => some);

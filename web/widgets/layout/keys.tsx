@@ -8,17 +8,23 @@ import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { undoToast } from '../../components/toast.tsx';
 import { toggleLarge, toggleQueue } from '../player/queue-panel.tsx';
 import { pressPlay } from '../../state/player/any-music.ts';
+import { setVolume, volumeDevice, volumeOf } from '../../state/player/devices.ts';
+import { cycleRepeat, toggleShuffle } from '../../state/player/modes.ts';
 import { current } from '../../state/player/now.ts';
 import { next, previous, seekBy } from '../../state/player/player.ts';
 import './keys.css';
-import { frame as words } from '../../locales/texts.ts';
+import { common, frame as words, player } from '../../locales/texts.ts';
 
 const STEP_SECONDS = 5;
+const VOLUME_STEP = 0.04;
 
 const KEYS: readonly (readonly [keys: string, what: string])[] = [
   ['Space', words.keys.play],
   ['← →', words.keys.seek],
   ['Shift ← →', words.keys.songs],
+  ['− +', player.volume],
+  ['S', common.shuffle],
+  ['R', player.repeatOff],
   ['↑ ↓', words.keys.choose],
   ['Shift ↑ ↓', words.keys.several],
   ['Ctrl A', words.keys.selectAll],
@@ -54,10 +60,17 @@ const KeysSheet = () => (
 export const showKeys = (): void => openSheet(<KeysSheet />);
 
 const goToSearch = (): void => {
-  const field = document.querySelector<HTMLInputElement>('input[type=search]');
-  if (field === null || field.offsetParent === null) navigate('/search');
-  else field.focus();
+  const fields = document.querySelectorAll<HTMLInputElement>(':is(.side > .field, .search-page-field) input');
+  const field = [...fields].find(({ offsetParent }) => offsetParent !== null);
+  if (field === undefined) return navigate('/search');
+  field.focus();
+  field.select();
 };
+
+function changeVolume(step: number): void {
+  const level = volumeOf(volumeDevice.value);
+  if (level !== undefined) setVolume(volumeDevice.value, Math.min(1, Math.max(0, level + step)));
+}
 
 /** Keys that act on the song that plays. A song that is chosen in a list takes them first. Guests change nothing. */
 const onCurrent = (act: (song: SongJson) => unknown) => (): void =>
@@ -69,6 +82,11 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   ArrowRight: () => seekBy(STEP_SECONDS),
   'Shift ArrowLeft': previous,
   'Shift ArrowRight': next,
+  '-': () => changeVolume(-VOLUME_STEP),
+  '+': () => changeVolume(VOLUME_STEP),
+  '=': () => changeVolume(VOLUME_STEP),
+  s: toggleShuffle,
+  r: cycleRepeat,
   '/': goToSearch,
   l: onCurrent((song) => toggleLike('songs', recordingOf(song))),
   a: onCurrent((song) => addToPlaylist([song])),

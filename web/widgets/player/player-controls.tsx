@@ -1,23 +1,18 @@
 // Play, back, next, shuffle and repeat.
 import { IconButton, RoundButton } from '../../components/controls.tsx';
 import { common, player as words } from '../../locales/texts.ts';
-import { isAtParty } from '../../state/player/party.ts';
+import { canShuffle, cycleRepeat, toggleShuffle } from '../../state/player/modes.ts';
 import { hasMusic, pressPlay } from '../../state/player/any-music.ts';
 import './player-controls.css';
 import { current, isPlaying, queue, repeat, state } from '../../state/player/now.ts';
-import { next, previous, setRepeat, setShuffled } from '../../state/player/player.ts';
-import type { Repeat } from '../../state/player/queue.ts';
+import { next, previous } from '../../state/player/player.ts';
 
-const REPEATS: Readonly<Record<Repeat, { readonly next: Repeat; readonly label: string }>> = {
-  off: { next: 'all', label: words.repeatOff },
-  all: { next: 'one', label: words.repeatAll },
-  one: { next: 'off', label: words.repeatOne },
-};
+const REPEAT_LABELS = { off: words.repeatOff, all: words.repeatAll, one: words.repeatOne };
 
 export function Controls() {
   const song = current.value;
   const isEmpty = song === undefined;
-  const { isShuffled, isLibrary, radio } = queue.value.source;
+  const { isShuffled, isLibrary } = queue.value.source;
   const isComing = state.value === 'loading' || state.value === 'waiting';
   return (
     <div class="player-controls">
@@ -26,8 +21,8 @@ export function Controls() {
         class="more-control"
         label={common.shuffle}
         aria-pressed={isShuffled || isLibrary}
-        disabled={isEmpty || isLibrary || radio !== null || isAtParty.value}
-        onClick={() => setShuffled(!isShuffled)}
+        disabled={!canShuffle()}
+        onClick={toggleShuffle}
       />
       <IconButton icon="prev" class="more-control" label={words.back} disabled={isEmpty} onClick={previous} />
       <RoundButton
@@ -40,10 +35,10 @@ export function Controls() {
       <IconButton
         icon="repeat"
         class={`more-control ${repeat.value === 'one' ? 'once' : ''}`}
-        label={REPEATS[repeat.value].label}
+        label={REPEAT_LABELS[repeat.value]}
         aria-pressed={repeat.value !== 'off'}
         disabled={isEmpty}
-        onClick={() => setRepeat(REPEATS[repeat.value].next)}
+        onClick={cycleRepeat}
       />
     </div>
   );

@@ -16,6 +16,10 @@ export const notices = {
   },
   /** @param machines names; none if nobody knows where it came from
    *  @param albums their names */
+  deletedPlaylists: (person: string, names: readonly string[]): string =>
+    names.length === 1
+      ? `${person} deleted your playlist ${names[0]}. You can restore it under Playlists.`
+      : `${person} deleted ${names.length} of your playlists. You can restore them under Playlists.`,
   added: (machines: readonly string[], albums: readonly string[]): string => {
     const [album = ''] = albums;
     const what = albums.length === 1 ? album : common.albums(albums.length);

@@ -14,6 +14,10 @@ export const notices: Texts['notices'] = {
     alone: 'Hay canciones que solo están en un ordenador',
     folder: 'Una carpeta de música no está disponible',
   },
+  deletedPlaylists: (person, names) =>
+    names.length === 1
+      ? `${person} ha eliminado tu lista ${names[0]}. Puedes restaurarla en Listas.`
+      : `${person} ha eliminado ${names.length} de tus listas. Puedes restaurarlas en Listas.`,
   added: (machines, albums) => {
     const [album = ''] = albums;
     const what = albums.length === 1 ? album : common.albums(albums.length);

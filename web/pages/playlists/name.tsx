@@ -1,6 +1,7 @@
 // A playlist's name, edited in place. Enter saves and Escape cancels.
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { playlists as words } from '../../locales/later-texts.ts';
+import { navigate } from '../../components/navigate.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
@@ -13,8 +14,18 @@ interface NameProps {
 
 const NAME_ID = 'playlist-name';
 
-/** Puts the cursor into the name. */
-export function editName(): void {
+/** The page whose name gets the cursor once it has loaded. */
+let pathToEdit: string | undefined;
+
+/** Puts the cursor into a playlist's name, opening its page if necessary. */
+export function editName(id: string): void {
+  const path = `/playlists/${id}`;
+  if (location.pathname === path) return selectName();
+  pathToEdit = path;
+  navigate(path);
+}
+
+export function selectName(): void {
   const field = document.getElementById(NAME_ID);
   field?.focus();
   if (field) getSelection()?.selectAllChildren(field);
@@ -35,6 +46,10 @@ export function Name({ name, canEdit, onRename }: NameProps) {
   useLayoutEffect(() => {
     if (document.activeElement !== field.current) show();
   }, [name, canEdit]);
+  useEffect(() => {
+    if (pathToEdit === location.pathname) selectName();
+    pathToEdit = undefined;
+  }, []);
   if (!canEdit) return <span dir="auto">{name}</span>;
   const save = (): void => {
     const typed = field.current?.textContent?.trim() ?? '';

@@ -16,11 +16,11 @@ import { canEdit, removePlaylist, restorePlaylist } from '../../state/playlists/
 import { editName } from './name.tsx';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
-import { comparable } from '../../../lib/typed-names.ts';
-import { profile } from '../../api/session.ts';
+import { session } from '../../api/session.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { copyLinkItem } from '../../state/copy-link.ts';
 import { placementItems } from '../../widgets/playlists/placement-menu.tsx';
+import { isMine } from '../../state/playlists/your-library.ts';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> =>
@@ -36,14 +36,14 @@ export async function rename({ id, name }: PlaylistJson, wanted: string): Promis
 
 async function remove({ id, name }: PlaylistJson): Promise<void> {
   // The page must not look for a playlist that is gone.
-  navigate('/playlists');
+  if (location.pathname === `/playlists/${id}`) navigate('/playlists');
   await removePlaylist(id);
   showToast(words.deleted(name), () => restorePlaylist(id));
 }
 
 function askToRemove(playlist: PlaylistJson): Promise<void> | void {
   const { name, owner } = playlist;
-  if (comparable(owner) === comparable(profile.value)) return remove(playlist);
+  if (isMine(playlist)) return remove(playlist);
   askToConfirm({
     title: words.deleteTitle(name),
     text: words.deleteMore(owner),
@@ -55,10 +55,11 @@ function askToRemove(playlist: PlaylistJson): Promise<void> | void {
 export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem[]): MenuItem[] {
   const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
   const own: MenuItem[] = [
-    { icon: 'pen', text: words.rename, act: editName },
+    { icon: 'pen', text: words.rename, act: () => editName(playlist.id) },
     { icon: 'info', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) },
-    { icon: 'close', text: words.delete, act: () => askToRemove(playlist) },
   ];
+  if (isMine(playlist) || session.value?.owner)
+    own.push({ icon: 'close', text: words.delete, act: () => askToRemove(playlist) });
   return [
     ...(playlist.songs === 0
       ? []

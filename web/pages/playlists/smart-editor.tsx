@@ -16,7 +16,7 @@ import { smart as words, smartRules } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { createPlaylist } from '../../state/playlists/edit-playlists.ts';
-import { editName, Name } from './name.tsx';
+import { selectName, Name } from './name.tsx';
 import { rename } from './playlist-menu.ts';
 import { type Counts, GenreNames, JointChoice, RuleList } from './rule-row.tsx';
 import { inWords } from './rule-words.tsx';
@@ -70,7 +70,7 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
   const home = known === undefined ? '/playlists' : `/playlists/${known.id}`;
 
   useEffect(() => {
-    if (known === undefined) editName();
+    if (known === undefined) selectName();
   }, []);
 
   const save = async (): Promise<void> => {

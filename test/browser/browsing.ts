@@ -10,5 +10,7 @@ import './app-parts/touch.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';
 import './app-parts/your-library.ts';
+import './app-parts/own-playlists.ts';
+import './app-parts/shortcuts.ts';
 import './app-parts/stations-page.ts';
 import './app-parts/scrobbling.ts';

@@ -30,7 +30,8 @@ const menu = signal<OpenMenu | null>(null);
 export function openMenu(event: MouseEvent, label: string, items: readonly MenuItem[]): void {
   event.preventDefault();
   event.stopPropagation();
-  const place = (event.currentTarget as Element).getBoundingClientRect();
+  // An event has no current target any more if the items had to be loaded first.
+  const place = ((event.currentTarget ?? event.target) as Element).getBoundingClientRect();
   const isPointed = event.type === 'contextmenu' && event.clientX > 0;
   const at = isPointed ? { x: event.clientX, y: event.clientY } : { x: place.right, y: place.bottom };
   menu.value = { label, items, at, opener: document.activeElement };

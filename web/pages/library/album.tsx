@@ -7,7 +7,7 @@ import { api, isNotFound } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
-import { openMenu } from '../../components/menu.tsx';
+import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { resumeChapter, resumeSeconds } from '../../state/player/bookmarks.ts';
@@ -30,9 +30,13 @@ import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
 
+export function albumMenu({ album, tracks }: AlbumPageJson, pinItems: readonly MenuItem[]): MenuItem[] {
+  const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
+  return [...albumMenuOf(album, tracks), ...(isGuest.value ? [] : [versions]), ...pinItems];
+}
+
 function Actions({ album, tracks }: AlbumPageJson) {
   const pinItems = usePinItems({ kind: 'album', id: album.id });
-  const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
   const source = sourceOf(album);
   const play = (isShuffled: boolean): void => {
     const songs = withoutHidden(tracks);
@@ -61,13 +65,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
         icon="more"
         label={songMenu.moreAbout(album.name)}
         aria-haspopup="menu"
-        onClick={(event) =>
-          openMenu(event, album.name, [
-            ...albumMenuOf(album, tracks),
-            ...(isGuest.value ? [] : [versions]),
-            ...pinItems,
-          ])
-        }
+        onClick={(event) => openMenu(event, album.name, albumMenu({ album, tracks }, pinItems))}
       />
     </div>
   );

@@ -1,6 +1,7 @@
 // Pinning albums and playlists to the computer that serves this page. Only its owner can do that.
 import type { Collection, PinnedCollectionJson } from '../../../lib/api/copies.ts';
-import { apiHere } from '../../api/client.ts';
+import { api, apiHere } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -16,8 +17,15 @@ export const setPinned = (collection: Collection, pinned: boolean): Promise<unkn
   apiHere('POST /api/pins/collections', { body: { ...collection, pinned } });
 
 /** The menu item that pins or unpins a collection, if this person may. */
-export function usePinItems(collection: Collection): MenuItem[] {
-  const pins = usePins();
+export const usePinItems = (collection: Collection): MenuItem[] => pinItems(collection, usePins());
+
+/** Like `usePinItems`, outside a component. */
+export async function loadPinItems(collection: Collection): Promise<MenuItem[]> {
+  if (!session.peek()?.owner || !isConnected.peek()) return [];
+  return pinItems(collection, await api('GET /api/pins/collections').catch(() => undefined));
+}
+
+function pinItems(collection: Collection, pins: readonly PinnedCollectionJson[] | undefined): MenuItem[] {
   if (pins === undefined) return [];
   const computer = status.value?.peer.name ?? '';
   const isPinned = pins.some(({ kind, id }) => kind === collection.kind && id === collection.id);

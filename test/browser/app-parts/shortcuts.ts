@@ -1,0 +1,66 @@
+// Keyboard shortcuts, and the menus behind a right-click.
+import type { Locator } from 'playwright-core';
+import { asMachine } from '../../fixtures/closed-house.ts';
+import { SOON_MS, until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
+import { machineWith, WINDOW } from './house.ts';
+import { drawn, shows, visit } from './visitor.ts';
+
+appTest('keys change shuffle, repeat and the volume, and a new search replaces the old one', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open();
+  const { keyboard } = page;
+  const field = page.getByRole('searchbox', { name: 'Search your library' });
+  await visit(page, `${peer.httpUrl}/search?q=kitchen`, 'Anna');
+  await page.locator('.best').waitFor();
+  await drawn(page);
+  await page.locator('.best button').click();
+  await shows(page, 'Kettle');
+  for (const key of ['s', 'r', '+', '-']) await keyboard.press(key);
+  for (const name of ['Shuffle', 'Repeat all']) await page.getByRole('button', { name, pressed: true }).waitFor();
+  const volume = () => page.locator('.player .volume').inputValue();
+  await until('the volume is one step below its maximum', SOON_MS, volume, (level) => level === '0.96');
+  await keyboard.press('/');
+  await keyboard.insertText('spoons');
+  t.equal(await field.inputValue(), 'spoons');
+});
+
+appTest("an album's tile and a playlist in the sidebar have the menus of their pages", async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Chill' });
+  const page = await watch.open();
+  const itemsOf = async (opener: Locator, button: 'left' | 'right'): Promise<string[]> => {
+    await opener.click({ button });
+    await page.locator('.menu button:focus').waitFor();
+    const items = await page.getByRole('menuitem').allTextContents();
+    await page.keyboard.press('Escape');
+    await page.getByRole('menu').waitFor({ state: 'hidden' });
+    return items;
+  };
+  const [tile, playlist] = [page.locator('.tile h3'), page.locator('.side-playlist')];
+  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  // The menus load shortly after the first page.
+  const isTaken = `!document.querySelector('.tile a')
+    .dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true }))`;
+  await tile.waitFor();
+  await until('a right-click is handled', SOON_MS, () => page.evaluate(isTaken), Boolean);
+  await page.locator('.menu button:focus').press('Escape');
+
+  for (const [name, link] of Object.entries({ [WINDOW.name]: tile, Chill: playlist })) {
+    const items = await itemsOf(link, 'right');
+    await link.click();
+    const more = page.locator('.actions').getByRole('button', { name: `More options for ${name}` });
+    t.strictSame(items, await itemsOf(more, 'left'), name);
+  }
+  const chooseInSidebar = async (name: RegExp): Promise<void> => {
+    await page.locator('.side-nav a[href="/albums"]').click();
+    await tile.waitFor();
+    await playlist.click({ button: 'right' });
+    await page.getByRole('menuitem', { name }).click();
+  };
+  await chooseInSidebar(/^Rename/);
+  await page.locator('#playlist-name:focus').waitFor();
+  await chooseInSidebar(/^Delete/);
+  await page.getByText('Deleted Chill').waitFor();
+  t.match(page.url(), /\/albums$/, 'deleting from the sidebar stays on the page');
+});

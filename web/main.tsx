@@ -21,7 +21,7 @@ const FIRST_PAGE_MS = 300;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Finds out who is here, as soon as a computer answers. The stored app knows already. */
+/** Opens the session as soon as a computer responds. The stored app already has one. */
 async function start(): Promise<void> {
   while (session.peek() === undefined) await openSession().catch(() => sleep(PAUSE_MS));
   await waitForAccess();

@@ -20,7 +20,7 @@ async function start(stored: StoredPlayer): Promise<ReturnType<OpenPlayer>> {
   await Promise.all([loadStyle(), loadFirstTexts(), loadLaterTexts()]);
   (await import('./offline/start-away.ts')).startAway(stored);
   await import('./state/downloads/downloads.ts');
-  // Rendering blocks this thread, so the browser is first given the reads that it can do meanwhile.
+  // Rendering blocks this thread, so the storage reads are started first and run in the background.
   await (await import('./state/downloads/owner.ts')).owner.peek()?.store.opened();
   await import('./main.tsx');
   return (await import('./offline/offer-library.ts')).offerLibrary;

@@ -81,7 +81,9 @@ export const api = <Name extends JsonRoute>(
 export const fetchFromComputer = (path: string, request?: FailoverRequest): Promise<Response> =>
   fetchWithFailover(path, { ...request, needsComputer: true });
 
-/** Like `api`, for answers that are saved or copied. The downloads are only a part of the library, so they never count. */
+/**
+ * Like `api`, but never answers from the downloads. Use it for data that is saved or copied, which must be complete.
+ */
 export const askComputer = <Name extends JsonRoute>(
   name: Name,
   ...[input]: InputArguments<Name>

@@ -1,5 +1,5 @@
-// Decides whether this device is away from its computers, and finds the way back.
-// A link that hangs looks like a computer that is busy. So the page turns to its downloads early, but requests that need
+// Decides whether this device is away from its computers, and reconnects when one responds again.
+// A link that hangs looks like a computer that is busy. So the page uses its downloads early, but requests that need
 // a computer only fail once the probes have failed too.
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { offline } from './offline.ts';
@@ -7,13 +7,13 @@ import { offline } from './offline.ts';
 /** Whether any computer is responding. While it is false, only probes use the network. */
 export const isConnected = signal(true);
 
-/** Whether the page went away before its probes had finished. */
+/** Whether the page was marked as away before its probes had finished. */
 const isInDoubt = signal(false);
 
 /** Whether the page is away and has stopped waiting for a late response. */
 export const isUnreachable = computed(() => !isConnected.value && !isInDoubt.value);
 
-/** Silence after which all computers are probed, and after which the page is away. */
+/** How long to wait for a response before probing all computers, and before marking the page as away. */
 const PROBE_AFTER_MS = 1_200;
 const AWAY_AFTER_MS = 2_500;
 const PROBE_TIMEOUT_MS = 7_000;
@@ -22,7 +22,7 @@ const THAW_MS = 200;
 /** The pause between probes while away, and how it grows. */
 const PAUSE_MS = 1_000;
 const BACK_OFF = { visible: { factor: 1.01, maxMs: 5_000 }, hidden: { factor: 1.25, maxMs: 60_000 } };
-/** An event stream is never silent this long, so the device has slept, and may have been carried elsewhere. */
+/** An event stream is only silent this long if the device was asleep, and it may be on another network by now. */
 const ASLEEP_MS = 30_000;
 
 /** Resolves if any of this network's computers responds. */
@@ -30,7 +30,7 @@ type Probe = (signal: AbortSignal) => Promise<unknown>;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** A timeout that lets responses go first after the page was frozen. @returns a function that cancels it */
+/** A timeout that lets a page that was frozen handle pending responses first. @returns a function that cancels it */
 function setDeadline(expire: () => void, ms: number): () => void {
   let timer = setTimeout(() => (timer = setTimeout(expire, THAW_MS)), ms - THAW_MS);
   return () => clearTimeout(timer);
@@ -49,7 +49,7 @@ export class Connection {
   #responses = 0;
   #heardAt = Date.now();
   #checking: Promise<void> | undefined;
-  /** Set by a false alarm until a response is quick again, so that a slow link doesn't come and go with each request. */
+  /** True from a false alarm until the next quick response, so that a slow link doesn't go offline on each request. */
   #isSlow = false;
   #falseAlarmAt = -Infinity;
 
@@ -145,7 +145,7 @@ export class Connection {
   }
 
   #leaveEarly(): void {
-    // A browser with no stored songs has nothing to turn to, so it waits for the probes.
+    // A browser with no stored songs has nothing to fall back on, so it waits for the probes.
     if (isConnected.peek() && !this.#isSlow && offline.audio.size > 0) this.#set('in doubt');
   }
 

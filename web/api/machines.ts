@@ -56,7 +56,7 @@ function distrustAddresses(): void {
   for (const { url } of machines.peek()) unchecked.add(url);
 }
 
-/** Throws unless a computer responds at this address, and one of this network if the address is unchecked. */
+/** Throws unless a computer responds at this address. At an unchecked address, it must also belong to this network. */
 async function identify(url: string, ask: (options: RequestInit) => Promise<Response>): Promise<void> {
   // Without cookies, a stranger learns nothing, and the request doesn't queue behind the page's six connections.
   let response = await ask({ cache: 'no-store', credentials: 'omit', redirect: 'manual' });
@@ -126,7 +126,7 @@ export interface FailoverRequest extends Omit<RequestInit, 'headers' | 'signal'>
   readonly signal?: AbortSignal | undefined;
   /** Whether the body is streamed. Otherwise it has been read completely when the response is returned. */
   readonly isStream?: boolean;
-  /** Whether a stored answer won't do. */
+  /** Whether the request must not be answered from this browser's storage. */
   readonly needsComputer?: boolean;
   /** The address of the computer to ask first. */
   readonly preferred?: string | undefined;

@@ -40,8 +40,10 @@ export const downloadStateOf = (href: string): DownloadState | undefined => down
 /** Whether pages show the downloads in place of the library. */
 export const isFromDownloads = signal(false);
 
-/** Increases when answers begin or cease to come from the downloads. Pages from before and after don't fit together. */
+/** Increases when the app switches to or from the downloads. Pages of a list from different sources can't be mixed. */
 export const sourceChanges = signal(0);
 
-/** Increases when another person or house takes over from one with downloads. Cached answers must be dropped then. */
+/**
+ * Increases when the person or house changes and the previous one had downloads. Cached answers must then be dropped.
+ */
 export const ownerChanges = signal(0);

@@ -27,7 +27,7 @@ const silence = (): DOMException => new DOMException('the machine is silent', 'T
 const GATEWAY_TIMEOUT = 504;
 /** Statuses that only a proxy or a Wi-Fi login page sends. */
 const GATEWAY_STATUSES = [502, GATEWAY_TIMEOUT, 511];
-/** Statuses with which they send a page of their own. The API never responds with a page. */
+/** Statuses with which a proxy or a Wi-Fi login sends its own HTML page. The API never responds with HTML. */
 const PAGE_STATUSES = [200, 403, 404, 405, 503];
 
 const isIntercepted = ({ status, headers }: Response): boolean =>

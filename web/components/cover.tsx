@@ -23,7 +23,7 @@ interface CoverProps {
 
 /** Distance from the viewport at which a picture starts loading. */
 const NEAR = '600px';
-/** Time for a picture to load before its stored copy stands in. */
+/** How long a picture may take to load before its stored copy is shown instead. */
 const STAND_IN_MS = 100;
 
 /** A picture from the downloads, or from another computer, which an `<img>` could not log in to. */
@@ -60,7 +60,7 @@ function PictureElsewhere({ path }: { readonly path: string }) {
   );
 }
 
-/** Whether the page's origin is out of use. Covers follow this alone, since the list of machines changes often. */
+/** Whether the page's origin is out of use. Covers depend only on this, since the list of machines changes often. */
 const isElsewhere = computed(() => !isConnected.value || machines.value[0]?.url !== location.origin);
 
 function Picture({ path }: { readonly path: string }) {

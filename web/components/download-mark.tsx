@@ -20,7 +20,7 @@ const Mark = (): VNode => (
   </span>
 );
 
-/** Songs that are only stored for the queue get no mark, because they don't stay. */
+/** Songs that are only stored for the queue get no mark, because they are stored only temporarily. */
 export const SongMark = ({ song }: { readonly song: SongJson }): VNode | null =>
   downloaded.value.songs.has(song.id) ? <Mark /> : null;
 

@@ -82,7 +82,7 @@ const askAgain = (): void => {
   userDataChanged();
 };
 
-/** Shows why loading failed, with a retry button. Being offline is no fault, and pages reload when it ends. */
+/** Shows why loading failed, with a retry button. Being offline isn't an error: pages reload on reconnecting. */
 export const LoadError = ({ error }: { readonly error: Error }) =>
   lacksComputer() ? (
     <ComputerNotice />

@@ -47,7 +47,7 @@ interface NeedsComputerProps {
   readonly children: ComponentChildren;
 }
 
-/** Holds its content back until a computer is in reach. Then it stays, so that a gap loses nothing that was typed. */
+/** Shows its content once a computer is in reach, and keeps it after that, so that an outage loses no typed text. */
 export function NeedsComputer({ fallback = <ComputerNotice />, children }: NeedsComputerProps): VNode {
   if (!useHasConnected()) return fallback;
   return (

@@ -3,7 +3,7 @@ import { isConnected } from '../api/connection.ts';
 import { isPlaying } from '../state/player/now.ts';
 import { otherLibrary } from '../widgets/layout/other-library.tsx';
 
-/** By this offer, the app has had time to reconnect. The computer must be in another network, or need a login. */
+/** If the app hasn't reconnected after this many offers, the computer is in another network or needs a login. */
 const OFFERS_BEFORE_ASKING = 2;
 
 let offers = 0;

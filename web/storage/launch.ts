@@ -6,7 +6,7 @@ export const LAUNCH_KEY = 'launch';
 export const PLAYER_KEY = 'offline-player';
 /** With this query parameter, an address isn't the one under which the launcher is cached. */
 export const ONLINE = 'online';
-/** The stored app's last line. It tells a whole app from a part, and from the small player that 0.4 serves. */
+/** The stored app's last line. It distinguishes a complete app from a truncated one, and from 0.4's small player. */
 export const APP_END = '/*! End of the app. Third-party licences: /LICENSES.txt */';
 
 export interface Launch {

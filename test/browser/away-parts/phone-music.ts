@@ -24,7 +24,7 @@ export const EAR = `if (!window.tones) {
     return connect.call(connect.call(this, analyser), to);
   };
   HTMLMediaElement.prototype.play = function () {
-    // The looping element is the silence that holds the lock screen's controls.
+    // The looping element only plays silence, to keep the lock screen's controls visible.
     if (!this.loop && !elements.has(this)) {
       elements.add(this);
       const context = new AudioContext();

@@ -77,12 +77,12 @@ export class Phone {
     await until('the app is stored', SOON_MS, () => this.page.evaluate("'offline-player' in localStorage"), Boolean);
   }
 
-  /** The title of the song that is sounding now, or '' in silence. */
+  /** The title of the song that is audible now, or '' if there is silence. */
   async heard(): Promise<string> {
     return this.#house.titleOf(await this.page.evaluate('tones()'));
   }
 
-  /** Waits until one of these songs is sounding, and returns its title. '' stands for silence. */
+  /** Waits until one of these songs is audible, and returns its title. '' stands for silence. */
   async hears(...titles: string[]): Promise<string> {
     const isWanted = (title: string) => titles.includes(title);
     return (await until(`${titles.join(' or ') || 'nothing'} is heard`, SOON_MS, () => this.heard(), isWanted)).value;

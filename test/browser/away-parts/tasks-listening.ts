@@ -1,4 +1,4 @@
-// The listening tasks other than starting music. Each begins on Now playing, with the album's first song sounding.
+// The listening tasks other than starting music. Each begins on Now playing, with the album's first song playing.
 import { SALT } from '../app-parts/house.ts';
 import { ALBUM, LIKED } from './tasks-library.ts';
 import { COVER_BUTTON, press, type Scene, secondOf, SEEK } from './tasks-press.ts';

@@ -27,7 +27,7 @@ export const SEEK = 'main .seek input';
 /** The position in the song, on the Now playing page. */
 export const secondOf = ({ driver }: Screen): Promise<number> => driver.evaluate(`${elements(SEEK)}[0]?.valueAsNumber`);
 
-/** Waits until the queue is as wanted, and its current song is the one that sounds. */
+/** Waits until the queue passes `isWanted` and its current song is audible. */
 export async function playsQueue(screen: Screen, isWanted: (queue: string[]) => boolean): Promise<void> {
   await screen.go('/playing');
   await screen.until(
@@ -95,7 +95,7 @@ export async function unknownControls(scene: Scene, route: string, known: readon
   await screen.go(library.pathOf(route));
   for (const { at } of known) await screen.sees(at);
   await screen.becomes(() => screen.has('main .waiting, main [aria-busy=true]'), false);
-  // One song of a list stands for all of them.
+  // Pressing one song of a list covers all of its songs.
   const covered = known.map(({ at, name, outcome }) => elements(at, outcome.kind === 'song' ? undefined : name));
   covered.push(elements(COVER_BUTTON));
   const unknown: string[] = await screen.driver.evaluate(

@@ -1,4 +1,4 @@
-// What the listening tasks do with a phone. It needs so little of a browser that one without Playwright can run them.
+// Operates a phone for the listening tasks. `Driver` is kept small so that browsers without Playwright can run them.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { SOON_MS } from '../../lab/until.ts';
@@ -9,7 +9,7 @@ export interface Driver {
   tapAt(x: number, y: number): Promise<void>;
   /** Quits the browser, and opens the bare address in a new one. */
   restart(): Promise<void>;
-  /** The title of the song that is sounding, or '' in silence. */
+  /** The title of the song that is audible, or '' if there is silence. */
   heard(): Promise<string>;
 }
 
@@ -81,7 +81,7 @@ export class Screen {
     await this.until(`${selector} ${name ?? ''}`, () => this.has(selector, name));
   }
 
-  /** The router shows the old page until the new one has loaded, so this goes by way of one without controls. */
+  /** The router shows the old page until the new one has loaded, so this visits an empty page first. */
   async go(path: string): Promise<void> {
     const isBlank = () => this.has('main h1', 'Page not found');
     await this.driver.evaluate(navigateTo('/nowhere'));

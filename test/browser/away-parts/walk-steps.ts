@@ -47,7 +47,7 @@ const shuffleAlbum: Step = async (world) => {
   const album = downloadedAlbum(world);
   steps.push(`open "${album.name}"`);
   await openDownloaded(world, album);
-  // A song of this album that went on playing would pass for the result.
+  // If a song of this album were still playing, it could be mistaken for the result.
   if ((await sampleOf(phone)).playing in album.songs) await togglePlayer(world);
   steps.push('tap Shuffle');
   await phone.tap('Shuffle');
@@ -146,7 +146,7 @@ const tapWhileLeaving: Step = async (world) => {
   await oneOf(random, CUTS)(world);
   steps.push(`tap "${title}" at once`);
   if (world.hasChangingAlbum) return playRow(world, title);
-  // The page may already have given way to a notice, so finding the row and tapping it have to be one action.
+  // A notice may replace the page at any moment, so finding the row and tapping it have to be one action.
   const wasMarked = await rowOf(world, title).evaluateAll(([row]: any[]) => {
     if (!row || row.ariaCurrent) return false;
     row.querySelector('.song-play').click();
@@ -158,7 +158,7 @@ const tapWhileLeaving: Step = async (world) => {
 const restartBrowser = step('restart the browser', async (world) => {
   const { phone, isCut } = world;
   await phone.restart();
-  // Until it is touched, the stored app gives way to the page of a computer that answers.
+  // Until it is touched, the stored app is replaced by the page of any computer that responds.
   if (!isCut) await phone.page.locator('html:not(:has(link[href^="blob:"])) .tabs').waitFor();
   await phone.page.locator('.tabs a').first().tap();
   await openDownloaded(world, KEPT);

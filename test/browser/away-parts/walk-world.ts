@@ -9,7 +9,7 @@ import { toneHouse, type ToneHouse } from './phone-music.ts';
 import { Phone } from './phone.ts';
 import { type Losses, lossyRelay, type LossyRelay } from './walk-relay.ts';
 
-/** No walk stays on a song for half of this, which would count as a play. */
+/** Songs are so long that the walk never hears half of one, which would count as a play. */
 const LONG_SECONDS = 300;
 
 const albumOf = (name: string, titles: readonly string[]): MadeAlbum => ({

@@ -14,7 +14,7 @@ interface NameProps {
 
 const NAME_ID = 'playlist-name';
 
-/** The page whose name gets the cursor once it has loaded. */
+/** The playlist page whose name field is focused once it has loaded. */
 let pathToEdit: string | undefined;
 
 /** Puts the cursor into a playlist's name, opening its page if necessary. */

@@ -71,7 +71,7 @@ export async function playPlaylist(
     showToast(words.nothingToPlay);
     return { songs: [], source };
   };
-  // A playlist that isn't downloaded stays on screen away from home, and some of its songs may be.
+  // A playlist that isn't downloaded stays on screen away from home, and some of its songs may be stored.
   const songsOnScreen = (error: unknown): PlayRequest => {
     if (!isNotDownloaded(error)) throw error;
     const loaded = loadedItems(id);

@@ -20,7 +20,7 @@ const RETRY_MS = 60_000;
 /** After giving way to the music, so that a slow connection doesn't carry the same bytes again and again. */
 const REST_MS = 15_000;
 const TICK_MS = 1_000;
-/** Checking stored songs without a pause competes with opening the app and the first searches. */
+/** Checking stored songs without a pause would slow down the app's start and the first searches. */
 const CHECKS_PER_TICK = 25;
 
 export const DOWNLOAD_QUALITIES = ['original', 'high', 'normal', 'low'] as const;

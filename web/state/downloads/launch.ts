@@ -45,7 +45,7 @@ const fetchLauncher = (cache: RequestCache): Promise<Response> => fetch('/', { c
 const isLauncher = async (response: Response): Promise<boolean> =>
   response.ok && (await response.clone().text()).includes(PLAYER_KEY);
 
-/** A reload drops the cached page before the new one arrives. The link may fail in between, so a recent one stays. */
+/** Only refetches an old launcher, because a reload drops the cached copy first, and the link may fail in between. */
 async function cacheLauncher(): Promise<Response> {
   const cached = await fetchLauncher('force-cache');
   const ageMs = Date.now() - Date.parse(cached.headers.get('date') ?? '');
@@ -59,7 +59,7 @@ async function installLauncher(): Promise<void> {
   if (!(await isLauncher(response))) throw new Error('this computer has no launcher');
   if (!serviceWorker) return isWebKit() ? cacheAsPage() : undefined;
   await (await caches.open('launcher')).put('/', response);
-  // The launcher's policy forbids registering, but a page that it opened has its worker already.
+  // The launcher's security policy forbids registering a worker, but a page that it opened already has one.
   if (!serviceWorker.controller) await serviceWorker.register('/service-worker.js');
 }
 

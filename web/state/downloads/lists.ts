@@ -1,4 +1,4 @@
-// Fetches what a download should hold now. Only a computer's answers count, since songs that they lack are deleted.
+// Fetches a download's current songs. They must come from a computer, since songs missing from the list are deleted.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX as limit } from '../../../lib/limits.ts';
@@ -79,7 +79,7 @@ export async function rememberListener(who: Owner): Promise<HiddenJson> {
     askComputer('GET /api/genres', { query: { limit: HTTP_PAGE_ALBUMS_MAX } }).catch(() => before?.genres),
   ]);
   if (!(await isAtHome(who))) throw new NoResponseError(undefined);
-  // A full device must still follow its lists, because that may free space.
+  // A device with no space left must still update its lists, because that may free space.
   await Promise.all([
     who.store.set('remembered', '', { hidden, placements, genres }),
     liked && who.store.set('liked', '', [...liked.songs, ...liked.albums, ...liked.artists]),

@@ -73,7 +73,7 @@ offline.report = async (report) => {
     return false;
   }
   sending.add(JSON.stringify(report));
-  // Reports go one after another, so that a like that hangs can't arrive after its undoing.
+  // Reports are sent one at a time, so that a delayed like can't arrive after the unlike that followed it.
   const result = lastAttempt.then(async () => {
     let outcome;
     try {

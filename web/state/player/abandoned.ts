@@ -1,4 +1,4 @@
-// Decides when Play no longer means the device that the music was last on.
+// Decides when Play should start the music here instead of on the device that last played it.
 import { device } from '../../api/this-device.ts';
 import { networkNow } from '../../api/time.ts';
 import { deviceWith } from './devices.ts';

@@ -9,7 +9,7 @@ import { player as words } from '../../locales/texts.ts';
 
 export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0 || hasDownloads();
 
-/** The time that a computer gets to choose the first song, before a download takes its place. */
+/** How long a computer has to choose the first song before a download is played instead. */
 const PATIENCE_MS = 800;
 
 export function shuffleLibrary(): void {

@@ -24,7 +24,7 @@ import { followList, rememberList, withWholeList } from './whole-list.ts';
 
 const { current, engine, isPlaying, queue, queueSync, repeat, sleep } = now;
 
-/** A short outage is replayed, which keeps other people's edits and a list of any length. More takes a snapshot. */
+/** Replaying missed updates preserves other people's edits and long lists. Beyond this many, a snapshot is sent. */
 const REPLAYED_UPDATES_MAX = 20;
 
 /** The updates that the peers have missed. Undefined if they need a snapshot instead. */
@@ -32,14 +32,14 @@ let missed: Update[] | undefined = [];
 /** Whether the listener chose what plays. Otherwise this page rejoins the devices that it was playing with. */
 let hasChosen = false;
 
-/** The devices are left out, since someone may be using them by the time that this page is home. */
+/** The devices are left out, since someone may be using them by the time this page reconnects. */
 function record({ devices: _devices, ...update }: Update): void {
   if (update.playing) becomePlayerTab();
   if (applyLocally(update)) missed = undefined;
   // The earlier updates may have been meant for someone else's queue.
   if (update.songs && !missed?.every(isPlace)) missed = undefined;
   hasChosen ||= update.playing !== undefined;
-  // The final state of these is sent anyway.
+  // These fields needn't be replayed, because their final values are sent anyway.
   const isState = Object.keys(update).every((field) => ['sleep', 'repeat', 'ended'].includes(field));
   if (!isState && missed) {
     if (isPlace(update) && isPlace(missed.at(-1) ?? {})) missed.pop();
@@ -97,7 +97,7 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
 
 const comeHome = oneAtATime(async () => {
   if (!queueSync.isDetached) return;
-  // After a restart, the list is only whole once the downloads have been read.
+  // After a restart, the list is only complete once the downloads have been read.
   if (unsent.peek()) await (offline.ready ?? preloadModules().then(() => offline.ready));
   const sentAt = performance.now();
   const all = await api('GET /api/queues');

@@ -14,7 +14,7 @@ import { store, storedJson } from '../../api/stored.ts';
 const STORED = 'bookmarks';
 
 interface Bookmark extends Pick<BookmarkJson, 'audiobook' | 'changedAtMs' | 'resumeMs' | 'songIds'> {
-  /** True if it was made away from home. It counts until the peers have a later one. */
+  /** True if it was made away from home. It applies until the peers have a newer one. */
   readonly isLocal?: boolean;
 }
 

@@ -7,10 +7,10 @@ export const hidden = signal<ReadonlySet<string>>(new Set());
 /** The id that a song's marks are listed under, on whichever album it is. Older computers know no recordings. */
 export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
 
-/** Hidden artists are listed by their tracks, which may not stand for their recordings. */
+/** Checks both ids, because a hidden artist's songs are listed by track id, which may differ from the recording's. */
 export const isAmong = (song: SongJson, ids: ReadonlySet<string>): boolean =>
   ids.has(song.id) || ids.has(recordingOf(song));
 
-/** Songs that are left out whenever something is played that was not chosen one by one. */
+/** Removes hidden songs. It applies whenever the listener didn't pick the songs individually. */
 export const withoutHidden = (songs: readonly SongJson[]): SongJson[] =>
   songs.filter((song) => !isAmong(song, hidden.peek()));

@@ -1,4 +1,4 @@
-// Does the peer's part of the queue's work while there is none. The player's commands make all other edits themselves.
+// Does a peer's work on the queue while no peer is reachable. The player's commands make all other edits themselves.
 import { computed, effect, untracked } from '@preact/signals';
 import * as edits from '../../../lib/music/queue-edits.ts';
 import { isConnected } from '../../api/connection.ts';
@@ -29,7 +29,7 @@ import { resumeAfterGap } from './resume-after-gap.ts';
 
 /** The number of songs by which a shuffle of the library grows. */
 const BATCH_SONGS = 250;
-/** Timers stand still while a phone sleeps or its clock is set, so the sleep timer checks the time instead. */
+/** Timeouts miss the time a phone spends asleep and changes to its clock, so the sleep timer polls the clock. */
 const SLEEP_CHECK_MS = 500;
 /** A phone may close the page without notice, so the position is saved this often. */
 const SAVE_MS = 3_000;

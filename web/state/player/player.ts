@@ -41,7 +41,7 @@ import { isMine, shown, activeDevices } from './shared-queue.ts';
 import { unlessInUse } from './takeover.ts';
 import { snapshotOf } from '../../../lib/playback/homecoming.ts';
 
-/** Music that is under way may wait for a computer, but none starts without one. */
+/** Music that is already playing may wait for a computer, but a song that needs one doesn't start without it. */
 const isRefused = (song: SongJson): boolean => isSkipped(song) || (state.peek() === 'idle' && !canPlay(song));
 
 function jumpTo(index: number | undefined): void {

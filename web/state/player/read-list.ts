@@ -6,7 +6,7 @@ import { downloadStateOf, offline } from '../../api/offline.ts';
 /** The computer gets a head start, since its list may be newer. */
 const PATIENCE_MS = 400;
 
-/** Like `api`. @param href the list's page. Its stored songs only stand in for it if none are missing. */
+/** Like `api`. @param href the list's page. Its stored songs are only used instead if none are missing. */
 export function readList<Name extends GetRoute & JsonRoute>(
   href: string,
   name: Name,

@@ -1,4 +1,4 @@
-// Remembers the entries around the part of the queue that the page shows, so that a long list goes on away from home.
+// Remembers the entries around the part of the queue that the page shows, so that long lists keep playing offline.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Listed } from '../../../lib/music/queue-edits.ts';

@@ -4,7 +4,7 @@ import { frame as words } from '../../locales/texts.ts';
 
 export const otherLibrary = signal<string | undefined>(undefined);
 
-/** The target keeps the router from opening the address inside this page. */
+/** The `target` attribute keeps the router from opening the address inside this page. */
 export const OtherLibrary = () =>
   otherLibrary.value ? (
     <p>

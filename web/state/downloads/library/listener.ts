@@ -30,7 +30,7 @@ export function listenerOf(
   return { ...remembered, liked, changedAt };
 }
 
-/** Each liked recording once, the latest first as far as that is known. */
+/** The liked recordings without duplicates, most recently liked first where the order is known. */
 export function likedSongs(library: StoredLibrary, { liked, changedAt, hidden }: Listener): SongJson[] {
   const listed = new Set(library.lists.get('/liked')?.songs);
   const found = new Map<string, SongJson>();

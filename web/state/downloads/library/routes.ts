@@ -29,7 +29,7 @@ interface Page {
   readonly limit?: number;
 }
 
-/** A computer counts its snapshots of the song list from 1, so it never takes this for one of its own. */
+/** A computer counts its snapshots of the song list from 1, so it never mistakes this for one of its own. */
 const version = 0;
 const GROUP = { limit: 6 };
 

@@ -7,7 +7,7 @@ import { NOT_IN_NAMES, plainName } from '../../../../lib/music/names.ts';
 const UNSPACED = /[\p{sc=Han}\p{scx=Hira}\p{sc=Hang}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
 const SIGNS = /[^\p{L}\p{N}\p{M} ]+/gu;
 
-/** Each word after a space. "AC/DC" is found by "dc" and by "acdc", and "!!!" by itself. */
+/** Puts a space before each word. "AC/DC" is found by "dc" and by "acdc", and "!!!" by itself. */
 function findable(text: string): string {
   const folded = ` ${fold(text)}`;
   return /[^a-z0-9 ]/.test(folded) ? folded + folded.replace(SIGNS, ' ') + folded.replace(SIGNS, '') : folded;
@@ -31,7 +31,7 @@ function matcher<T extends object>(query: string, textOf: (item: T) => string): 
 export const songMatcher = (query = ''): ((song: SongJson) => boolean) =>
   matcher(query, ({ title, artist, album, albumArtist }) => `${title} ${artist} ${album} ${albumArtist}`);
 
-/** Items of that very name come first, then those whose names begin with the query. */
+/** Exact matches come first, then those whose names begin with the query. */
 export function bestFirst<T>(items: readonly T[], query: string, nameOf: (item: T) => string): T[] {
   const plain = plainName(query);
   const ranks: [T[], T[], T[]] = [[], [], []];

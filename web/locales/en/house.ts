@@ -28,6 +28,9 @@ export const house = {
     off + unreachable === 0
       ? `${common.computers(on)} online.`
       : `${number(on)} online${also(off, 'offline')}${also(unreachable, 'unreachable')}.`,
+  invite: 'Invite a person',
+  trash: 'Trash',
+  uploads: 'Uploads',
   nothingLost: 'All songs available.',
   away: (songs: number): string => `${common.songs(songs)} unavailable.`,
   awayMore: 'They’re only on computers that are offline. Turn those on to play them again.',

@@ -18,6 +18,9 @@ export const house: Texts['house'] = {
     off + unreachable === 0
       ? `${common.computers(on)} en línea.`
       : `${number(on)} en línea${also(off, 'sin conexión')}${also(unreachable, plural(unreachable, { one: 'inaccesible', other: 'inaccesibles' }))}.`,
+  invite: 'Invitar a una persona',
+  trash: 'Papelera',
+  uploads: 'Subidas',
   nothingLost: 'Toda la música disponible.',
   away: (songs) => `${common.songs(songs)} no ${plural(songs, { one: 'disponible', other: 'disponibles' })}.`,
   awayMore: 'Solo están en ordenadores sin conexión. Enciéndelos para volver a escucharlas.',

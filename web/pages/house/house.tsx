@@ -7,6 +7,7 @@ import { Person } from '../../components/person.tsx';
 import { copies as copyWords, house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { HouseDetails } from './house-details.tsx';
+import { HouseLinks } from './house-links.tsx';
 import { Facade } from './facade.tsx';
 import './house.css';
 import { simulateOutage } from './simulate-outage.ts';
@@ -34,6 +35,7 @@ function Say({ all }: { readonly all: readonly Room[] }) {
         <br />
         {missing === 0 ? words.nothingLost : words.away(missing)}
       </h1>
+      <HouseLinks />
       {missing > 0 && !isExplained && (
         <p class="house-away">
           {unreachable > 0 ? words.awayUnreachable : on < all.length ? words.awayMore : words.awayElsewhere}

@@ -2,14 +2,13 @@
 import { useSignal } from '@preact/signals';
 import type { UserJson } from '../../../lib/api/users.ts';
 import { api } from '../../api/client.ts';
-import { isGuest, logOut, NOBODY, profiles, session } from '../../api/session.ts';
+import { NOBODY, profiles, session } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
-import { showToast, showError } from '../../components/toast.tsx';
-import { people as words } from '../../locales/later-texts.ts';
+import { showToast } from '../../components/toast.tsx';
+import { network, people as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { date } from '../../locales/format.ts';
 import { AppList } from './app-list.tsx';
 import { AccountExplicit } from './explicit.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
@@ -18,30 +17,8 @@ import { Section } from '../../components/forms/section.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { useUsers } from '../../state/users.ts';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
-import { needsComputer } from '../../components/needs-computer.tsx';
-
-const rankOf = ({ rank, endsAtMs }: UserJson): string =>
-  `${words.ranks[rank]}${endsAtMs === null ? '' : ` ${words.until(date(endsAtMs))}`}`;
-
-const Me = ({ user }: { readonly user: UserJson }) => (
-  <li class="setting">
-    <Person name={user.name} isBig />
-    <span class="setting-text">
-      <span>
-        <b dir="auto">{user.name}</b> <span class="soft">{words.thatsYou}</span>
-      </span>
-      <span class="soft small">{rankOf(user)}</span>
-      {user.wanted !== undefined && <span class="soft small">{words.wanted(user.wanted)}</span>}
-    </span>
-    <span class="line wrap">
-      {!isGuest.value && <Button onClick={() => openRename({ from: user.name })}>{words.rename}</Button>}
-      {!isGuest.value && <Button onClick={() => openPassword(user, true)}>{words.password}</Button>}
-      <Button icon="door" {...needsComputer(() => void logOut().catch(showError))}>
-        {words.logOut}
-      </Button>
-    </span>
-  </li>
-);
+import { openMakePrivate } from '../../widgets/accounts/network-sheets.tsx';
+import { Me, rankOf } from './me.tsx';
 
 const askToRemove = ({ id, name }: UserJson): void =>
   askToConfirm({
@@ -156,11 +133,21 @@ export function People() {
   const { all, me, isManager, error } = useUsers();
   // With both logins, the account decides who is shown.
   const isOwner = session.value?.user ? isManager : session.value?.owner === true;
+  if (session.value?.open)
+    return (
+      <Section id="people" title={words.title} about={network.open}>
+        {isOwner && (
+          <Button icon="key" onClick={openMakePrivate}>
+            {network.close}
+          </Button>
+        )}
+      </Section>
+    );
   if (all === undefined) return error === undefined ? null : <LoadError error={error} />;
   return (
     <Section id="people" title={isOwner ? words.title : words.you} about={isOwner ? words.more : words.youMore}>
+      <Me />
       <ul>
-        {me !== undefined && <Me user={me} />}
         {isOwner &&
           all.filter((user) => user !== me).map((user) => <Other key={user.id} user={user} isManager={isManager} />)}
       </ul>

@@ -54,7 +54,7 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   await page.goto(`${peer.httpUrl}/settings`);
   await button('Unhide Bedroom TV').click();
   await button('Unhide Bedroom TV').waitFor({ state: 'detached' });
-  await page.getByRole('switch', { name: 'Look for network speakers', checked: true }).click();
+  await page.getByRole('switch', { name: 'Look for speakers', checked: true }).click();
   const isOn = (): Promise<boolean> => peer.core.people(({ devices }) => devices.findsNetworkSpeakers());
   await until('discovery is off', SOON_MS, isOn, (on) => !on);
 

@@ -55,7 +55,7 @@ appTest('a guest comes to the party by a link, adds a song, and it is heard next
   // The phone asks for more, and is refused.
   watch.expect(REFUSED);
   await laptop.getByRole('button', { name: 'Remove Mia' }).click();
-  await phone.getByRole('heading', { name: 'This invite has expired' }).waitFor();
+  await phone.getByRole('heading', { name: 'This invitation has expired' }).waitFor();
   await laptop.getByRole('button', { name: 'End party' }).click();
   await laptop.getByRole('dialog').getByRole('button', { name: 'End party' }).click();
   await laptop.getByText('The party keeps going').waitFor();

@@ -106,7 +106,7 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
   await button('Add anyway').click();
   await eventually('the duplicate is added', async () => (await stored()).length, 5);
 
-  await downloads(() => choose('Gust', 'Download'), 'the download is the original file');
+  await downloads(() => choose('Gust', 'Save file'), 'the download is the original file');
   await choose('Gust', 'Details and rating');
   await page
     .getByText(/Stored on .*attic/)
@@ -123,5 +123,5 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
 
   watch.expect(UNREACHABLE);
   await hall.stop();
-  await downloads(() => button('Download').first().click(), 'another computer serves the download after failover');
+  await downloads(() => button('Save file').first().click(), 'another computer serves the download after failover');
 });

@@ -39,7 +39,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.getByText('5 of 5 songs protected').waitFor();
   await page.goto(`${hall.peer.httpUrl}/albums/${songs[0]?.albumId}`);
   // The menu has this item once the page knows what is pinned.
-  const keep = page.getByRole('menuitem', { name: 'Keep on hall' });
+  const keep = page.getByRole('menuitem', { name: 'Keep a copy on hall' });
   const openMenu = async (): Promise<number> => {
     await page.keyboard.press('Escape');
     await page.locator('.actions [aria-haspopup=menu]').click();
@@ -48,7 +48,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   };
   await until('the menu offers to keep the album', SOON_MS, openMenu, (count) => count > 0);
   await keep.click();
-  await page.getByText('Downloading to hall').waitFor();
+  await page.getByText('Copying to hall').waitFor();
   await protectedSongs(attic, 5);
 
   const { id } = await attic.api.act('playlists', { name: 'Kites', songs: songs.map((song) => song.id) });
@@ -64,7 +64,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
     .getByRole('button', { name: /^Delete/ })
     .click();
   await page.getByText(/Anna · 5 songs · Deleted .* by ben/i).waitFor();
-  await button('Restore Kites').click();
+  await button('Put back Kites').click();
   await page.locator('.song', { hasText: 'Spare Reel' }).waitFor();
 
   await rm(album, { recursive: true });

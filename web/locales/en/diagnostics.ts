@@ -31,7 +31,7 @@ export const networkTrouble = {
     'weak-connection': 'Its connection is unreliable.',
     'other-lan': 'The other computers are behind a different router.',
     'other-version': 'Another computer is running an incompatible version of spotify-peer.',
-    'other-network': 'The other computers are on a different spotify-peer network.',
+    'other-network': 'The other computers belong to a different house.',
   } as Causes,
   trouble: (name: string): string => `${name} has a network problem.`,
   whatToDo: (name: string): string => `To find out how to fix it, run this on ${name}:`,
@@ -42,11 +42,11 @@ export const unreachable = {
   connected: (name: string, via: string): string => `${name} is online and connected to ${via}.`,
   advice: {
     local: () => 'Check the firewall on both computers, and that neither is on a guest Wi-Fi.',
-    'open-network': () => `Connecting two locations needs a private network. Run “${command()} network close”.`,
+    'open-network': () => `Only a private house can connect two locations. Run “${command()} network close”.`,
     'no-tunnel-here': ({ here }) => `${here} has no VPN address. Connect it to your WireGuard or Tailscale network.`,
     'no-tunnel-there': ({ name }) => `${name} has no VPN address. Connect it to your WireGuard or Tailscale network.`,
     'older-version': ({ name }) => `Update spotify-peer on ${name}, so that it shares its VPN address.`,
     'tunnel-blocked': ({ tunnel }) =>
-      `It doesn’t respond at ${tunnel}. Check that each computer is a peer in the other’s WireGuard configuration, or that your Tailscale access rules allow the connection.`,
+      `It doesn’t respond at ${tunnel}. Check that each computer is listed in the other’s WireGuard configuration, or that your Tailscale access rules allow the connection.`,
   } as Advice,
 };

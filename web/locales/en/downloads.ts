@@ -15,7 +15,7 @@ export const downloads = {
   used: (size: string) => `${size} on this device, including songs stored for the queue`,
   checking: 'Checking downloads… They don’t work if your browser blocks storage.',
   full: 'This device can’t store more music. Free up space, remove a download or choose a lower quality.',
-  broken: 'This browser couldn’t save a download. Close this page and open it again.',
+  broken: 'Couldn’t save a download on this device. Close this page and open it again.',
   noLauncher: 'The app may not open offline. Reload this page at home to fix that.',
   none: 'No downloads yet',
   noneMore: 'Download an album, a playlist or Liked Songs to listen away from home.',

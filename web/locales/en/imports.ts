@@ -55,7 +55,7 @@ export const imports = {
   guessed: (name: string, format: string): string =>
     `${name} was read as the format that it most resembles (${format}). Check the result.`,
   privatePlaylists: 'Imported playlists are private until you share them.',
-  sharedPlaylists: 'Everyone on this network can see and edit imported playlists, because it has no accounts.',
+  sharedPlaylists: 'Your house is open, so everyone can see and edit imported playlists.',
   missingSongs: (songs: number): string =>
     plural(songs, { one: '1 song is not in your library', other: `${number(songs)} songs are not in your library` }),
   scanning: 'The music folders were still being scanned, so some of your songs may not have been found.',

@@ -133,10 +133,10 @@ export const correctPage = {
 };
 
 export const pins = {
-  pin: (computer: string): string => `Keep on ${computer}`,
-  unpin: (computer: string): string => `Stop keeping on ${computer}`,
-  pinned: (computer: string): string => `Downloading to ${computer}, where it will play offline`,
-  unpinned: (computer: string): string => `No longer kept on ${computer}`,
+  pin: (computer: string): string => `Keep a copy on ${computer}`,
+  unpin: (computer: string): string => `Stop keeping a copy on ${computer}`,
+  pinned: (computer: string): string => `Copying to ${computer}`,
+  unpinned: (computer: string): string => `${computer} no longer has to keep a copy`,
 };
 
 export const songDetails = {
@@ -172,5 +172,5 @@ export const songDetails = {
   channels: (count: number): string => ['Mono', 'Stereo'][count - 1] ?? `${count} channels`,
   storedOn: (computers: string): string => `Stored on ${computers}`,
   offline: (computer: string): string => `${computer} (offline)`,
-  downloading: (song: string): string => `Downloading ${song}`,
+  downloading: (song: string): string => `Saving ${song} as a file`,
 };

@@ -7,7 +7,7 @@ const listed = (names: readonly string[]): string =>
 
 export const notices = {
   title: 'Notifications',
-  about: 'Choose which messages pop up in this browser.',
+  about: 'Choose which messages pop up on this device.',
   kinds: {
     music: 'New music is added',
     mixes: 'Your daily mixes are ready',
@@ -18,8 +18,8 @@ export const notices = {
    *  @param albums their names */
   deletedPlaylists: (person: string, names: readonly string[]): string =>
     names.length === 1
-      ? `${person} deleted your playlist ${names[0]}. You can restore it under Playlists.`
-      : `${person} deleted ${names.length} of your playlists. You can restore them under Playlists.`,
+      ? `${person} deleted your playlist ${names[0]}. You can put it back from the trash in Playlists.`
+      : `${person} deleted ${names.length} of your playlists. You can put them back from the trash in Playlists.`,
   added: (machines: readonly string[], albums: readonly string[]): string => {
     const [album = ''] = albums;
     const what = albums.length === 1 ? album : common.albums(albums.length);
@@ -33,5 +33,5 @@ export const notices = {
       other: `${common.songs(songs)} are on one computer only. If that computer fails, they will be lost.`,
     }),
   folder: (machines: readonly string[]): string =>
-    `A music folder on ${listed(machines)} is unavailable. Check that its drive is connected.`,
+    `A music folder on ${listed(machines)} is unavailable. Check that its disk is connected.`,
 };

@@ -26,7 +26,7 @@ export const playlists = {
   visibilities: {
     private: 'Private: only you can see it',
     visible: 'Visible: only you can edit it',
-    collaborative: 'Collaborative: any member can edit it',
+    collaborative: 'Collaborative: everyone but guests can edit it',
   },
   saveDetails: 'Save',
   smartOf: (owner: string | null): string =>
@@ -51,7 +51,7 @@ export const playlists = {
   nobodyHas: (artist = ''): string => (artist === '' ? 'Unavailable' : `${artist} · Unavailable`),
   empty: 'This playlist is empty',
   emptyMore: 'Anyone in the house can add songs to it.',
-  emptyRestricted: 'Only its owner can add songs to it.',
+  emptyRestricted: 'Only the person who made it can add songs.',
   emptySmart: 'No songs match these rules',
   emptySmartMore: 'Matching songs will appear here automatically.',
   findSongs: 'Find songs',
@@ -64,12 +64,12 @@ export const playlists = {
   deleted: (name: string): string => `Deleted ${name}`,
   deleteTitle: (name: string): string => `Delete ${name}?`,
   deleteMore: (owner: string): string =>
-    `This playlist belongs to ${owner} and will be deleted for everyone. It can be restored for 30 days.`,
-  recentlyDeleted: 'Recently deleted',
+    `This playlist belongs to ${owner} and will be deleted for everyone. It stays in the trash for 30 days.`,
+  recentlyDeleted: 'Trash',
   recentlyDeletedMore: 'Kept for 30 days',
   deletedBy: (date: string, person: string | null): string =>
     `Deleted ${date}${person === null ? '' : ` by ${person}`}`,
-  restore: 'Restore',
+  restore: 'Put back',
   playNext: 'Play next',
   addToQueue: 'Add to queue',
   saveFile: 'Export as M3U',

@@ -17,7 +17,7 @@ export const songMenu = {
   goToArtist: 'Go to artist',
   details: 'Details',
   detailsAndRating: 'Details and rating',
-  download: 'Download',
+  download: 'Save file',
   correct: 'Edit info',
   loveNoMore: 'Remove from Liked Songs',
   never: 'Hide song',

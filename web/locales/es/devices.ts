@@ -11,7 +11,6 @@ export const devices: Texts['devices'] = {
   other: 'otro dispositivo',
   andMore: (device, others) => `${device} y ${others} más`,
   hasProblem: 'Fallo del altavoz',
-  pressPlay: (person) =>
-    `${person} quiere poner música en este dispositivo. Pulsa reproducir una vez para permitir el sonido en este navegador.`,
+  pressPlay: (person) => `${person} quiere poner música en este dispositivo. Pulsa reproducir una vez para permitirlo.`,
   taken: (person, device) => `${person} está poniendo música en ${device}. La tuya está en pausa.`,
 };

@@ -18,7 +18,7 @@ export const networkTrouble: Texts['networkTrouble'] = {
     'weak-connection': 'Su conexión es inestable.',
     'other-lan': 'Los demás ordenadores están conectados a otro router.',
     'other-version': 'Otro ordenador usa una versión incompatible de spotify-peer.',
-    'other-network': 'Los demás ordenadores están en otra red de spotify-peer.',
+    'other-network': 'Los demás ordenadores pertenecen a otra casa.',
   },
   trouble: (name) => `${name} tiene un problema de red.`,
   whatToDo: (name) => `Para saber cómo solucionarlo, ejecuta esto en ${name}:`,
@@ -30,7 +30,7 @@ export const unreachable: Texts['unreachable'] = {
   advice: {
     local: () => 'Revisa el cortafuegos de ambos ordenadores y que ninguno esté en un wifi de invitados.',
     'open-network': () =>
-      `Para conectar dos ubicaciones, la red debe ser privada. Ejecuta «${command()} network close».`,
+      `Para conectar dos ubicaciones, la casa debe ser privada. Ejecuta «${command()} network close».`,
     'no-tunnel-here': ({ here }) => `${here} no tiene dirección de VPN. Conéctalo a tu red de WireGuard o Tailscale.`,
     'no-tunnel-there': ({ name }) => `${name} no tiene dirección de VPN. Conéctalo a tu red de WireGuard o Tailscale.`,
     'older-version': ({ name }) => `Actualiza spotify-peer en ${name} para que comparta su dirección de VPN.`,

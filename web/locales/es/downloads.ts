@@ -15,7 +15,7 @@ export const downloads: typeof english.downloads = {
   used: (size) => `${size} en este dispositivo, incluidas las canciones guardadas para la cola`,
   checking: 'Comprobando las descargas… No funcionan si tu navegador bloquea el almacenamiento.',
   full: 'Este dispositivo no puede guardar más música. Libera espacio, elimina una descarga o elige una calidad menor.',
-  broken: 'Este navegador no pudo guardar una descarga. Cierra esta página y vuelve a abrirla.',
+  broken: 'No se ha podido guardar una descarga en este dispositivo. Cierra esta página y vuelve a abrirla.',
   noLauncher: 'Puede que la aplicación no se abra sin conexión. Recarga esta página en casa para solucionarlo.',
   none: 'Todavía no hay descargas',
   noneMore: 'Descarga un álbum, una lista o tus canciones favoritas para escucharlos fuera de casa.',

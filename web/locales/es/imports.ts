@@ -54,7 +54,7 @@ export const imports: Texts['imports'] = {
   guessed: (name: string, format: string): string =>
     `${name} se ha leído con el formato al que más se parece (${format}). Comprueba el resultado.`,
   privatePlaylists: 'Las listas importadas son privadas hasta que las compartas.',
-  sharedPlaylists: 'Cualquiera en esta red puede ver y editar las listas importadas, porque no tiene cuentas.',
+  sharedPlaylists: 'Tu casa es abierta, así que cualquiera puede ver y editar las listas importadas.',
   missingSongs: (songs) =>
     plural(songs, {
       one: '1 canción no está en tu biblioteca',

@@ -120,10 +120,10 @@ export const correctPage: Texts['correctPage'] = {
 };
 
 export const pins: Texts['pins'] = {
-  pin: (computer) => `Guardar en ${computer}`,
-  unpin: (computer) => `Dejar de guardar en ${computer}`,
-  pinned: (computer) => `Descargando en ${computer} para escuchar sin conexión`,
-  unpinned: (computer) => `Ya no se guarda en ${computer}`,
+  pin: (computer) => `Guardar una copia en ${computer}`,
+  unpin: (computer) => `Dejar de guardar una copia en ${computer}`,
+  pinned: (computer) => `Copiando en ${computer}`,
+  unpinned: (computer) => `${computer} ya no tiene que guardar una copia`,
 };
 
 export const songDetails: Texts['songDetails'] = {
@@ -159,5 +159,5 @@ export const songDetails: Texts['songDetails'] = {
   channels: (count) => ['Mono', 'Estéreo'][count - 1] ?? `${count} canales`,
   storedOn: (computers) => `Guardada en ${computers}`,
   offline: (computer) => `${computer} (sin conexión)`,
-  downloading: (song) => `Descargando ${song}`,
+  downloading: (song) => `Guardando ${song} como archivo`,
 };

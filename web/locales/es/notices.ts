@@ -7,7 +7,7 @@ const listed = (names: readonly string[]): string =>
 
 export const notices: Texts['notices'] = {
   title: 'Notificaciones',
-  about: 'Elige qué mensajes aparecen en este navegador.',
+  about: 'Elige qué mensajes aparecen en este dispositivo.',
   kinds: {
     music: 'Se añade música nueva',
     mixes: 'Tus mixes diarios están listos',
@@ -16,8 +16,8 @@ export const notices: Texts['notices'] = {
   },
   deletedPlaylists: (person, names) =>
     names.length === 1
-      ? `${person} ha eliminado tu lista ${names[0]}. Puedes restaurarla en Listas.`
-      : `${person} ha eliminado ${names.length} de tus listas. Puedes restaurarlas en Listas.`,
+      ? `${person} ha eliminado tu lista ${names[0]}. Puedes recuperarla de la papelera, en Listas.`
+      : `${person} ha eliminado ${names.length} de tus listas. Puedes recuperarlas de la papelera, en Listas.`,
   added: (machines, albums) => {
     const [album = ''] = albums;
     const what = albums.length === 1 ? album : common.albums(albums.length);

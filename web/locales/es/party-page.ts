@@ -42,7 +42,7 @@ export const partyPage: Texts['partyPage'] = {
   guests: 'Invitados',
   mayWait: 'Límite de canciones',
   putOut: (guest) => `Expulsar a ${guest}`,
-  enterMore: 'Añade canciones y vota. No necesitas una cuenta.',
+  enterMore: 'Añade canciones y vota. No necesitas contraseña.',
   yourName: 'Tu nombre',
   enter: 'Unirme',
   isOver: 'Esta invitación ha caducado',

@@ -24,7 +24,7 @@ export const playlists: Texts['playlists'] = {
   visibilities: {
     private: 'Privada: solo tú puedes verla',
     visible: 'Visible: solo tú puedes editarla',
-    collaborative: 'Colaborativa: cualquier miembro puede editarla',
+    collaborative: 'Colaborativa: todos pueden editarla, salvo los invitados',
   },
   saveDetails: 'Guardar',
   smartOf: (owner) =>
@@ -67,11 +67,11 @@ export const playlists: Texts['playlists'] = {
   delete: 'Eliminar lista',
   deleted: (name) => `Se ha eliminado ${name}`,
   deleteTitle: (name) => `¿Eliminar ${name}?`,
-  deleteMore: (owner) => `Esta lista es de ${owner} y se eliminará para todos. Se podrá restaurar durante 30 días.`,
-  recentlyDeleted: 'Eliminadas recientemente',
+  deleteMore: (owner) => `Esta lista es de ${owner} y se eliminará para todos. Estará en la papelera durante 30 días.`,
+  recentlyDeleted: 'Papelera',
   recentlyDeletedMore: 'Se guardan 30 días',
   deletedBy: (date, person) => `Eliminada el ${date}${person === null ? '' : ` por ${person}`}`,
-  restore: 'Restaurar',
+  restore: 'Recuperar',
   playNext: 'Reproducir a continuación',
   addToQueue: 'Añadir a la cola',
   saveFile: 'Exportar como M3U',

@@ -17,7 +17,7 @@ export const songMenu: Texts['songMenu'] = {
   goToArtist: 'Ir al artista',
   details: 'Detalles',
   detailsAndRating: 'Detalles y valoración',
-  download: 'Descargar',
+  download: 'Guardar archivo',
   correct: 'Editar información',
   loveNoMore: 'Ya no me gusta',
   never: 'Ocultar canción',

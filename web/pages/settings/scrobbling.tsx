@@ -65,10 +65,12 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
       </span>
     </label>
   ));
+  const computer = status.value?.peer.name ?? location.hostname;
+  const instructions = service === 'lastfm' ? words.lastfm(computer) : words.listenbrainz;
   return (
     <Sheet title={SERVICE_TITLES[service]} onClose={closeSheet}>
       <form class="setting-form" onSubmit={submit}>
-        <p>{approveUrl.value ? words.approve : words[service]}</p>
+        <p>{approveUrl.value ? words.approve : instructions}</p>
         {approveUrl.value ? (
           <a class="button" href={approveUrl.value} target="_blank" rel="noreferrer">
             {words.openLastfm}
@@ -76,7 +78,7 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
         ) : (
           fields
         )}
-        <p class="soft small">{words.storedOn(status.value?.peer.name ?? location.hostname)}</p>
+        <p class="soft small">{words.storedOn(computer)}</p>
         {fault ?? (isUnapproved.value && <p role="alert">{words.unapproved}</p>)}
         <Button type="submit" class="main" aria-disabled={isBusy}>
           {approveUrl.value ? words.finish : words.connect}

@@ -19,19 +19,19 @@ export const devicePicker = {
   rename: (device: string): string => `Rename ${device}`,
   renameOrHide: (device: string): string => `Rename or hide ${device}`,
   hide: 'Hide this speaker',
-  isHidden: (device: string): string => `${device} is hidden. You can unhide it in Settings.`,
-  noSync: 'Network speakers can’t play in sync with other rooms.',
-  networkSpeakers: 'Network speakers',
+  isHidden: (device: string): string => `${device} is hidden. You can unhide it in Settings > House.`,
+  noSync: 'UPnP, DLNA and Google Cast speakers can’t play in sync with other rooms.',
+  networkSpeakers: 'Speakers',
   networkSpeakersMore:
     'Amplifiers, TVs and speakers that support UPnP, DLNA or Google Cast appear in the device list automatically. These settings apply to everyone.',
-  discovery: 'Look for network speakers',
+  discovery: 'Look for speakers',
   hiddenSpeakers: 'Hidden speakers',
   unhide: 'Unhide',
   unhideIt: (device: string): string => `Unhide ${device}`,
   name: 'Device name',
   save: 'Save',
   alone:
-    'No other devices found. Open the web app on another computer or phone, or turn on “Use as a speaker” in Settings on a computer with speakers.',
+    'No other devices found. Open the web app on another computer or phone, or turn on “Use as a speaker” in Settings > Advanced.',
   // The server's sentence is in English already. Other languages go by the code.
   problem: (english: string, _code?: SpeakerProblemCode): string => english,
 };

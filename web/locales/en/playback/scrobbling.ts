@@ -9,7 +9,8 @@ export const scrobbling = {
   disconnect: 'Disconnect',
   disconnectMore: 'Waiting plays are dropped. If another computer is sending, it stops once it has synced.',
   listenbrainz: 'Copy your user token from listenbrainz.org/settings.',
-  lastfm: 'Get an API key at last.fm/api. If an owner is connected on this computer, you can leave these fields empty.',
+  lastfm: (computer: string) =>
+    `Get an API key at last.fm/api. If an owner has connected Last.fm on ${computer}, you can leave these fields empty.`,
   token: 'User token',
   apiKey: 'API key',
   apiSecret: 'Shared secret',
@@ -24,11 +25,11 @@ export const scrobbling = {
   counts: (sent: number, waiting: number, skipped: number) =>
     `Sent: ${sent}. Waiting: ${waiting}. Skipped: ${skipped}.`,
   problems: {
-    offline: 'That computer is offline. It catches up when it’s back, or you can reconnect on this one.',
+    offline: 'That computer is offline. It catches up when it’s back, or you can reconnect now.',
     unreachable: 'The service is unavailable. Plays will be sent when it’s back.',
     rateLimit: 'The service’s rate limit was reached. Sending continues later.',
     token: 'The token is no longer valid. Reconnect to send the waiting plays.',
     unknownSongs: 'The waiting songs aren’t in the library, or have no artist.',
-    namesake: 'Another profile with this name was merged into yours. Reconnect to send new plays.',
+    namesake: 'Another person with your name was merged with you. Reconnect to send new plays.',
   },
 };

@@ -3,6 +3,6 @@ export const stationProblems = {
   reconnecting: 'Can’t reach the station. Reconnecting…',
   failed: 'Couldn’t play this station. Check its address and your internet connection.',
   localAddress: 'This station is on your own network. To allow it, an owner has to add its address again.',
-  format: 'This browser can’t play this station’s format. Try another device.',
+  format: 'This device can’t play this station’s format. Try another device.',
   needsFfmpeg: 'This station needs ffmpeg. Install it on one of your computers.',
 };

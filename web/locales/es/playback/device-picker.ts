@@ -39,18 +39,18 @@ export const devicePicker: Texts['devicePicker'] = {
   rename: (device) => `Cambiar el nombre de ${device}`,
   renameOrHide: (device) => `Cambiar el nombre u ocultar ${device}`,
   hide: 'Ocultar este altavoz',
-  isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en Ajustes.`,
-  noSync: 'Los altavoces de red no pueden sonar sincronizados con otras habitaciones.',
-  networkSpeakers: 'Altavoces de red',
+  isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en Ajustes > Casa.`,
+  noSync: 'Los altavoces UPnP, DLNA y Google Cast no pueden sonar sincronizados con otras habitaciones.',
+  networkSpeakers: 'Altavoces',
   networkSpeakersMore:
     'Los amplificadores, televisores y altavoces compatibles con UPnP, DLNA o Google Cast aparecen automáticamente en la lista de dispositivos. Estos ajustes se aplican a todos.',
-  discovery: 'Buscar altavoces de red',
+  discovery: 'Buscar altavoces',
   hiddenSpeakers: 'Altavoces ocultos',
   unhide: 'Mostrar',
   unhideIt: (device) => `Mostrar ${device}`,
   name: 'Nombre del dispositivo',
   save: 'Guardar',
   alone:
-    'No se han encontrado más dispositivos. Abre la aplicación web en otro ordenador o móvil, o activa «Usar como altavoz» en los Ajustes de un ordenador con altavoces.',
+    'No se han encontrado más dispositivos. Abre la aplicación web en otro ordenador o móvil, o activa «Usar como altavoz» en Ajustes > Avanzado.',
   problem: (english, code) => (code && PROBLEMS[code]) ?? `Hay un problema con este altavoz: ${english}`,
 };

@@ -9,8 +9,8 @@ export const scrobbling: typeof english.scrobbling = {
   disconnect: 'Desconectar',
   disconnectMore: 'Se descartan los envíos pendientes. Si los hace otro ordenador, parará cuando se sincronice.',
   listenbrainz: 'Copia tu token de usuario de listenbrainz.org/settings.',
-  lastfm:
-    'Obtén una clave en last.fm/api. Si un propietario está conectado en este ordenador, puedes dejarlo en blanco.',
+  lastfm: (computer) =>
+    `Obtén una clave en last.fm/api. Si un propietario ya ha conectado Last.fm en ${computer}, puedes dejarlo en blanco.`,
   token: 'Token de usuario',
   apiKey: 'Clave de API',
   apiSecret: 'Secreto compartido',
@@ -24,11 +24,12 @@ export const scrobbling: typeof english.scrobbling = {
   sends: (computer, host) => `${computer} envía tus escuchas a ${host}.`,
   counts: (sent, waiting, skipped) => `Enviadas: ${sent}. Pendientes: ${waiting}. Omitidas: ${skipped}.`,
   problems: {
-    offline: 'Ese ordenador está desconectado. Se pondrá al día cuando vuelva, o puedes reconectar en este.',
+    offline: 'Ese ordenador está desconectado. Se pondrá al día cuando vuelva, o puedes reconectar ahora.',
     unreachable: 'El servicio no está disponible. Las escuchas se enviarán cuando vuelva.',
     rateLimit: 'Se ha alcanzado el límite del servicio. El envío continuará más tarde.',
     token: 'El token ya no es válido. Reconecta para enviar las escuchas pendientes.',
     unknownSongs: 'Las canciones pendientes no están en la biblioteca o no tienen artista.',
-    namesake: 'Otro perfil con este nombre se ha unido al tuyo. Reconecta para enviar las nuevas escuchas.',
+    namesake:
+      'Tus datos se han unido con los de otra persona con tu nombre. Reconecta para enviar las nuevas escuchas.',
   },
 };

@@ -16,6 +16,7 @@ import { QueuePanel } from './widgets/player/queue-panel.tsx';
 import { WhosListening } from './widgets/profiles/whos-listening.tsx';
 import './app.css';
 import { isInvited } from './state/player/party.ts';
+import { useMovedSections } from './state/settings-sections.ts';
 import { Banners } from './widgets/layout/banners.tsx';
 import { pageNeedingComputer } from './components/empty-state.tsx';
 import type { MayWorkOffline } from './components/needs-computer.tsx';
@@ -101,6 +102,7 @@ function arrive(): void {
 
 function Page() {
   const { path, query, route } = useLocation();
+  useMovedSections();
   // Links of the first release: /?q=words
   useEffect(() => {
     if (path === '/' && query['q'] !== undefined) route(`/search?q=${encodeURIComponent(query['q'])}`, true);
@@ -140,6 +142,8 @@ function Page() {
           <Route path="/party/screen" component={PartyScreen} />
           <Route path="/house" component={House} />
           <Route path="/settings" component={Settings} />
+          <Route path="/settings/house" component={Settings} />
+          <Route path="/settings/advanced" component={Settings} />
           <Route path="/music-app" component={MusicApp} />
           <Route path="/recovery" component={Recovery} />
           <Route path="/import" component={Import} />

@@ -30,6 +30,9 @@ export const computers = computed<readonly Computer[]>(() => {
   );
 });
 
+/** The name of the computer that serves this page. */
+export const computerName = (): string => status.value?.peer.name ?? location.hostname;
+
 /** Name of a computer by its id. */
 export const nameOf = (id: string): string | undefined => computers.value.find((computer) => computer.id === id)?.name;
 

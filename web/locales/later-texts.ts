@@ -9,6 +9,7 @@ export const {
   albumPage,
   apps,
   artistPage,
+  backups,
   computer,
   copies,
   correctPage,

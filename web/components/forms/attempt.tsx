@@ -5,7 +5,7 @@ import { ApiError } from '../../api/client.ts';
 import { errorMessage } from '../error-message.ts';
 
 /** More specific messages, by error code. */
-type Reasons = Readonly<Record<string, string>>;
+export type Reasons = Readonly<Record<string, string>>;
 
 export interface Attempt {
   readonly isBusy: boolean;

@@ -1,6 +1,9 @@
-// A section of the settings, with a heading that the section navigation links to.
+// The sections of a settings page. A page that is opened offline leaves out those that need a computer.
 import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { Icon } from '../icon.tsx';
 import { ComputerNotice, type MayWorkOffline, useHasConnected } from '../needs-computer.tsx';
+import { useLinkedId } from './linked-section.ts';
 
 interface SectionProps extends MayWorkOffline {
   readonly id: string;
@@ -9,15 +12,65 @@ interface SectionProps extends MayWorkOffline {
   readonly children?: ComponentChildren;
 }
 
-/** A page that is opened offline leaves out the sections that need a computer, and says so once. */
-export function Section({ id, title, about, worksOffline, children }: SectionProps): VNode | null {
-  if (!useHasConnected() && !worksOffline) return null;
+const Content = ({ about, worksOffline, children }: SectionProps): VNode => (
+  <>
+    {about !== undefined && <p class="soft">{about}</p>}
+    {!worksOffline && <ComputerNotice />}
+    {children}
+  </>
+);
+
+export function Section(props: SectionProps): VNode | null {
+  if (!useHasConnected() && !props.worksOffline) return null;
   return (
-    <section id={id} data-title={title}>
-      <h2>{title}</h2>
-      {about !== undefined && <p class="soft">{about}</p>}
-      {!worksOffline && <ComputerNotice />}
-      {children}
+    <section id={props.id}>
+      <h2>{props.title}</h2>
+      <Content {...props} />
     </section>
   );
 }
+
+interface CollapsedProps extends SectionProps {
+  /** Set while the section needs attention. */
+  readonly isExpanded?: boolean;
+}
+
+/** A row that expands when it is pressed or linked to. Collapsing it again keeps what was typed. */
+export function CollapsedSection({ isExpanded = false, ...props }: CollapsedProps): VNode | null {
+  const isLinked = useLinkedId() === props.id;
+  const [isOpen, setOpen] = useState(isLinked || isExpanded);
+  useEffect(() => void ((isLinked || isExpanded) && setOpen(true)), [isLinked, isExpanded]);
+  const hasOpened = useRef(false);
+  hasOpened.current ||= isOpen;
+  if (!useHasConnected() && !props.worksOffline) return null;
+  return (
+    <section id={props.id} class="setting-entry">
+      <h2>
+        <button type="button" class="setting-opener" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {props.title}
+          <Icon name="down" />
+        </button>
+      </h2>
+      <div class="setting-body" hidden={!isOpen}>
+        {hasOpened.current && <Content {...props} />}
+      </div>
+    </section>
+  );
+}
+
+interface LinkProps {
+  readonly id?: string;
+  readonly title: string;
+  readonly href: string;
+}
+
+/** A row among collapsed sections that leads to another page. */
+export const LinkSection = ({ id, title, href }: LinkProps): VNode | null =>
+  useHasConnected() ? (
+    <section id={id} class="setting-entry">
+      <a class="setting-opener" href={href}>
+        {title}
+        <Icon name="down" />
+      </a>
+    </section>
+  ) : null;

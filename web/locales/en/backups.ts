@@ -1,8 +1,60 @@
-// Texts about whose data a backup holds, and what a restore left out. They are part of the `recovery` group.
+// Texts about backups, restoring a computer and damaged files.
+import type { AddedJson, RepairFailure } from '../../../lib/api/recovery.ts';
 import { RESTORE_SKIPS, type SkipReason } from '../../../lib/restore-skips.ts';
-import { number } from './intl.ts';
+import { common } from './common.ts';
+import { counted, number, plural } from './intl.ts';
 
-export const backupTexts = {
+const files = counted({ one: 'file', other: 'files' });
+
+export const backups = {
+  restore: 'Restore',
+  restoreTitle: (what: string): string => `Restore ${what}`,
+  cancel: 'Cancel',
+  files,
+
+  copyOnly: 'Songs that exist only as copies',
+  copyOnlyMore: 'These songs are kept, but only spotify-peer can read them. Restore them to get ordinary files.',
+  withoutOriginal: (songs: number): string =>
+    `With files that are damaged, unreadable or on a computer that has left: ${common.songs(songs)}. To repair a damaged file in place, open this page on its computer.`,
+  leftBehind: (songs: number): string => `From a previous network, and not shared here: ${common.songs(songs)}.`,
+  restoreAsFiles: 'Restore as files',
+
+  computers: 'Restore a computer',
+  computersMore: 'If a computer or its disk is lost, you can rebuild its music from the copies on the others.',
+  noComputers: 'No computer with music is offline.',
+  failedDisk: 'Has a music disk failed?',
+
+  backups: 'Backups',
+  backupsMore:
+    'A backup holds everyone’s playlists, likes, ratings, listening history and edits, including private ones. It contains no music, accounts or passwords.',
+  download: 'Download backup',
+  upload: 'Restore from file',
+  automatic: 'Automatic backups',
+  noAutomatic: 'There are none yet. This computer saves one every day.',
+  mergeTitle: 'Restore this backup?',
+  mergeMore:
+    'Anything in the backup that your library doesn’t have will be added, including playlists and likes that were removed since. Nothing is deleted.',
+  tooLarge: 'That file is too large to be a backup.',
+  merged: 'Restored from the backup:',
+  nothingNew: 'Your library already has everything in that backup.',
+  added: {
+    playlists: 'Playlists',
+    playlistSongs: 'Songs in playlists',
+    likes: 'Likes',
+    ratings: 'Ratings',
+    hidden: 'Hidden songs and artists',
+    plays: 'Plays',
+    skips: 'Skips',
+    stations: 'Radio stations',
+    alarms: 'Alarms',
+    bookmarks: 'Bookmarks',
+    edits: 'Edits',
+    settings: 'Privacy settings',
+  } satisfies Partial<Record<keyof AddedJson, string>>,
+  unknown: (songs: number): string =>
+    `Not in your library: ${common.songs(songs)}. After you add the music, restore the backup again.`,
+  exposed: 'Private playlists and listening are visible to everyone until you make your network private.',
+
   downloadOwn: 'Download your data',
   downloadOwnMore:
     'Your playlists, likes and listening history, including private ones, in a file that you can restore in another home. It isn’t encrypted.',
@@ -58,4 +110,33 @@ export const backupTexts = {
     ...RESTORE_SKIPS,
     playlistFull: 'Songs that don’t fit into a full playlist',
   } as Record<SkipReason, string>,
+};
+
+export const damage = {
+  title: 'Damaged files',
+  notChecked: (computer: string): string => `The files on ${computer} haven’t had a full check yet.`,
+  checked: (computer: string, date: string): string => `The files on ${computer} were last checked on ${date}.`,
+  damaged: (count: number): string => `${files(count)} ${plural(count, { one: 'is', other: 'are' })} damaged:`,
+  more: (count: number): string => `And ${number(count)} more.`,
+  deliberate: 'If you changed the audio on purpose, as with mp3gain, keep your changes with:',
+  check: 'Check now',
+  running: 'Checking files',
+  progress: (done: number, total: number): string => `Checked ${number(done)} of ${files(total)}`,
+  cancel: 'Cancel',
+  repair: 'Repair',
+  repairTitle: (count: number): string => `Repair ${files(count)}?`,
+  repairMore: 'Each file is replaced with a good copy. The damaged one stays beside it, with the ending “.damaged”.',
+  intact: (count: number): string => `No damage was found in ${files(count)}.`,
+  repaired: (count: number): string => `Repaired ${files(count)}.`,
+  replaced: (count: number): string => `Damaged copies downloaded again: ${number(count)}.`,
+  unreadable: (count: number): string => `Couldn’t read ${files(count)}.`,
+  cancelled: 'The check was cancelled.',
+  failed: (why: string): string => `The check stopped: ${why}.`,
+  damagedCopy: 'The copy is damaged. It will be replaced when a computer that has the song is online.',
+  failures: {
+    'no-copy': 'No good copy was found. Replace the file from a backup.',
+    offline: 'The good copy is on an offline computer. Turn it on, then try again.',
+    'disk-full': 'The music disk is full.',
+    unwritable: 'Can’t write to the music folder.',
+  } satisfies Record<RepairFailure, string>,
 };

@@ -4,7 +4,7 @@ import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
 export const network = {
-  title: 'Network',
+  title: 'Joining and moving',
   open: 'Your network is open. Anyone on your Wi-Fi can listen and edit playlists.',
   closed: 'Your network is private. People need an account, and new computers need the join code.',
   code: 'Join code',

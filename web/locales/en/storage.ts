@@ -3,19 +3,12 @@ import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
 export const copies = {
-  title: 'Storage and copies',
-  more: 'This computer keeps copies of songs from your other computers, so you can play them when those are offline.',
+  title: 'Copies and backup disk',
   used: (used: string, all: string): string => `${used} of ${all} used.`,
-  whenFull: 'When space runs out, songs with the most copies are removed first.',
   space: 'Space used for copies',
   wanted: 'Keep each song on',
-  wantedIs: (computers: number): string => `The goal is to keep each song ${common.keptOn(computers)}.`,
   single: '1 computer (no copies)',
-  done: 'No copies are waiting to be made.',
-  toDo: (songs: number): string => `${common.songs(songs)} still to copy. Copying runs in the background.`,
-  tooFew: (computers: number): string =>
-    `Only ${common.computers(computers)} ${plural(computers, { one: 'is', other: 'are' })} online. Start spotify-peer on another one to keep more copies.`,
-  missing: (songs: number): string => `${common.songs(songs)} unavailable: no online computer has a copy.`,
+  toDo: (songs: number): string => `${common.songs(songs)} still to copy.`,
   protection: {
     summary: (safe: number, songs: number, playable: number): string =>
       `${number(safe)} of ${common.songs(songs)} protected, ${number(playable)} playable right now.`,
@@ -42,30 +35,26 @@ export const copies = {
   restartOlder: (computer: string): string => `Restart spotify-peer on ${computer} with a larger --cache.`,
   limit: 'Limit for copies (GB)',
   save: 'Save',
-  fullCopy: 'Keep a full copy of the library on this computer',
+  fullCopy: 'Keep a copy of every song',
   fullCopyMore: (space: string, free: string): string => `Needs another ${space}. The disk has ${free} free.`,
   fullCopyProgress: (here: number, songs: number, space: string): string =>
     `${number(here)} of ${common.songs(songs)} copied, with ${space} to go.`,
   fullCopyNoSpace: 'The disk doesn’t have enough free space for the rest.',
   fullCopyDone: 'The full copy is complete.',
-  offsite: 'Keep a copy at the other home',
-  offsiteMore:
-    'Copies normally stay within one home. For an off-site backup, turn this on at the computer that should store it.',
-  offsiteSwitch: 'Keep the other home’s songs on this computer',
+  offsiteSwitch: 'Keep copies of songs from another location',
   offsiteLimit: 'Speed limit (Mbit/s)',
-  offsiteLimitMore: 'The limit doesn’t apply to playback or pins.',
-  offsiteNoHome: 'No computer at another home is online.',
+  offsiteNoHome: 'No computer at another location is online.',
   offsiteNeeds: (space: string): string => `Needs another ${space}.`,
-  offsiteNoSongs: 'The other home has no songs of its own.',
-  offsiteDone: (songs: number): string => `The backup is complete: ${common.songs(songs)}.`,
+  offsiteNoSongs: 'The other location has no songs of its own.',
+  offsiteDone: (songs: number): string => `All copied: ${common.songs(songs)}.`,
   offsiteOffline: 'Waiting for an offline computer.',
   offsiteNoSpace: 'There isn’t enough space for the rest. Raise the limit for copies, or choose a larger disk.',
   offsiteOurs: (copied: number, songs: number): string =>
-    `Songs from this home that are also on an online computer elsewhere: ${number(copied)} of ${number(songs)}.`,
+    `Songs from here with a copy online at another location: ${number(copied)} of ${number(songs)}.`,
   lowerTitle: 'Use less space?',
-  lowerMore: 'This may permanently remove the last copies of recently deleted songs.',
+  lowerMore: 'This may permanently remove the last copies of songs in the trash.',
   lower: 'Continue',
-  location: 'Location',
+  location: 'Folder or backup disk',
   change: 'Change',
   locationTitle: 'Where to store copies',
   folder: 'Folder',
@@ -73,33 +62,32 @@ export const copies = {
   move: 'Move copies',
   moving: 'Moving…',
   folderMissing: 'This folder is missing. Connect its disk to use the copies on it.',
-  pinned: 'Available offline on this computer',
-  pinnedMore: 'To add an album or a playlist, open its menu and choose “Keep on …”.',
-  pinLikes: 'Keep my Liked Songs on this computer',
+  pinnedMore: (computer: string): string =>
+    `For an album or a playlist, choose “Keep a copy on ${computer}” in its menu.`,
+  pinLikes: 'Keep a copy of my Liked Songs',
   likesOf: (person: string): string => `${person}’s Liked Songs`,
-  downloaded: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)} downloaded`,
+  downloaded: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)} copied`,
   obstacles: {
     offline: 'Waiting for an offline computer',
     'no-space': 'Not enough space for the rest',
     incomplete: 'The rest aren’t in your library',
   },
   remove: 'Remove',
+  on: (computer: string): string => `Copies on ${computer}`,
 };
 
 export const folders = {
   title: 'Music folders',
-  more: (name: string): string => `On ${name}, the computer you’re connected to. Your files are never modified.`,
-  shared: (songs: number): string => `Sharing ${common.songs(songs)}.`,
+  shared: (computer: string, songs: number): string => `${computer} shares ${common.songs(songs)}.`,
   reading: (done: string, total: string): string =>
     `Scanning: ${done} of about ${total} files. You can start listening now.`,
   looking: 'Checking for new files. You can start listening now.',
   progress: 'Scan progress',
-  allFine: 'No problems found.',
   listened: (done: string, total: string): string => `Analysed ${done} of ${total} songs for recommendations.`,
   resting: {
-    music: 'Paused while music is playing.',
-    busy: 'Paused while this computer is busy.',
-    battery: 'Paused until this computer is plugged in.',
+    music: (): string => 'Paused while music is playing.',
+    busy: (computer: string): string => `Paused while ${computer} is busy.`,
+    battery: (computer: string): string => `Paused until ${computer} is plugged in.`,
   },
   problems: (count: number): string =>
     plural(count, {
@@ -122,5 +110,6 @@ export const folders = {
   removeOne: (folder: string): string => `Remove ${folder}`,
   removeTitle: 'Remove this folder?',
   removeMore: (folder: string): string =>
-    `Songs that are only in ${folder} will leave the library for everyone. Your files won’t be deleted. For up to 30 days, everyone can still see the titles under Recovery, and other computers keep their copies. To delete those sooner, empty the trash there.`,
+    `Songs that are only in ${folder} will leave the library for everyone. Your files won’t be deleted. For up to 30 days, everyone can still see the titles in the trash, and other computers keep their copies. To delete those sooner, empty the trash.`,
+  forUploads: 'Music folder for uploads',
 };

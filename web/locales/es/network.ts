@@ -4,7 +4,7 @@ import { common } from './common.ts';
 import { plural } from './intl.ts';
 
 export const network: Texts['network'] = {
-  title: 'Red',
+  title: 'Unirse y mudarse',
   open: 'Tu red está abierta. Cualquiera que se conecte a tu wifi puede escuchar y editar listas.',
   closed: 'Tu red es privada. Las personas necesitan una cuenta, y los ordenadores nuevos, el código de acceso.',
   code: 'Código de acceso',

@@ -2,7 +2,6 @@ import type { Texts } from '../en/types.ts';
 
 export const settings: Texts['settings'] = {
   offline: 'Ahora solo puedes ajustar este dispositivo. Para lo demás, y para cerrar sesión, hace falta conexión.',
-  onThisPage: 'En esta página',
   cancel: 'Cancelar',
   copyText: (what) => `Copiar: ${what}`,
   copied: 'Copiado',
@@ -10,32 +9,32 @@ export const settings: Texts['settings'] = {
   playback: 'Reproducción',
   explicit: 'Permitir canciones explícitas',
   explicitMore:
-    'Si lo desactivas, las canciones etiquetadas como explícitas se saltan o suena su versión censurada. No se aplica a las canciones sin etiqueta, a las elegidas en una app de música ni a los ordenadores con una versión anterior.',
-  explicitLocked: 'Un propietario lo ha desactivado en tu cuenta.',
+    'Solo afecta a las etiquetadas como explícitas, y no a las aplicaciones de música ni a los ordenadores sin actualizar.',
+  explicitLocked: 'Un propietario lo ha desactivado para ti.',
   levelling: 'Normalizar volumen',
-  levellingMore: 'Reproduce al mismo volumen las canciones con etiquetas ReplayGain. Se aplica a este navegador.',
   quality: 'Calidad de streaming',
-  qualityMore:
-    'El modo automático reproduce el original y reduce la tasa de bits mientras la conexión sea demasiado lenta. Las canciones que no superan la tasa elegida se reproducen sin cambios. Se aplica a este navegador.',
-  qualityNeedsFfmpeg: (computer) =>
-    `Para reducir la tasa de bits hace falta ffmpeg, que no está instalado en ${computer}. Las canciones se reproducen con su calidad original, salvo que lo tenga otro ordenador conectado.`,
+  qualityNeedsFfmpeg: (computer) => `Para reducir la calidad hace falta ffmpeg, que no está instalado en ${computer}.`,
   original: 'Original',
   high: 'Alta',
   normal: 'Normal',
   low: 'Baja',
-  look: 'Apariencia',
+  look: 'Apariencia e idioma',
   lookMore: 'Tema',
   device: 'Sistema',
   day: 'Claro',
   night: 'Oscuro',
   language: 'Idioma',
-  languageMore: 'Se aplica a este navegador. Al cambiarlo se recarga la página.',
   automatic: 'Automático',
   keys: 'Atajos de teclado',
-  keysMore: 'Pulsa ? en cualquier página para verlos.',
-  showKeys: 'Ver atajos',
   never: 'Canciones ocultas',
   playAgain: 'Dejar de ocultar',
+  pages: { you: 'Tú', house: 'Casa', advanced: 'Avanzado' },
+  name: 'Tu nombre',
+  nameAndPassword: 'Nombre y contraseña',
+  ownData: 'Tus datos',
+  uploads: 'Subidas',
+  trash: 'Papelera',
+  log: 'Registro de eventos',
 };
 
 export const apps: Texts['apps'] = {
@@ -64,7 +63,6 @@ export const apps: Texts['apps'] = {
   takeBackAsk: (label) => `¿Revocar la contraseña de ${label}?`,
   takeBackMore: 'La aplicación perderá el acceso. Para volver a usarla, crea otra contraseña.',
   takenBack: (label) => `Se ha revocado la contraseña de ${label}`,
-  nobody: 'Cada aplicación necesita su propia contraseña. Inicia sesión con tu cuenta para crearla.',
   guideTitle: 'Conecta una aplicación de música',
   guide: 'Introduce estos tres datos en tu aplicación para escuchar la música de todos tus ordenadores.',
   guideServer: 'Dirección del servidor',
@@ -77,23 +75,18 @@ export const apps: Texts['apps'] = {
 };
 
 export const computer: Texts['computer'] = {
-  title: 'Este ordenador',
+  title: 'Nombre y altavoz',
   name: 'Nombre del ordenador',
   rename: 'Cambiar nombre',
   renamed: (name) => `Ahora se llama ${name}`,
   speaker: 'Usar como altavoz',
-  speakerMore: 'Cualquiera en casa puede reproducir música en este ordenador, aunque no haya un navegador abierto.',
+  speakerMore: 'Cualquiera en casa puede reproducir música en él.',
   needsMpv: 'Un altavoz necesita mpv. Instálalo como se indica abajo y vuelve a intentarlo.',
   speakerProblem: (why) => `El altavoz ha tenido un problema: ${why}`,
   output: 'Salida de audio',
   defaultOutput: 'Predeterminada del sistema',
-  purpose: {
-    ffmpeg: 'Convierte canciones para las apps de música y analiza más formatos para las recomendaciones.',
-    mpv: 'Permite usar este ordenador como altavoz.',
-  },
-  installed: 'Instalado',
-  missing: 'No instalado',
+  missing: { ffmpeg: 'Para convertir canciones hace falta ffmpeg.', mpv: 'Para usarlo como altavoz hace falta mpv.' },
   install: 'Para instalarlo, ejecuta:',
-  download: 'Descárgalo',
   addToPath: 'Después añade su carpeta al PATH y reinicia spotify-peer.',
+  getIt: 'Consíguelo en su web',
 };

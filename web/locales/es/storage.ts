@@ -3,19 +3,12 @@ import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
 export const copies: Texts['copies'] = {
-  title: 'Almacenamiento y copias',
-  more: 'Este ordenador guarda copias de las canciones de los demás para que puedas escucharlas cuando estén sin conexión.',
+  title: 'Copias y disco de respaldo',
   used: (used, all) => `${used} de ${all} en uso.`,
-  whenFull: 'Cuando se agota el espacio, se eliminan primero las canciones con más copias.',
   space: 'Espacio usado por las copias',
   wanted: 'Guardar cada canción en',
-  wantedIs: (computers) => `El objetivo es guardar cada canción ${common.keptOn(computers)}.`,
   single: '1 ordenador (sin copias)',
-  done: 'No hay copias pendientes.',
-  toDo: (songs) => `Pendiente de copiar: ${common.songs(songs)}. Las copias se hacen en segundo plano.`,
-  tooFew: (computers) =>
-    `Solo hay ${common.computers(computers)} en línea. Inicia spotify-peer en otro para guardar más copias.`,
-  missing: (songs) => `Sin acceso a ${common.songs(songs)}: ningún ordenador en línea tiene una copia.`,
+  toDo: (songs) => `Pendiente de copiar: ${common.songs(songs)}.`,
   protection: {
     summary: (safe, songs, playable) =>
       `Canciones protegidas: ${number(safe)} de ${number(songs)}. Disponibles ahora: ${number(playable)}.`,
@@ -38,30 +31,26 @@ export const copies: Texts['copies'] = {
   restartOlder: (computer) => `Reinicia spotify-peer en ${computer} con un valor mayor de --cache.`,
   limit: 'Límite para copias (GB)',
   save: 'Guardar',
-  fullCopy: 'Guardar una copia completa de la biblioteca en este ordenador',
+  fullCopy: 'Guardar una copia de cada canción',
   fullCopyMore: (space, free) => `Necesita ${space} más. El disco tiene ${free} libres.`,
   fullCopyProgress: (here, songs, space) =>
     `${number(here)} de ${common.songs(songs)} en este ordenador; faltan ${space}.`,
   fullCopyNoSpace: 'El disco no tiene espacio libre suficiente para el resto.',
   fullCopyDone: 'La copia está completa.',
-  offsite: 'Guardar una copia en la otra casa',
-  offsiteMore:
-    'Normalmente, las copias no salen de cada casa. Para tener una copia de seguridad externa, activa esta opción en el ordenador que deba guardarla.',
-  offsiteSwitch: 'Guardar las canciones de la otra casa en este ordenador',
+  offsiteSwitch: 'Guardar copias de las canciones de otra ubicación',
   offsiteLimit: 'Límite de velocidad (Mbit/s)',
-  offsiteLimitMore: 'El límite no afecta a la reproducción ni a la música guardada sin conexión.',
-  offsiteNoHome: 'No hay ningún ordenador en línea en otra casa.',
+  offsiteNoHome: 'No hay ningún ordenador en línea en otra ubicación.',
   offsiteNeeds: (space) => `Necesita ${space} más.`,
-  offsiteNoSongs: 'La otra casa no tiene canciones propias.',
-  offsiteDone: (songs) => `La copia de seguridad está completa: ${common.songs(songs)}.`,
+  offsiteNoSongs: 'La otra ubicación no tiene canciones propias.',
+  offsiteDone: (songs) => `Todo copiado: ${common.songs(songs)}.`,
   offsiteOffline: 'Esperando a un ordenador sin conexión.',
   offsiteNoSpace: 'No hay espacio para el resto. Sube el límite para copias o elige un disco más grande.',
   offsiteOurs: (copied, songs) =>
-    `Canciones de esta casa que también están en un ordenador en línea de otro lugar: ${number(copied)} de ${number(songs)}.`,
+    `Canciones de aquí con una copia en línea en otra ubicación: ${number(copied)} de ${number(songs)}.`,
   lowerTitle: '¿Usar menos espacio?',
-  lowerMore: 'Puede que se borren definitivamente las últimas copias de canciones eliminadas recientemente.',
+  lowerMore: 'Puede que se borren definitivamente las últimas copias de canciones de la papelera.',
   lower: 'Continuar',
-  location: 'Ubicación',
+  location: 'Carpeta o disco de respaldo',
   change: 'Cambiar',
   locationTitle: 'Dónde guardar las copias',
   folder: 'Carpeta',
@@ -70,32 +59,30 @@ export const copies: Texts['copies'] = {
   move: 'Mover las copias',
   moving: 'Moviendo…',
   folderMissing: 'No se encuentra esta carpeta. Conecta su disco para usar las copias que contiene.',
-  pinned: 'Disponible sin conexión en este ordenador',
-  pinnedMore: 'Para añadir un álbum o una lista, abre su menú y elige «Guardar en…».',
-  pinLikes: 'Guardar las canciones que me gustan en este ordenador',
+  pinnedMore: (computer) => `Para un álbum o una lista, elige «Guardar una copia en ${computer}» en su menú.`,
+  pinLikes: 'Guardar una copia de las canciones que me gustan',
   likesOf: (person) => `Canciones que le gustan a ${person}`,
-  downloaded: (done, songs) => `Descargadas: ${number(done)} de ${common.songs(songs)}`,
+  downloaded: (done, songs) => `Copiadas: ${number(done)} de ${common.songs(songs)}`,
   obstacles: {
     offline: 'Esperando a un ordenador sin conexión',
     'no-space': 'No hay espacio para el resto',
     incomplete: 'El resto no está en tu biblioteca',
   },
   remove: 'Quitar',
+  on: (computer) => `Copias en ${computer}`,
 };
 
 export const folders: Texts['folders'] = {
   title: 'Carpetas de música',
-  more: (name) => `En ${name}, el ordenador al que te has conectado. Tus archivos nunca se modifican.`,
-  shared: (songs) => `Compartiendo ${common.songs(songs)}.`,
+  shared: (computer, songs) => `${computer} comparte ${common.songs(songs)}.`,
   reading: (done, total) => `Analizando: ${done} de unos ${total} archivos. Ya puedes empezar a escuchar.`,
   looking: 'Buscando archivos nuevos. Ya puedes empezar a escuchar.',
   progress: 'Progreso del análisis',
-  allFine: 'No se han encontrado problemas.',
   listened: (done, total) => `Se han analizado ${done} de ${total} canciones para las recomendaciones.`,
   resting: {
-    music: 'En pausa mientras suena música.',
-    busy: 'En pausa mientras este ordenador está ocupado.',
-    battery: 'En pausa hasta que se enchufe este ordenador.',
+    music: () => 'En pausa mientras suena música.',
+    busy: (computer) => `En pausa mientras ${computer} está ocupado.`,
+    battery: (computer) => `En pausa hasta que se enchufe ${computer}.`,
   },
   problems: (count) =>
     plural(count, {
@@ -117,5 +104,6 @@ export const folders: Texts['folders'] = {
   removeOne: (folder) => `Quitar ${folder}`,
   removeTitle: '¿Quitar esta carpeta?',
   removeMore: (folder) =>
-    `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en Recuperación y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía allí la papelera.`,
+    `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en la papelera y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía la papelera.`,
+  forUploads: 'Carpeta de música para subidas',
 };

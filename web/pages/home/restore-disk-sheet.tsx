@@ -9,7 +9,7 @@ import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { date } from '../../locales/format.ts';
-import { network, recovery } from '../../locales/later-texts.ts';
+import { backups, network } from '../../locales/later-texts.ts';
 import { others } from '../../widgets/accounts/network-sheets.tsx';
 import { pickFolder } from '../../widgets/setup/folder-picker.tsx';
 
@@ -30,7 +30,7 @@ const Field = ({ label, input }: { readonly label: string; readonly input: Compo
 );
 
 function RestoreDiskSheet({ from, disk, musicFolder, onStarted }: Props): VNode {
-  const words = recovery.fromDisk;
+  const words = backups.fromDisk;
   const chosen = useSignal(0);
   const { isBusy, attempt, fault } = useAttempt();
   const backup = disk.backups[chosen.value];
@@ -62,7 +62,7 @@ function RestoreDiskSheet({ from, disk, musicFolder, onStarted }: Props): VNode 
           </label>
         ))}
         {backup && backup.incompleteStations.length > 0 && (
-          <p>{recovery.incompleteStations(backup.incompleteStations.join(', '))}</p>
+          <p>{backups.incompleteStations(backup.incompleteStations.join(', '))}</p>
         )}
         {backup?.isPrivate && (
           <p>
@@ -79,9 +79,9 @@ function RestoreDiskSheet({ from, disk, musicFolder, onStarted }: Props): VNode 
         {fault}
         <div class="line wrap">
           <Button type="submit" class="main" aria-disabled={isBusy}>
-            {recovery.restore}
+            {backups.restore}
           </Button>
-          <Button onClick={closeSheet}>{recovery.cancel}</Button>
+          <Button onClick={closeSheet}>{backups.cancel}</Button>
         </div>
       </form>
     </Sheet>
@@ -89,7 +89,7 @@ function RestoreDiskSheet({ from, disk, musicFolder, onStarted }: Props): VNode 
 }
 
 export function openRestoreDisk(onStarted: () => void): void {
-  const words = recovery.fromDisk;
+  const words = backups.fromDisk;
   let next: VNode;
   const read = async (from: string): Promise<void> => {
     const disk = await apiHere('POST /api/backup-disk/list', { body: { from } });

@@ -21,7 +21,7 @@ import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import { openRestoreDisk } from './restore-disk-sheet.tsx';
 import './welcome.css';
-import { addDevices as devices, inbox, recovery, welcome as words } from '../../locales/later-texts.ts';
+import { addDevices as devices, inbox, backups, welcome as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 /** A dark house. The lit windows are the computers that are on. */
@@ -76,11 +76,11 @@ function RestoreDisk(): VNode {
   const { route } = useLocation();
   const showProgress = (): void => {
     finishFirstRun();
-    route('/recovery');
+    route('/settings/advanced');
   };
   return (
     <div class="line">
-      <Button onClick={() => openRestoreDisk(showProgress)}>{recovery.fromDisk.title}</Button>
+      <Button onClick={() => openRestoreDisk(showProgress)}>{backups.fromDisk.title}</Button>
     </div>
   );
 }

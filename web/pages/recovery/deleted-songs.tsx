@@ -12,7 +12,7 @@ import { date } from '../../locales/format.ts';
 import { FilterField } from '../../components/filter-field.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { askToDelete, EmptyTrashButton } from './empty-trash.tsx';
-import { askWhereToRestore } from './restore.tsx';
+import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const TOPICS = ['catalog', 'cache', 'members'] as const;

@@ -5,14 +5,14 @@ import { AppCard } from '../../widgets/accounts/app-card.tsx';
 import { LINKED_PAGE } from '../../state/app-login.ts';
 import { AppList } from './app-list.tsx';
 import { NewApp } from '../../widgets/accounts/new-app.tsx';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
 import { useUsers } from '../../state/users.ts';
 import { apps as words } from '../../locales/later-texts.ts';
 
 /** Passwords of the person who is logged in. */
 function OwnApps() {
   const me = useUsers().me;
-  if (me === undefined) return session.value?.user == null ? <p>{words.nobody}</p> : null;
+  if (me === undefined) return null;
   return (
     <>
       <ul>
@@ -27,7 +27,7 @@ export function Apps() {
   const password = status.value?.network.appPassword;
   const isOpen = session.value?.open === true;
   return (
-    <Section
+    <CollapsedSection
       id="apps"
       title={words.title}
       about={
@@ -40,6 +40,6 @@ export function Apps() {
       {isOpen && password != null && (
         <AppCard title={words.open} text={words.anyName} name={profile.value} password={password} />
       )}
-    </Section>
+    </CollapsedSection>
   );
 }

@@ -1,18 +1,18 @@
 // Space for songs of other computers, and on how many of them each song is kept.
 import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
 import { api } from '../../api/client.ts';
-import { session } from '../../api/session.ts';
-import { computers, status } from '../../api/status.ts';
+import { status } from '../../api/status.ts';
 import { copies as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
+import { Choice } from '../../components/forms/choice.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
 import { Pinned } from './pinned.tsx';
 import { pendingCopies, Protection } from '../../widgets/shortfall.tsx';
 import { Storage } from './storage.tsx';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const COPIES_MAX = 8;
 
@@ -28,50 +28,37 @@ function Wanted({ wanted }: { readonly wanted: number }) {
   };
   return (
     <>
-      <label class="line wrap">
-        {words.wanted}
-        <select
-          class="button"
-          value={isBusy ? asked.value : wanted}
-          onChange={(event) => void set(Number(event.currentTarget.value))}
-        >
-          {Array.from({ length: COPIES_MAX }, (_, i) => (
-            <option key={i} value={i + 1}>
-              {i === 0 ? words.single : common.computers(i + 1)}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Choice
+        label={words.wanted}
+        value={String(isBusy ? asked.value : wanted)}
+        options={Array.from({ length: COPIES_MAX }, (_, i) => [
+          String(i + 1),
+          i === 0 ? words.single : common.computers(i + 1),
+        ])}
+        onChange={(copies) => void set(Number(copies))}
+      />
       {fault}
     </>
   );
 }
 
-export function Copies() {
+export function Copies(): VNode | null {
   if (status.value === undefined) return null;
-  const { cache, copies } = status.value;
-  const on = computers.value.filter(({ isOnline }) => isOnline).length;
+  const { peer, cache, copies } = status.value;
   return (
-    <Section id="copies" title={words.title} about={words.more}>
-      <Meter label={words.space} value={cache.bytes} max={cache.bytesMax} />
-      <p>
-        {words.used(size(cache.bytes), size(cache.bytesMax))} <span class="soft">{words.whenFull}</span>
-      </p>
+    <CollapsedSection id="copies" title={words.title}>
       {copies != null && (
         <>
-          {session.value?.owner ? <Wanted wanted={copies.wanted} /> : <p>{words.wantedIs(copies.wanted)}</p>}
+          <Wanted wanted={copies.wanted} />
           <Protection copies={copies} />
-          <p class="soft">
-            {pendingCopies(copies) > 0 ? words.toDo(pendingCopies(copies)) : !copies.shortfall && words.done}{' '}
-            {on < copies.wanted && words.tooFew(on)}
-          </p>
-          {copies.missing > 0 && <p class="setting-fault">{words.missing(copies.missing)}</p>}
+          {pendingCopies(copies) > 0 && <p class="soft">{words.toDo(pendingCopies(copies))}</p>}
         </>
       )}
-      <LoginGate needs="owner" to="copies">
-        <Storage />
-      </LoginGate>
+      <h3>{words.on(peer.name)}</h3>
+      <Meter label={words.space} value={cache.bytes} max={cache.bytesMax} />
+      <p class="soft small">{words.used(size(cache.bytes), size(cache.bytesMax))}</p>
+      <Storage />
       <Pinned />
-    </Section>
+    </CollapsedSection>
   );
 }

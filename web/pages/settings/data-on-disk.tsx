@@ -4,10 +4,10 @@ import type { StorageJson } from '../../../lib/api/copies.ts';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { useAttempt } from '../../components/forms/attempt.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { date } from '../../locales/format.ts';
-import { recovery } from '../../locales/later-texts.ts';
+import { backups } from '../../locales/later-texts.ts';
 
 const set = (withData: boolean): Promise<unknown> => apiHere('POST /api/storage/data', { body: { withData } });
 
@@ -15,32 +15,19 @@ const set = (withData: boolean): Promise<unknown> => apiHere('POST /api/storage/
 export async function offerDataOnDisk({ fullCopy, isFolderChosen }: StorageJson): Promise<void> {
   if (!fullCopy || !isFolderChosen || !session.value?.machine || (await apiHere('GET /api/storage/data')).withData)
     return;
-  const { question, unencrypted, agree } = recovery.dataOnDisk;
+  const { question, unencrypted, agree } = backups.dataOnDisk;
   askToConfirm({ title: question, text: unencrypted, action: agree, isHarmless: true, act: () => set(true) });
 }
 
 export function DataOnDisk(): VNode | null {
-  const words = recovery.dataOnDisk;
+  const words = backups.dataOnDisk;
   const state = useQuery('GET /api/storage/data', {}, ['cache', 'network']).value.value;
-  const { attempt, fault } = useAttempt();
   if (state === undefined) return null;
+  const saved = state.savedAtMs === null ? '' : words.saved(date(state.savedAtMs));
   return (
     <div>
-      <label class="line">
-        <input
-          type="checkbox"
-          role="switch"
-          class="switch"
-          checked={state.withData}
-          onChange={({ currentTarget }) => void attempt(() => set(currentTarget.checked))}
-        />
-        {words.label}
-      </label>
-      <p class="soft small">
-        {words.unencrypted} {state.savedAtMs !== null && words.saved(date(state.savedAtMs))}
-      </p>
+      <Switch label={words.label} hint={`${words.unencrypted} ${saved}`} isOn={state.withData} save={set} />
       {state.error !== null && <p class="setting-fault">{words.failed(state.error)}</p>}
-      {fault}
     </div>
   );
 }

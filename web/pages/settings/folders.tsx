@@ -3,18 +3,18 @@ import type { VNode } from 'preact';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { computerName, status } from '../../api/status.ts';
 import { LoadError } from '../../components/empty-state.tsx';
 import { number } from '../../locales/format.ts';
 import { apiHere } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
+import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { command } from '../../../lib/command.ts';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const SHOWN_MAX = 100;
 
@@ -50,7 +50,7 @@ function Sounds({ sounds, songs }: { readonly sounds: NonNullable<StatusJson['so
   if (!working || described >= songs) return null;
   return (
     <p class="soft">
-      {words.listened(number(described), number(songs))} {resting !== null && words.resting[resting]}
+      {words.listened(number(described), number(songs))} {resting !== null && words.resting[resting](computerName())}
     </p>
   );
 }
@@ -74,29 +74,26 @@ function Rescan(): VNode {
 export function Folders(): VNode | null {
   if (status.value === undefined) return null;
   const { peer, catalog, sounds } = status.value;
-  const { scanning, problems = 0, ownSongs } = catalog;
-  const { owner, machine } = session.value ?? {};
+  const { problems = 0, ownSongs } = catalog;
+  const machine = session.value?.machine;
   return (
-    <Section id="folders" title={words.title} about={words.more(peer.name)}>
-      <p>{words.shared(ownSongs)}</p>
+    <CollapsedSection id="folders" title={words.title} about={words.shared(peer.name, ownSongs)}>
       <ScanProgress />
-      <LoginGate needs="machine" to="folders">
+      {machine ? (
         <FolderList>
           <Rescan />
         </FolderList>
-      </LoginGate>
-      {owner && !machine && (
-        <div class="line wrap">
-          <Rescan />
-        </div>
+      ) : (
+        <Rescan />
       )}
       {sounds !== undefined && <Sounds sounds={sounds} songs={catalog.songs} />}
-      {owner &&
-        (problems > 0 ? (
-          <Problems count={problems} />
-        ) : (
-          !scanning && ownSongs > 0 && <p class="soft">{words.allFine}</p>
-        ))}
-    </Section>
+      {problems > 0 && <Problems count={problems} />}
+      {machine && (
+        <>
+          <h3>{words.forUploads}</h3>
+          <InboxSetting />
+        </>
+      )}
+    </CollapsedSection>
   );
 }

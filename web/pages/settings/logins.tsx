@@ -1,45 +1,50 @@
-// Shows which logins this browser has: an account, the computer's own login, or both.
+// Explains the login of the computer that serves this page: what it allows, and how to get or remove it.
 import type { VNode } from 'preact';
+import { command } from '../../../lib/command.ts';
 import { apiHere } from '../../api/client.ts';
-import { isGuest, session } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { session } from '../../api/session.ts';
+import { computerName } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { showError } from '../../components/toast.tsx';
 import { logins as words } from '../../locales/later-texts.ts';
 import { useUsers } from '../../state/users.ts';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { openLogin } from '../../widgets/accounts/login-sheet.tsx';
 
 const removeComputerLogin = (): void =>
   void apiHere('POST /api/logout', { query: { only: 'computer' } }).then(() => location.reload(), showError);
 
-export function Logins(): VNode {
-  const { open, user, machine } = session.value ?? {};
-  const { all: accounts = [] } = useUsers();
+function HowToGetIt(): VNode {
+  const { open, owner } = session.value ?? {};
+  const name = computerName();
   return (
-    <Section id="logins" title={words.title}>
-      <ul>
-        {!open && (
-          <li class="setting">
-            <span class="setting-text">
-              <b>{words.account}</b>
-              <span class="soft small">{user ? words.loggedInAs(user.name) : words.loggedOut}</span>
-            </span>
-            {!user && accounts.length > 0 && <Button onClick={openLogin}>{words.logIn}</Button>}
-          </li>
-        )}
-        <li class="setting">
-          <span class="setting-text">
-            <b>{words.computer(status.value?.peer.name ?? location.hostname)}</b>
-            <span class="soft small">
-              {machine ? words.allows : words.loggedOut} {machine && user && words.onlyWith(user.name)}
-            </span>
-          </span>
-          {machine && <Button onClick={removeComputerLogin}>{words.remove}</Button>}
-        </li>
-      </ul>
-      {!isGuest.value && <LoginGate needs="machine" to="manage" />}
-    </Section>
+    <>
+      <p class="soft">
+        {owner ? words.neededByOwner(name) : words.needed(name)} {!open && !owner && words.askOwner} {words.steps(name)}
+      </p>
+      <code>{command()} login</code>
+    </>
   );
 }
+
+function WhatItAllows(): VNode {
+  const user = session.value?.user;
+  const { all: accounts = [] } = useUsers();
+  return (
+    <>
+      <p class="soft">
+        {words.allows(computerName())} {user && words.onlyWith(user.name)}
+      </p>
+      <div class="line wrap">
+        {!user && accounts.length > 0 && <Button onClick={openLogin}>{words.logIn}</Button>}
+        <Button onClick={removeComputerLogin}>{words.remove}</Button>
+      </div>
+    </>
+  );
+}
+
+export const ComputerLogin = (): VNode => (
+  <Section id="logins" title={words.title(computerName())}>
+    {session.value?.machine ? <WhatItAllows /> : <HowToGetIt />}
+  </Section>
+);

@@ -3,12 +3,12 @@ import { api } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
 import '../../widgets/devices/devices.css';
 import { devicePicker as words } from '../../locales/later-texts.ts';
 
-const setDiscovery = (isOn: boolean): void =>
-  void api('POST /api/network-speakers', { body: { isOn } }).catch(showError);
+const setDiscovery = (isOn: boolean): Promise<unknown> => api('POST /api/network-speakers', { body: { isOn } });
 
 const unhide = (id: string): void =>
   void api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } }).catch(showError);
@@ -16,18 +16,8 @@ const unhide = (id: string): void =>
 export function NetworkSpeakers() {
   const { isOn, hidden = [] } = useQuery('GET /api/network-speakers', {}, ['playing', 'members']).value.value ?? {};
   return (
-    <Section id="network-speakers" title={words.networkSpeakers} about={words.networkSpeakersMore}>
-      <label class="line">
-        <input
-          type="checkbox"
-          role="switch"
-          class="switch"
-          checked={isOn === true}
-          disabled={isOn === undefined}
-          onChange={({ currentTarget }) => setDiscovery(currentTarget.checked)}
-        />
-        {words.discovery}
-      </label>
+    <CollapsedSection id="network-speakers" title={words.networkSpeakers} about={words.networkSpeakersMore}>
+      <Switch label={words.discovery} isOn={isOn === true} isDisabled={isOn === undefined} save={setDiscovery} />
       {hidden.length > 0 && (
         <>
           <h3>{words.hiddenSpeakers}</h3>
@@ -45,6 +35,6 @@ export function NetworkSpeakers() {
           </ul>
         </>
       )}
-    </Section>
+    </CollapsedSection>
   );
 }

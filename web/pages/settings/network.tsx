@@ -1,4 +1,5 @@
-// The network of this computer: open or closed, its code, and the way into another one.
+// An owner's settings for how computers join the house: the join code, trusted networks, and moving to another house.
+import type { VNode } from 'preact';
 import type { NetworkJson } from '../../../lib/api/network.ts';
 import { apiHere } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -10,11 +11,10 @@ import { network as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
-import { changed, openMakePrivate, openJoin, others } from '../../widgets/accounts/network-sheets.tsx';
+import { changed, openJoin, others } from '../../widgets/accounts/network-sheets.tsx';
 import { goBack, openBring, openMakeOpen, openMerge } from '../../widgets/accounts/move-sheets.tsx';
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
-import { Section } from '../../components/forms/section.tsx';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
 
 function PreviousNetworkButtons({ canCopy }: { readonly canCopy: boolean }) {
   const { isBusy, attempt, fault } = useAttempt();
@@ -79,7 +79,6 @@ function Apart({ id, name }: { readonly id: string; readonly name: string }) {
 
 const restorePrivate = (): Promise<unknown> => apiHere('POST /api/network/close', { body: { restorePrivate: true } });
 
-/** For those who may manage this computer. */
 function Manage() {
   const { isBusy, attempt, fault } = useAttempt();
   const { value: network, error } = useQuery('GET /api/network', {}, ['network', 'members']).value;
@@ -114,11 +113,7 @@ function Manage() {
       ))}
       {fault}
       <div class="line wrap">
-        {network.open ? (
-          <Button icon="key" onClick={openMakePrivate}>
-            {words.close}
-          </Button>
-        ) : (
+        {!network.open && (
           <Button icon="door" aria-disabled={isBusy} onClick={() => void attempt(openMakeOpen)}>
             {words.openIt}
           </Button>
@@ -129,15 +124,11 @@ function Manage() {
   );
 }
 
-function summary(): string {
-  if (status.value?.network.away) return `${access.away} ${access.awayMore}`;
-  return session.value?.open ? words.open : words.closed;
-}
-
-export const Network = () => (
-  <Section id="network" title={words.title} about={summary()}>
-    <LoginGate needs="owner" to="network" isExpanded>
+export function Network(): VNode {
+  const about = status.value?.network.away ? `${access.away} ${access.awayMore}` : undefined;
+  return (
+    <CollapsedSection id="network" title={words.title} about={about} isExpanded={changed.value != null}>
       <Manage />
-    </LoginGate>
-  </Section>
-);
+    </CollapsedSection>
+  );
+}

@@ -7,7 +7,7 @@ import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
 
 /** Renders nothing while nothing is hidden. */
 export function NeverPlayed() {
@@ -19,7 +19,7 @@ export function NeverPlayed() {
     return api('POST /api/hidden', { body: { profile: profile.value, [kind]: [id], hidden: false } }).catch(showError);
   };
   return (
-    <Section id="never" title={words.never}>
+    <CollapsedSection id="never" title={words.never}>
       <ul>
         {things.map(({ what, id, name }) => (
           <li key={id} class="setting">
@@ -30,6 +30,6 @@ export function NeverPlayed() {
           </li>
         ))}
       </ul>
-    </Section>
+    </CollapsedSection>
   );
 }

@@ -1,10 +1,10 @@
-// The off-site backup: whether the computer that serves this page keeps the songs of the other home.
+// The off-site backup: whether the computer that serves this page keeps the songs of another location.
 import type { VNode } from 'preact';
 import type { OffsiteJson } from '../../../lib/api/copies.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { apiHere } from '../../api/client.ts';
 import { size } from '../../locales/format.ts';
-import { useAttempt } from '../../components/forms/attempt.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
 import { LimitForm } from '../../components/forms/limit-form.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
 
@@ -14,7 +14,6 @@ const MEGABIT = 125_000;
 const SpeedLimit = ({ bytesPerSecond }: { readonly bytesPerSecond: number }): VNode => (
   <LimitForm
     label={words.offsiteLimit}
-    hint={words.offsiteLimitMore}
     value={bytesPerSecond / MEGABIT}
     min={OFFSITE_RATE.min / MEGABIT}
     max={OFFSITE_RATE.max / MEGABIT}
@@ -33,35 +32,23 @@ function progressText({ state, hasOtherHome, songs, copied, bytesLeft }: Offsite
   return state === 'offline' ? `${progress} ${words.offsiteOffline}` : progress;
 }
 
-export function Offsite({ offsite }: { readonly offsite: OffsiteJson }): VNode {
-  const { attempt, fault } = useAttempt();
+/** Renders nothing until the house has another location. */
+export function Offsite({ offsite }: { readonly offsite: OffsiteJson }): VNode | null {
   const { state, hasOtherHome, fits, homeSongs, homeSongsOffsite } = offsite;
-  const set = (isOn: boolean): void => void attempt(() => apiHere('POST /api/storage', { body: { offsite: isOn } }));
+  if (!hasOtherHome && state === 'off') return null;
   return (
     <>
-      <div>
-        <b>{words.offsite}</b>
-        <p class="soft small">{words.offsiteMore}</p>
-        {hasOtherHome && homeSongs > 0 && <p class="soft small">{words.offsiteOurs(homeSongsOffsite, homeSongs)}</p>}
-      </div>
-      <div>
-        <label class="line">
-          <input
-            type="checkbox"
-            role="switch"
-            class="switch"
-            checked={state !== 'off'}
-            onChange={({ currentTarget }) => set(currentTarget.checked)}
-          />
-          {words.offsiteSwitch}
-        </label>
-        <p class="soft small">{progressText(offsite)}</p>
-        {(state === 'copying' || state === 'no-space') && !fits && (
-          <p class="small setting-fault">{words.offsiteNoSpace}</p>
-        )}
-        {fault}
-      </div>
+      <Switch
+        label={words.offsiteSwitch}
+        hint={progressText(offsite)}
+        isOn={state !== 'off'}
+        save={(isOn) => apiHere('POST /api/storage', { body: { offsite: isOn } })}
+      />
+      {(state === 'copying' || state === 'no-space') && !fits && (
+        <p class="small setting-fault">{words.offsiteNoSpace}</p>
+      )}
       {state !== 'off' && <SpeedLimit bytesPerSecond={offsite.bytesPerSecond} />}
+      {hasOtherHome && homeSongs > 0 && <p class="soft small">{words.offsiteOurs(homeSongsOffsite, homeSongs)}</p>}
     </>
   );
 }

@@ -4,6 +4,8 @@ import { profile, profileIdOf } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { setPinned, usePins } from '../../state/library/pins.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
+import { computerName } from '../../api/status.ts';
 import { copies as words } from '../../locales/later-texts.ts';
 
 export function Pinned(): VNode | null {
@@ -13,17 +15,12 @@ export function Pinned(): VNode | null {
   const likes = { kind: 'likes', id: profileIdOf(profile.value) } as const;
   return (
     <>
-      <h3>{words.pinned}</h3>
-      <label class="line">
-        <input
-          type="checkbox"
-          role="switch"
-          class="switch"
-          checked={pins.some(({ kind, id }) => kind === likes.kind && id === likes.id)}
-          onChange={({ currentTarget: { checked } }) => void attempt(() => setPinned(likes, checked))}
-        />
-        {words.pinLikes}
-      </label>
+      <Switch
+        label={words.pinLikes}
+        hint={words.pinnedMore(computerName())}
+        isOn={pins.some(({ kind, id }) => kind === likes.kind && id === likes.id)}
+        save={(isOn) => setPinned(likes, isOn)}
+      />
       {fault}
       <ul>
         {pins.map(({ kind, id, name, songs, downloaded, state }) => (
@@ -39,7 +36,6 @@ export function Pinned(): VNode | null {
           </li>
         ))}
       </ul>
-      <p class="soft small">{words.pinnedMore}</p>
     </>
   );
 }

@@ -1,6 +1,7 @@
 // The playback settings of this browser and its listener.
 import { isLevelled, setLevelling } from '../../state/player/now.ts';
 import { Section } from '../../components/forms/section.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { OwnExplicit } from './explicit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
@@ -9,24 +10,7 @@ import { isConnected } from '../../api/connection.ts';
 
 export const Playback = () => (
   <Section worksOffline id="playback" title={words.playback}>
-    {!hasFixedVolume() && (
-      <>
-        <label class="line">
-          <input
-            type="checkbox"
-            role="switch"
-            class="switch"
-            aria-describedby="levelling-about"
-            checked={isLevelled.value}
-            onChange={({ currentTarget }) => setLevelling(currentTarget.checked)}
-          />
-          {words.levelling}
-        </label>
-        <p id="levelling-about" class="soft">
-          {words.levellingMore}
-        </p>
-      </>
-    )}
+    {!hasFixedVolume() && <Switch label={words.levelling} isOn={isLevelled.value} save={setLevelling} />}
     {isConnected.value && <OwnExplicit />}
     <StreamingQuality />
   </Section>

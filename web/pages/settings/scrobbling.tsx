@@ -6,11 +6,11 @@ import { SCROBBLE_SERVICES, SERVICE_TITLES, type ServiceName } from '../../../li
 import type { ScrobblingJson } from '../../../lib/api/scrobbling.ts';
 import { api } from '../../api/client.ts';
 import { profile, session } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { computerName } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { scrobbling as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
@@ -65,7 +65,7 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
       </span>
     </label>
   ));
-  const computer = status.value?.peer.name ?? location.hostname;
+  const computer = computerName();
   const instructions = service === 'lastfm' ? words.lastfm(computer) : words.listenbrainz;
   return (
     <Sheet title={SERVICE_TITLES[service]} onClose={closeSheet}>
@@ -123,9 +123,12 @@ export function Scrobbling(): VNode {
     void refresh();
     return () => void (isShown = false);
   }, [name, edits.value]);
+  const services = SCROBBLE_SERVICES.filter(
+    (service) => mayChange() || links.value.some((one) => one.service === service),
+  );
   return (
-    <Section id="scrobbling" title={words.title} about={words.about}>
-      {SCROBBLE_SERVICES.map((service) => (
+    <CollapsedSection id="scrobbling" title={words.title} about={words.about}>
+      {services.map((service) => (
         <Row
           key={service}
           service={service}
@@ -134,6 +137,6 @@ export function Scrobbling(): VNode {
         />
       ))}
       {!mayChange() && <LoginGate needs="machine" to="scrobbling" />}
-    </Section>
+    </CollapsedSection>
   );
 }

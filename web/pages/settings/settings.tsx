@@ -1,115 +1,49 @@
-// Settings of this browser, of the people, and of the computer that serves this page. Nobody sees a control that would
-// be refused.
+// Settings: the tabs, and the page that the address names. Nobody sees a control that would be refused.
+import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
 import { isGuest, session } from '../../api/session.ts';
-import { NetworkSpeakers } from './network-speakers.tsx';
-import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
-import {
-  addDevices as devices,
-  computer,
-  imports,
-  inbox,
-  notices,
-  recovery,
-  settings,
-  historySettings as history,
-} from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
-import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
-import { Apps } from './apps.tsx';
-import { Copies } from './copies.tsx';
-import { Folders } from './folders.tsx';
-import { Scrobbling } from './scrobbling.tsx';
-import { SectionNav } from './section-nav.tsx';
-import { LanguageSetting } from './language.tsx';
-import { Keys, Appearance } from './appearance.tsx';
-import { Network } from './network.tsx';
-import { NeverPlayed } from './never-played.tsx';
-import { Section } from '../../components/forms/section.tsx';
-import { People } from './people.tsx';
-import { Playback } from './playback.tsx';
-import { PrivateListening } from '../../widgets/accounts/privacy.tsx';
 import '../../components/forms/forms.css';
-import { You } from './you.tsx';
-import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
-import { UploadLink } from '../../widgets/library/upload-link.tsx';
-import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
-import { ThisComputer } from './this-computer.tsx';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
-import { useLinkedSection } from './linked-section.ts';
-import { Logins } from './logins.tsx';
-import { ComputerNotice } from '../../components/needs-computer.tsx';
+import { useScrollToLinked } from '../../components/forms/linked-section.ts';
+import { ComputerNotice, useHasConnected } from '../../components/needs-computer.tsx';
+import { settings as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { SETTINGS_PAGES } from '../../state/settings-sections.ts';
+import { AdvancedPage } from './advanced-page.tsx';
+import { HousePage } from './house-page.tsx';
+import './settings.css';
+import { YouPage } from './you-page.tsx';
 
-export function Settings() {
-  const parts = useRef<HTMLDivElement>(null);
-  useLinkedSection(parts);
+const PAGES = { you: YouPage, house: HousePage, advanced: AdvancedPage };
+
+function useTabs(): readonly (keyof typeof PAGES)[] {
+  if (!useHasConnected()) return ['you'];
+  if (!isGuest.value) return ['you', 'house', 'advanced'];
+  return session.value?.machine ? ['you', 'advanced'] : ['you'];
+}
+
+export function Settings(): VNode {
+  const sections = useRef<HTMLDivElement>(null);
+  useScrollToLinked(sections);
+  const { path } = useLocation();
+  const tabs = useTabs();
+  const current = tabs.find((tab) => SETTINGS_PAGES[tab] === path) ?? 'you';
+  const Page = PAGES[current];
   return (
     <>
       <h1>{common.settingsPage}</h1>
-      <ComputerNotice text={settings.offline} />
-      <div class="settings">
-        <SectionNav box={() => parts.current} />
-        <div ref={parts}>
-          {session.value?.open && <You />}
-          <Playback />
-          <Appearance />
-          <LanguageSetting />
-          <Section worksOffline id="notices" title={notices.title} about={notices.about}>
-            <NoticeChoices />
-          </Section>
-          <Section id="history" title={history.title} about={history.about}>
-            <HistoryChoice />
-            <PrivateListening />
-          </Section>
-          <NeverPlayed />
-          {!isGuest.value && <Scrobbling />}
-          {!session.value?.open && <People />}
-          <Logins />
-          {!isGuest.value && <Apps />}
-          {(!isGuest.value || session.value?.machine) && (
-            <>
-              <Section id="add" title={devices.title}>
-                <AddPhone />
-                <h3>{devices.computer}</h3>
-                <AddComputer />
-              </Section>
-              {session.value?.owner ? (
-                <ThisComputer />
-              ) : (
-                <Section id="computer" title={computer.title}>
-                  <LoginGate needs="owner" to="computer" />
-                </Section>
-              )}
-              {!isGuest.value && <NetworkSpeakers />}
-              <Folders />
-              <Section id="uploads" title={inbox.title} about={inbox.about}>
-                <LoginGate needs="machine" to="inbox">
-                  <InboxSetting />
-                </LoginGate>
-                <UploadLink />
-              </Section>
-              <Copies />
-              {!isGuest.value && (
-                <Section id="import" title={imports.title} about={imports.about}>
-                  <p>
-                    <a class="button" href="/import">
-                      {imports.open}
-                    </a>
-                  </p>
-                </Section>
-              )}
-              <Section id="recovery" title={recovery.title} about={recovery.about}>
-                <p>
-                  <a class="button" href="/recovery">
-                    {recovery.open}
-                  </a>
-                </p>
-              </Section>
-              <Network />
-            </>
-          )}
-          <Keys />
-        </div>
+      {tabs.length > 1 && (
+        <nav class="settings-tabs" aria-label={common.settingsPage}>
+          {tabs.map((tab) => (
+            <a key={tab} href={SETTINGS_PAGES[tab]} aria-current={tab === current ? 'page' : undefined}>
+              {words.pages[tab]}
+            </a>
+          ))}
+        </nav>
+      )}
+      <ComputerNotice text={words.offline} />
+      <div class="settings" ref={sections}>
+        <Page />
       </div>
     </>
   );

@@ -11,10 +11,10 @@ import { size } from '../../locales/format.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from '../../components/forms/limit-form.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
 import { DataOnDisk, offerDataOnDisk } from './data-on-disk.tsx';
 import { Offsite } from './offsite.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const GIGABYTE = 1e9;
 
@@ -76,26 +76,16 @@ function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, fre
 
 export function Storage(): VNode | null {
   const storage = useQuery('GET /api/storage', {}, ['cache', 'catalog', 'members', 'network']).value.value;
-  const { attempt, fault } = useAttempt();
   if (storage === undefined) return null;
-  const setFullCopy = (fullCopy: boolean): void => void attempt(() => save(storage, { fullCopy }));
   return (
     <>
       {!storage.fullCopy && <Limit storage={storage} />}
-      <div>
-        <label class="line">
-          <input
-            type="checkbox"
-            role="switch"
-            class="switch"
-            checked={storage.fullCopy}
-            onChange={({ currentTarget }) => setFullCopy(currentTarget.checked)}
-          />
-          {words.fullCopy}
-        </label>
-        <p class="soft small">{fullCopyText(storage)}</p>
-        {fault}
-      </div>
+      <Switch
+        label={words.fullCopy}
+        hint={fullCopyText(storage)}
+        isOn={storage.fullCopy}
+        save={(fullCopy) => save(storage, { fullCopy })}
+      />
       {storage.offsite && <Offsite offsite={storage.offsite} />}
       <div class="setting">
         <span class="setting-text">
@@ -106,7 +96,6 @@ export function Storage(): VNode | null {
         {session.value?.machine && <Button onClick={() => openSheet(<LocationSheet />)}>{words.change}</Button>}
       </div>
       {storage.isFolderChosen && session.value?.machine && <DataOnDisk />}
-      <LoginGate needs="machine" to="moveCopies" />
     </>
   );
 }

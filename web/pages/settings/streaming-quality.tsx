@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { machines } from '../../api/machines.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { Choice } from '../../components/forms/choice.tsx';
 import { BITRATES, QUALITIES, type Quality } from '../../state/engine/quality.ts';
 import { quality, setQuality } from '../../state/player/now.ts';
 import { settings as words } from '../../locales/later-texts.ts';
@@ -13,19 +14,17 @@ export function StreamingQuality(): VNode {
   const formats = useQuery('GET /api/transcoding', {}).value.value?.formats;
   return (
     <>
-      <h3 id="quality-title">{words.quality}</h3>
-      <fieldset class="line wrap" aria-labelledby="quality-title" aria-describedby="quality-about">
-        {QUALITIES.map((value) => (
-          <label key={value} class="chip">
-            <input type="radio" name="quality" checked={quality.value === value} onChange={() => setQuality(value)} />
-            {labelOf(value)}
-          </label>
-        ))}
-      </fieldset>
-      <p id="quality-about" class="soft">
-        {words.qualityMore}
-      </p>
-      {formats?.length === 0 && <p role="note">{words.qualityNeedsFfmpeg(machines.value[0]?.name ?? '')}</p>}
+      <Choice
+        label={words.quality}
+        value={quality.value}
+        options={QUALITIES.map((value) => [value, labelOf(value)])}
+        onChange={setQuality}
+      />
+      {formats?.length === 0 && quality.value !== 'original' && (
+        <p class="soft small" role="note">
+          {words.qualityNeedsFfmpeg(machines.value[0]?.name ?? '')}
+        </p>
+      )}
     </>
   );
 }

@@ -9,7 +9,9 @@ import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
+import { Choice } from '../../components/forms/choice.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
 import { computer as words } from '../../locales/later-texts.ts';
 
 const change = (body: BodyOf<'POST /api/computer'>): Promise<ComputerSettingsJson> =>
@@ -52,87 +54,73 @@ function Name({ name }: { readonly name: string }): VNode {
 
 function Speaker({ speaker, speakerProblem, soundCard, soundCards }: ComputerSettingsJson): VNode {
   const { attempt, fault } = useAttempt();
-  const save = (body: BodyOf<'POST /api/computer'>): void =>
-    void attempt(() => change(body), { NO_PLAYER: words.needsMpv });
   const isUnlisted = soundCard !== null && !soundCards.some(({ id }) => id === soundCard);
   return (
     <>
-      <div>
-        <label class="line">
-          <input
-            type="checkbox"
-            role="switch"
-            class="switch"
-            checked={speaker}
-            onChange={({ currentTarget }) => save({ speaker: currentTarget.checked })}
-          />
-          {words.speaker}
-        </label>
-        <p class="soft small">{words.speakerMore}</p>
-        {speaker && speakerProblem !== null && <p class="setting-fault">{words.speakerProblem(speakerProblem)}</p>}
-        {fault}
-      </div>
+      <Switch
+        label={words.speaker}
+        hint={words.speakerMore}
+        isOn={speaker}
+        save={(isOn) => change({ speaker: isOn })}
+        reasons={{ NO_PLAYER: words.needsMpv }}
+      />
+      {speaker && speakerProblem !== null && <p class="setting-fault">{words.speakerProblem(speakerProblem)}</p>}
       {speaker && (
-        <label class="line wrap">
-          {words.output}
-          <select
-            class="button sound-cards"
-            value={soundCard ?? ''}
-            onChange={({ currentTarget }) => save({ soundCard: currentTarget.value || null })}
-          >
-            <option value="">{words.defaultOutput}</option>
-            {isUnlisted && <option value={soundCard}>{soundCard}</option>}
-            {soundCards.map(({ id, name }) => (
-              <option key={id} value={id}>
-                {name}
-              </option>
-            ))}
-          </select>
-        </label>
+        <Choice
+          label={words.output}
+          value={soundCard ?? ''}
+          options={[
+            ['', words.defaultOutput],
+            ...(isUnlisted ? [[soundCard, soundCard] as const] : []),
+            ...soundCards.map(({ id, name }) => [id, name] as const),
+          ]}
+          onChange={(id) => void attempt(() => change({ soundCard: id || null }))}
+        />
       )}
+      {fault}
     </>
   );
 }
 
-const Program = ({ name, installed, install, website }: ProgramJson & { readonly name: 'ffmpeg' | 'mpv' }): VNode => (
-  <li class="setting">
-    <span class="setting-text">
-      <b>{name}</b>
-      <span class="small soft">{words.purpose[name]}</span>
-      {!installed &&
-        (install === null ? (
-          <span class="small">
-            <a href={website} target="_blank" rel="noreferrer">
-              {words.download}
-            </a>
-            . {words.addToPath}
-          </span>
-        ) : (
-          <span class="small">
-            {words.install} <code>{install}</code>
-          </span>
-        ))}
-    </span>
-    <span class={installed ? 'soft' : ''}>{installed ? words.installed : words.missing}</span>
-  </li>
-);
+/** Renders nothing once the program is installed. */
+const MissingProgram = ({
+  name,
+  installed,
+  install,
+  website,
+}: ProgramJson & { readonly name: 'ffmpeg' | 'mpv' }): VNode | null =>
+  installed ? null : (
+    <p class="small soft">
+      {words.missing[name]}{' '}
+      {install === null ? (
+        <>
+          <a href={website} target="_blank" rel="noreferrer">
+            {words.getIt}
+          </a>
+          . {words.addToPath}
+        </>
+      ) : (
+        <>
+          {words.install} <code>{install}</code>
+        </>
+      )}
+    </p>
+  );
 
 export function ThisComputer(): VNode {
   const { value: computer, error } = useQuery('GET /api/computer', {}, ['members']).value;
   return (
-    <Section id="computer" title={words.title}>
+    <CollapsedSection id="computer" title={words.title}>
       {computer === undefined ? (
         error && <LoadError error={error} />
       ) : (
         <>
           <Name name={computer.name} />
           <Speaker {...computer} />
-          <ul>
-            <Program name="ffmpeg" {...computer.ffmpeg} />
-            <Program name="mpv" {...computer.mpv} />
-          </ul>
+          <MissingProgram name="mpv" {...computer.mpv} />
+          <MissingProgram name="ffmpeg" {...computer.ffmpeg} />
         </>
       )}
-    </Section>
+    </CollapsedSection>
   );
 }

@@ -6,7 +6,7 @@ import { isGuest, profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { safeName, saveBlob } from '../../components/save.ts';
-import { recovery as words } from '../../locales/later-texts.ts';
+import { backups as words } from '../../locales/later-texts.ts';
 
 /** A plain link would not fail over, and would save an error as the file. */
 async function download(name: string): Promise<void> {
@@ -20,14 +20,16 @@ async function download(name: string): Promise<void> {
   saveBlob(file, `spotify-peer-${safeName(name)}-${new Date().toISOString().slice(0, 10)}.jsonl.gz`);
 }
 
+export const hasOwnData = (): boolean => !isGuest.value && Boolean(session.value?.open || session.value?.user);
+
 export function DownloadOwnData(): VNode | null {
   const { isBusy, attempt, fault } = useAttempt();
-  if (isGuest.value || !(session.value?.open || session.value?.user)) return null;
+  if (!hasOwnData()) return null;
   const start = (): void => void attempt(() => download(profile.value), { NOT_FOUND: words.noOwnData });
   return (
     <>
       <div class="line">
-        <Button icon="download" aria-disabled={isBusy} onClick={start}>
+        <Button aria-disabled={isBusy} onClick={start}>
           {words.downloadOwn}
         </Button>
       </div>

@@ -9,7 +9,7 @@ import type { QueryOf } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
-import { recovery as words } from '../../locales/later-texts.ts';
+import { backups as words } from '../../locales/later-texts.ts';
 import { BackupPart, type Part } from './backup-part.tsx';
 
 export interface BackupSource {

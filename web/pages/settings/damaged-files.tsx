@@ -5,15 +5,15 @@ import { useEffect } from 'preact/hooks';
 import type { VerifyJson } from '../../../lib/api/recovery.ts';
 import { command } from '../../../lib/command.ts';
 import { apiHere } from '../../api/client.ts';
+import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { date } from '../../locales/format.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { Section } from '../../components/forms/section.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
 import { damage as words } from '../../locales/later-texts.ts';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 const POLL_MS = 500;
 const PROBLEMS_SHOWN = 20;
@@ -97,9 +97,11 @@ export function DamagedFiles(): VNode | null {
   const { peer, verification } = status.value ?? {};
   if (!peer || !verification) return null;
   const { verifiedAtMs, damaged, damagedSongs } = verification;
+  const mayRepair = session.value?.machine === true;
+  if (!mayRepair && damaged === 0) return null;
   const about = verifiedAtMs === null ? words.notChecked(peer.name) : words.checked(peer.name, date(verifiedAtMs));
   return (
-    <Section id="damaged" title={words.title} about={about}>
+    <CollapsedSection id="damaged" title={words.title} about={about} isExpanded={damaged > 0}>
       {damaged > 0 && (
         <>
           <p class="setting-fault">{words.damaged(damaged)}</p>
@@ -113,16 +115,14 @@ export function DamagedFiles(): VNode | null {
           </ul>
         </>
       )}
-      <LoginGate needs="machine" to="verify">
-        <Controls damaged={damaged} />
-      </LoginGate>
-      {damaged > 0 && (
+      {mayRepair && <Controls damaged={damaged} />}
+      {mayRepair && damaged > 0 && (
         <p class="soft small">
           {words.deliberate}
           <br />
           <code>{command()} verify --accept --all</code>
         </p>
       )}
-    </Section>
+    </CollapsedSection>
   );
 }

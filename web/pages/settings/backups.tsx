@@ -12,8 +12,8 @@ import { Button } from '../../components/controls.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { date, number, size } from '../../locales/format.ts';
 import { openSheet } from '../../components/sheet.tsx';
-import { Section } from '../../components/forms/section.tsx';
-import { recovery as words } from '../../locales/later-texts.ts';
+import { CollapsedSection } from '../../components/forms/section.tsx';
+import { backups as words } from '../../locales/later-texts.ts';
 import { RestoreBackupSheet, type BackupSource } from './restore-backup-sheet.tsx';
 
 const fromFile = (file: File): BackupSource => ({
@@ -69,7 +69,7 @@ export function Backups(): VNode {
     else if (file) restore(fromFile(file));
   };
   return (
-    <Section id="backups" title={words.backups} about={words.backupsMore}>
+    <CollapsedSection id="backups" title={words.backups} about={words.backupsMore}>
       <div class="line wrap">
         <a class="button" href={urlOf('GET /api/backup')} download>
           {words.download}
@@ -93,6 +93,6 @@ export function Backups(): VNode {
           </li>
         ))}
       </ul>
-    </Section>
+    </CollapsedSection>
   );
 }

@@ -3,7 +3,7 @@ import type { Signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { BackupPreviewJson } from '../../../lib/api/backups.ts';
 import { date } from '../../locales/format.ts';
-import { recovery as words } from '../../locales/later-texts.ts';
+import { backups as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 
 /** Undefined stands for the whole backup. */

@@ -1,17 +1,16 @@
-// The name of this browser on an open network, where nobody logs in.
+// The name of this browser on an open house, where nobody logs in.
 import { findProfile } from '../../../lib/profile-names.ts';
 import { NOBODY, profile, profiles, setProfile } from '../../api/session.ts';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { Person } from '../../components/person.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
-import { DownloadOwnData } from '../../widgets/accounts/download-own-data.tsx';
 import { Section } from '../../components/forms/section.tsx';
-import { people as words } from '../../locales/later-texts.ts';
+import { people as words, settings } from '../../locales/later-texts.ts';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
 
 /** Picks an existing profile, renames this one, or starts a new one. */
-export function You() {
+export function OwnName() {
   const take = (name: string): void => {
     setProfile(name);
     showToast(words.nameIs(profile.peek()));
@@ -24,7 +23,7 @@ export function You() {
       openRename({ from: me.name, to: name, ...(named === undefined && { onNewProfile: take }) });
   };
   return (
-    <Section id="people" title={words.you} about={words.youMore}>
+    <Section id="name" title={settings.name}>
       <div class="line">
         <Person name={profile.value} isBig />
         <div class="line wrap">
@@ -33,7 +32,6 @@ export function You() {
         </div>
       </div>
       {me?.wanted !== undefined && <p class="soft small">{words.nameLost(me.wanted)}</p>}
-      <DownloadOwnData />
     </Section>
   );
 }

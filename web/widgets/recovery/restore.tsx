@@ -13,6 +13,7 @@ import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
+import './restore.css';
 
 const POLL_MS = 500;
 const PROBLEMS_SHOWN = 200;

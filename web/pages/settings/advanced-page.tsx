@@ -1,0 +1,38 @@
+// Settings > Advanced: the settings of the computer that serves this page, under the only explanation of its login.
+import type { VNode } from 'preact';
+import { session } from '../../api/session.ts';
+import { LinkSection } from '../../components/forms/section.tsx';
+import { settings as words } from '../../locales/later-texts.ts';
+import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
+import { Backups } from './backups.tsx';
+import { Copies } from './copies.tsx';
+import { DamagedFiles } from './damaged-files.tsx';
+import { Folders } from './folders.tsx';
+import { ComputerLogin } from './logins.tsx';
+import { CopyOnlySongs, LostComputers } from './lost-music.tsx';
+import { Network } from './network.tsx';
+import { ThisComputer } from './this-computer.tsx';
+
+export function AdvancedPage(): VNode {
+  const { owner, machine } = session.value ?? {};
+  return (
+    <>
+      {machine && <RestoreProgress />}
+      <ComputerLogin />
+      {owner && (
+        <>
+          <ThisComputer />
+          <Folders />
+          <Copies />
+          <Network />
+        </>
+      )}
+      {/* A damaged song also exists only as copies. Repairing it is better than restoring it, so that comes first. */}
+      <DamagedFiles />
+      <CopyOnlySongs />
+      {machine && <LostComputers />}
+      {machine && <Backups />}
+      <LinkSection title={words.log} href="/log" />
+    </>
+  );
+}

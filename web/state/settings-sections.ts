@@ -1,0 +1,26 @@
+// Which page of Settings holds each section.
+import { useEffect } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
+import { useLinkedId } from '../components/forms/linked-section.ts';
+
+export const SETTINGS_PAGES = { you: '/settings', house: '/settings/house', advanced: '/settings/advanced' } as const;
+
+const HOUSE = new Set(['people', 'add', 'network-speakers', 'music', 'recovery']);
+const ONCE_IN_RECOVERY = new Set(['damaged', 'copy-only', 'computers', 'backups']);
+const ADVANCED = new Set(['logins', 'computer', 'folders', 'copies', 'network', ...ONCE_IN_RECOVERY]);
+
+export function sectionAddress(id: string): string {
+  // The folder for uploads had a section of its own.
+  if (id === 'uploads') return sectionAddress('folders');
+  return `${SETTINGS_PAGES[ADVANCED.has(id) ? 'advanced' : HOUSE.has(id) ? 'house' : 'you']}#${id}`;
+}
+
+/** Sends links from release 0.4 and earlier, such as /settings#network, to where the section is now. */
+export function useMovedSections(): void {
+  const { path, route } = useLocation();
+  const id = useLinkedId();
+  useEffect(() => {
+    const mayHaveMoved = path === '/settings' ? id !== '' : path === '/recovery' && ONCE_IN_RECOVERY.has(id);
+    if (mayHaveMoved && sectionAddress(id) !== `${path}#${id}`) route(sectionAddress(id), true);
+  }, [path, id]);
+}

@@ -53,6 +53,10 @@ export const lanNames = (network: string): readonly string[] => {
   return Array.from({ length: NUMBER_MAX }, (_, i) => `${label}${i === 0 ? '' : `-${i + 1}`}.local`);
 };
 
+/** Whether a host name may be that of a gateway, in any network. Such a name moves between computers. */
+export const isLanName = (name: string): boolean =>
+  name === `${BASE}.local` || (name.startsWith(`${BASE}-`) && name.endsWith('.local'));
+
 /** An A record of a response. */
 export interface Announced {
   readonly name: string;

@@ -253,6 +253,10 @@ export class Peer {
     return this.#current.key.name;
   }
 
+  get isFirstStart(): boolean {
+    return this.#machine.isFirstStart;
+  }
+
   /** Is the web address for this machine alone? */
   get isLocalOnly(): boolean {
     const host = this.#options.http?.host;

@@ -1,4 +1,6 @@
 // Prints links that log a browser in to this computer.
+import { hostName } from '../../discovery/instance.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 
@@ -9,8 +11,13 @@ export const loginLink = async (client: Client, base = client.url): Promise<stri
 export async function printLanLink(client: Client): Promise<void> {
   // Releases before 0.3 don't list their addresses.
   const [lan] = await client.api('GET /api/addresses').catch(() => []);
-  if (lan && lan.url !== client.url)
-    process.stderr.write(`\nFrom another device, use this link:\n${await loginLink(client, lan.url)}\n`);
+  if (!lan || lan.url === client.url) return;
+  // The router may give the numeric address to another computer, which the browser would then send this login to.
+  const named = `http://${hostName((await client.status()).peer.id as PeerId)}:${new URL(lan.url).port}`;
+  process.stderr.write(
+    `\nFrom another device, use this link:\n${await loginLink(client, named)}\n` +
+      `\nIf that doesn't open, use this one. Log out when you're done, unless this computer's address is fixed:\n${await loginLink(client, lan.url)}\n`,
+  );
 }
 
 export async function login(options: DataOptions): Promise<void> {

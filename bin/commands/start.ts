@@ -1,6 +1,5 @@
 // Runs a peer until it is told to stop.
 import { setTimeout as pause } from 'node:timers/promises';
-import { hostName } from '../../discovery/instance.ts';
 import { setCommand } from '../../lib/command.ts';
 import { startLauncher } from '../../lib/launcher/spawn.ts';
 import type { Log } from '../../lib/log.ts';
@@ -57,7 +56,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
     log,
   });
   onStopSignal(onStopRequest);
-  console.ready(peer, hostName(peer.core.id));
+  console.ready(peer);
   for (const what of peer.plan.warnings) log('trouble', { what });
   if ((await peer.core.session()).ownRegisters.leaving) log('trouble', { what: STILL_LEAVING });
   onAppPassword(peer.core, (password) => console.apps(peer, password));

@@ -22,7 +22,10 @@ export async function status({ files, json, ...options }: StatusOptions): Promis
     process.stdout.write(lines.length > 0 ? `${lines.join('\n')}\n` : 'All music files on this computer can be shared\n');
     return;
   }
-  const current = await (await Client.any(folder)).status();
-  const text = json ? JSON.stringify(current) : statusText(current, lookOf(process.stdout));
+  const client = await Client.any(folder);
+  const current = await client.status();
+  // Releases before 0.3 don't list their addresses.
+  const addresses = json ? [] : await client.api('GET /api/addresses').catch(() => []);
+  const text = json ? JSON.stringify(current) : statusText(current, lookOf(process.stdout), addresses.map(({ url }) => url));
   process.stdout.write(`${text}\n`);
 }

@@ -193,7 +193,8 @@ const unreachableLines = ({ unreachable = [] }: StatusJson, { width, colors }: P
     ...wrapped(unreachableAdvice(member), width - LABEL_COLUMNS),
   ]);
 
-export function statusText(status: StatusJson, { width, colors }: { readonly width: number; readonly colors: Colors }): string {
+/** @param addresses at which other devices reach this one computer */
+export function statusText(status: StatusJson, { width, colors }: { readonly width: number; readonly colors: Colors }, addresses: readonly string[] = []): string {
   const { peer, network, members, catalog, cache, replication, gatewayName } = status;
   const label = (text: string): string => colors.dim(fit(text, LABEL_COLUMNS));
   const nameOf = (id: string): string => printable(id === peer.id ? peer.name : (members.find((member) => member.id === id)?.name ?? shortId(id)));
@@ -214,7 +215,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...unreachableLines(status, printed).map((line, i) => shown(i === 0 ? "can't reach" : '', line)),
     shown('coordinator', coordinatorText(status, printed)),
     ...roleLines(status, printed).map((line, i) => shown(i === 0 ? 'roles' : '', line)),
-    ...(gatewayName === null ? [] : [shown('web app', colors.cyan(webAddress(printable(gatewayName))))]),
+    ...[...(gatewayName === null ? [] : [webAddress(gatewayName)]), ...addresses].map((url, i) => shown(i === 0 ? 'web app' : '', colors.cyan(printable(url)))),
     ...(network.appPassword ? [shown('apps', `any username, password ${printable(network.appPassword)}`)] : []),
     ...(network.appPassword === null && !network.open ? [shown('apps', `${program} user app-password NAME LABEL`)] : []),
     shown('music', catalog.indexingPercent != null ? colors.cyan(`indexing the library, ${catalog.indexingPercent}%`) : `${plural(catalog.songs, 'song')}, ${plural(catalog.albums, 'album')}, ${plural(catalog.artists, 'artist')}; ${catalog.ownSongs.toLocaleString('en')} local${catalog.scanning ? colors.cyan(` (${scan})`) : ''}`),

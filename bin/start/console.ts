@@ -1,5 +1,7 @@
 // The output of `start` while it runs: lines and a progress bar for a person, or NDJSON for a program.
 import type { createLogUpdate } from 'log-update';
+import { isLoopback } from '../../discovery/address.ts';
+import { hostName } from '../../discovery/instance.ts';
 import { tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { OtherVersionJson } from '../../lib/api/status.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
@@ -14,11 +16,11 @@ import { otherVersionText, transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
-import { inFolder, isClone, program, startLine, version } from '../program.ts';
+import { program, version } from '../program.ts';
 import { appLogin, passwordForLogs } from './app-login.ts';
+import { type Addresses, hasBrowser, headingLines } from './heading.ts';
 import { type LocatedFacts, type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
 import { musicOfOthers } from './music-of-others.ts';
-import { planLines } from './plan-lines.ts';
 import {
   type CoordinatorFacts,
   DutyLines,
@@ -34,7 +36,7 @@ import { VPN_ADVICE, vpnUrls } from '../output/locations.ts';
 
 export interface Console {
   log(event: LogEvent, facts: Readonly<Record<string, unknown>>): void;
-  ready(peer: Peer, hostName: string): void;
+  ready(peer: Peer): void;
   /** Music apps take this password from now on. */
   apps(peer: Peer, password: string): void;
   /** Reports a change in the network's exposure, including any that it has at the start. */
@@ -51,11 +53,18 @@ const MDNS_PORT = 5_353;
 /** Whether other devices on the current LAN can open the web app. */
 const isShared = ({ isLocalOnly, core }: Peer): boolean => !isLocalOnly && !(core.open && core.lans.isAway);
 
-/** Address of the web page that others on the LAN can open, else one that works here. */
-const lanUrl = (peer: Peer): string => {
-  const [address] = peer.addresses;
-  return address && isShared(peer) ? `http://${address}:${peer.httpPort}` : peer.httpUrl;
-};
+function addressesOf(peer: Peer): Addresses {
+  const { core, httpHost, httpPort: port, httpUrl: here } = peer;
+  const [host] = isShared(peer) ? peer.addresses : [];
+  // The name leads to all of this computer's addresses, so it is no use if the web app listens on only one.
+  const isNamed = host !== undefined && isLoopback(new URL(here).hostname);
+  return {
+    here,
+    named: isNamed ? `http://${hostName(core.id)}:${port}` : undefined,
+    lan: host && `http://${host}:${port}`,
+    vpn: vpnUrls(tunnelAddresses(), { isOpen: core.open, port, bound: httpHost }),
+  };
+}
 
 export function jsonConsole(): Console {
   const print = (facts: object): void => void process.stdout.write(`${JSON.stringify(facts)}\n`);
@@ -70,6 +79,8 @@ export function jsonConsole(): Console {
 
 export async function peopleConsole(): Promise<Console> {
   const colors = colorsFor(process.stdout);
+  // A log also gets the details that nobody has to act on, such as roles.
+  const isLog = !process.stdout.isTTY;
   // only a terminal needs these two, and they take a tenth of the whole start
   const terminal = process.stdout.isTTY && process.env.TERM !== 'dumb' ? await Promise.all([import('log-update'), import('uqr')]) : undefined;
   const live: ReturnType<typeof createLogUpdate> | undefined = terminal?.[0].createLogUpdate(process.stdout);
@@ -93,8 +104,8 @@ export async function peopleConsole(): Promise<Console> {
     print(`  ${colors.yellow('!')} ${printable(line)}`);
   };
   const duties = new DutyLines((lines) => {
-    for (const line of lines.handOvers) print(`  ${line}`);
-    if (lines.duties !== undefined) label('roles', lines.duties);
+    if (isLog) for (const line of lines.handOvers) print(`  ${line}`);
+    if (isLog && lines.duties !== undefined) label('roles', lines.duties);
     for (const line of lines.troubles) warn(line);
   });
   const members = new MemberLines(({ sign, text }) => print(`  ${sign === '+' ? colors.green(sign) : colors.dim(sign)} ${text}`));
@@ -142,16 +153,16 @@ export async function peopleConsole(): Promise<Console> {
           void ready.then((peer) => alone(peer, facts.finding as Finding | null));
           return;
         case 'network':
-          label('network', `switched to ${facts.name as string} (${facts.open ? 'open' : 'private'})`);
+          label('house', `switched to ${facts.name as string} (${facts.open ? 'open' : 'private'})`);
           return;
         case 'cloned':
           print(`  Another computer is using a copy of this data folder. ${facts.yields ? 'This' : 'That'} computer will get a new identity, and no data will be lost.`);
           return;
         case 'apart':
-          print(`  Found another network with the same name (${(facts.network as string).slice(0, 8)}). The two aren't syncing because each has its own playlists or likes. To merge them, run: ${program} network join ${(facts.network as string).slice(0, 8)}`);
+          print(`  Found another house with the same name (${(facts.network as string).slice(0, 8)}). The two aren't syncing because each has its own playlists or likes. To merge them, run: ${program} network join ${(facts.network as string).slice(0, 8)}`);
           return;
         case 'adopted':
-          print('  This computer joined the existing network.');
+          print('  This computer joined the existing house.');
           return;
         case 'returned':
           print(`  Recovered ${plural(facts.operations as number, 'change')} from other computers that had gone missing from this data folder.`);
@@ -164,7 +175,7 @@ export async function peopleConsole(): Promise<Console> {
             print(`  ${i === 0 ? colors.yellow('!') : ' '} ${line}`);
           return;
         case 'came-along':
-          print(`  Copied ${userDataCountsText(facts as unknown as Parameters<typeof userDataCountsText>[0])} from the previous network.`);
+          print(`  Copied ${userDataCountsText(facts as unknown as Parameters<typeof userDataCountsText>[0])} from the previous house.`);
           return;
         case 'leap':
           print(`  The clock on ${(facts.origin as string).slice(0, 8)} is far ahead of the others. Its changes were kept.`);
@@ -173,10 +184,10 @@ export async function peopleConsole(): Promise<Console> {
           print(`  ${colors.yellow('!')} ${otherVersionText(facts as unknown as OtherVersionJson, facts.own as number)}`);
           return;
         case 'liar':
-          print(`  ${(facts.peer as string).slice(0, 8)} sent corrupt data, which was downloaded from elsewhere instead.`);
+          print(`  ${(facts.peer as string).slice(0, 8)} sent corrupt data, which was fetched from elsewhere instead.`);
           return;
         case 'damaged':
-          warn(`a cached song (${(facts.payload as string).slice(0, 8)}) was corrupted on disk; downloading the damaged part again`);
+          warn(`the copy of a song (${(facts.payload as string).slice(0, 8)}) was corrupted on disk; fetching the damaged part again`);
           return;
         case 'mass-deletion':
           return warn(massDeletionText(facts as { songs: number; atMs: number }));
@@ -207,14 +218,14 @@ export async function peopleConsole(): Promise<Console> {
           warn(`${facts.reason as string}; ${facts.gaveUp ? 'this computer is giving up the role' : 'the service was restarted'}`);
           return;
         case 'insane-term':
-          warn(facts.self ? 'this computer had saved an invalid election term and is now following the others' : `ignoring an invalid election term from ${(facts.name as string) || (facts.peer as string).slice(0, 8)}`);
+          if (isLog) warn(facts.self ? 'this computer had saved an invalid election term and is now following the others' : `ignoring an invalid election term from ${(facts.name as string) || (facts.peer as string).slice(0, 8)}`);
           return;
         case 'slept':
-          warn('this computer was asleep; others may have taken over its roles');
+          if (isLog) warn('this computer was asleep; others may have taken over its roles');
           return;
         case 'copy-failed':
           // other copies are tried again in silence, but a person waits for a pinned song
-          if (facts.why === 'pin') warn(`couldn't download pinned song ${(facts.song as string).slice(0, 8)} (${facts.reason as string}); will retry when another computer comes online`);
+          if (facts.why === 'pin') warn(`couldn't copy song ${(facts.song as string).slice(0, 8)} (${facts.reason as string}); will retry when another computer comes online`);
           return;
         case 'syncing':
           label('sync', transferText(facts as unknown as Parameters<typeof transferText>[0]));
@@ -224,28 +235,29 @@ export async function peopleConsole(): Promise<Console> {
         case 'ready':
       }
     },
-    ready(peer, hostName) {
+    ready(peer) {
       const before = early ?? [];
       early = undefined;
-      const url = lanUrl(peer);
+      const addresses = addressesOf(peer);
       print(`${colors.bold('spotify-peer')} ${version} on ${colors.bold(printable(peer.core.name))}`);
-      for (const [heading, text] of planLines(peer.plan)) label(heading, text);
-      if (peer.core.open) label('network', `${peer.networkName} (${colors.yellow('open')} to anyone on ${peer.core.lans.isAway ? 'your home' : 'the local'} network); to make it private, run: ${program} network close`);
-      else label('network', `${peer.networkName} (${colors.green('private')}); to see the join code, run: ${program} network show`);
-      const isOnLan = isShared(peer) && peer.addresses.length > 0;
-      label('web app', `${colors.cyan(url)}${isOnLan ? ` or http://${hostName}:${peer.httpPort}` : ''}`);
-      const overVpn = vpnUrls(tunnelAddresses(), { isOpen: peer.core.open, port: peer.httpPort, bound: peer.httpHost });
-      if (overVpn.length > 0) label('', `${overVpn.join(' or ')} over your VPN`);
-      if (peer.addresses.length === 0) label('', 'no network connection; other computers will be found once this one is connected');
-      // The link is a key to this computer, so it stays out of log files.
-      label('set up', process.stdout.isTTY ? `to choose folders and change settings, open ${peer.loginLink()}` : `for a link to this computer's settings, run: ${program} login`);
-      const where = peer.core.open ? (peer.networkName === 'home' ? '' : `--network ${peer.networkName}`) : '--network-key -';
-      label('next', `to add a computer, run this ${isClone ? 'in its clone of the repository' : inFolder ? 'in its spotify-peer folder' : 'on it'}: ${startLine(where)}`);
-      if (terminal && isOnLan) print(`\n${terminal[1].renderUnicodeCompact(url)}\n`);
+      const lines = headingLines({
+        plan: peer.plan,
+        house: { name: peer.networkName, isOpen: peer.core.open },
+        addresses,
+        isFirstStart: peer.isFirstStart,
+        hasBrowser: hasBrowser(process.env, process.platform),
+        loginPath: isLog ? undefined : peer.loginLink().slice(peer.httpUrl.length),
+      });
+      for (const [heading, text] of lines) label(heading, text.replaceAll(/http:\S+/g, (url) => colors.cyan(url)));
+      if (peer.addresses.length === 0) warn('no network connection; other computers will be found once this one is connected');
+      if (terminal && addresses.lan) {
+        label('phone', 'to listen on your phone, scan this code:');
+        print(`\n${terminal[1].renderUnicodeCompact(addresses.lan)}\n`);
+      }
       for (const line of before) print(line);
       isReady(peer);
     },
-    apps: (peer, password) => label('apps', appLogin(peer.core, password)),
+    apps: (peer, password) => void (isLog && label('apps', appLogin(peer.core, password))),
     exposure(exposure) {
       const before = new Set(exposureNotices(lastExposure).map(String));
       for (const [first, ...rest] of exposureNotices(exposure).filter((notice) => !before.has(String(notice)))) {

@@ -75,7 +75,7 @@ export class MemberLines {
 
   moved({ peer, name, open }: MovedFacts): void {
     this.#stay(peer);
-    const where = open ? 'the open network' : 'another network';
+    const where = open ? 'the open house' : 'another house';
     const command = open ? 'open' : `join CODE (get the code from '${program} network show' on that computer)`;
     const text = `${nameOf({ peer, name })} switched to ${where}; to follow it, run: ${program} network ${command}`;
     this.#say({ sign: '-', text });

@@ -28,6 +28,8 @@ export interface Machine {
   readonly unicast: Unicast;
   readonly plan: StartPlan;
   readonly cacheBytes: number;
+  /** Whether this data folder has never been used before. */
+  readonly isFirstStart: boolean;
 }
 
 /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
@@ -42,6 +44,7 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   const settings = await Settings.open(data);
   shutdown.add(() => settings.close());
   const plan = await planStart(options, settings.start, new FileStore(database));
+  const isFirstStart = settings.network === undefined;
   const network = await chooseNetwork(options, settings);
   const former = new FormerNetworks({ database, clock, self: () => settings.identity.peer });
   if (!settings.lookedBack) await lookBack(settings, former);
@@ -52,7 +55,7 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
   const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
   const known = await Known.open(database);
-  return { database, health, settings, known, former, network, unicast, plan, cacheBytes };
+  return { database, health, settings, known, former, network, unicast, plan, cacheBytes, isFirstStart };
 }
 
 /** The network that was asked for, else that of last time, else the open network `home`. */

@@ -1,5 +1,6 @@
 // Looking after a computer without a terminal: the first run, importing and recovery. Each part also runs on its own.
 import './app-parts/first-run.ts';
+import './app-parts/first-start.ts';
 import './app-parts/left-out-folders.ts';
 import './app-parts/importing.ts';
 import './app-parts/personal-backups.ts';

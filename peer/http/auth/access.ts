@@ -156,6 +156,11 @@ export class Access {
     return { url: `/login?token=${key}`, expiresMs: LOGIN_LINK_LIFE_MS };
   }
 
+  /** Whether a login link would give a browser this computer's login. */
+  isComputerLink(key: string): boolean {
+    return this.#links.peek(key) === MACHINE;
+  }
+
   /** Logs a browser in; the link does not work again. @returns its cookies, and the page to open. Throws FORBIDDEN. */
   async login(request: FastifyRequest, key: string): Promise<{ readonly cookies: string[]; readonly page: string }> {
     const login = this.#links.get(key);

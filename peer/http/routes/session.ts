@@ -1,17 +1,25 @@
 // Routes for logging in and out.
+import { hostName } from '../../../discovery/instance.ts';
+import { isLanName } from '../../../discovery/lan-name.ts';
 import type { sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers } from '../route.ts';
 import { command, DEFAULT_COMMAND } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { EXPIRED_LINK } from '../../../lib/http-address.ts';
+import { hostnameOf } from '../auth/origins.ts';
 import { networkTagsOf } from '../network-tags.ts';
 
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
 
 export const sessionHandlers: Handlers<typeof sessionRoutes> = {
-  'GET /login': async ({ query, access, request, reply }) => {
+  'GET /login': async ({ query, core, access, request, reply }) => {
     access.countChange(request);
+    // A cookie for the shared name would be sent to whichever computer has that name next.
+    if (isLanName(hostnameOf(request.host) ?? '') && access.isComputerLink(query.token)) {
+      const own = `http://${hostName(core.id)}:${request.socket.localPort}`;
+      return reply.redirect(`${own}/login?token=${query.token}`, 303);
+    }
     try {
       const { cookies, page } = await access.login(request, query.token);
       return reply.header('set-cookie', cookies).redirect(page, 303);

@@ -139,7 +139,7 @@ appTest('a new computer offers to join the private network that it finds', async
   await addPeople(kitchen, { Nora: 'owner' });
   const attic = await startPeerOf(t, await home(t), { name: 'attic', http });
   await page.goto(attic.loginLink());
-  await page.getByText('We found a private network (kitchen)').waitFor();
+  await page.getByText('We found a private house (kitchen)').waitFor();
   await button(page, 'Enter join code').click();
   await page.getByRole('textbox', { name: 'Join code or passphrase' }).fill(code ?? '');
   await button(page, 'Join').click();

@@ -559,9 +559,9 @@ t.test('a machine that has gone to another network is said to be there, with the
   lines.member({ ...ATTIC, state: 'left', reason: 'goodbye' });
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: false });
   pass();
-  t.match(said(), [/^- attic switched to another network; to follow it, run: .*spotify-peer network join CODE \(.*network show/], 'in one line');
+  t.match(said(), [/^- attic switched to another house; to follow it, run: .*spotify-peer network join CODE \(.*network show/], 'in one line');
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: true });
-  t.match(said(), [/^- attic switched to the open network; to follow it, run: .*spotify-peer network open$/]);
+  t.match(said(), [/^- attic switched to the open house; to follow it, run: .*spotify-peer network open$/]);
 });
 
 t.test('a peer that is alone says what it does in one line, and nothing when it goes on', async (t) => {

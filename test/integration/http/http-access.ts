@@ -1,6 +1,7 @@
 // Who may use the HTTP API: tokens, login links, hosts, origins and rate limits.
 import { hostname } from 'node:os';
 import t from 'tap';
+import { hostName } from '../../../discovery/instance.ts';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
 import { HTTP_CHANGES_BURST, HTTP_SESSION_LIFE_MS, LOGIN_LINK_LIFE_MS } from '../../../lib/limits.ts';
 import { hostnameOf } from '../../../peer/http/auth/origins.ts';
@@ -106,6 +107,18 @@ t.test('on a closed network everything takes the token, but for health and login
   t.equal((await ask('/')).status, 200, 'the app shows the login');
   t.equal((await own('/api/search')).json.total, 2);
   t.match((await own('/metrics')).text, /^spotify_peer_catalog_songs 2$/m, 'a scraper brings it as its credentials');
+});
+
+t.test("the computer's login is never given to a name that moves between computers", async (t) => {
+  const { core } = closed;
+  const { server, ask } = await serve(t, core);
+  const { pathname, search } = new URL(server.loginLink());
+  const own = `${hostName(core.id)}:${server.port}`;
+  for (const name of ['spotify-peer.local', 'Spotify-Peer-2.local.', 'spotify-peer-attic.local']) {
+    const { headers } = await ask(pathname + search, { headers: { host: `${name}:${server.port}` } });
+    t.strictSame([headers.location, headers['set-cookie']], [`http://${own}${pathname}${search}`, undefined], name);
+  }
+  t.ok((await ask(pathname + search, { headers: { host: own } })).headers['set-cookie'], 'its own name gets it');
 });
 
 t.test('a login link works once, soon, and earns a cookie that is no token', async (t) => {

@@ -12,7 +12,8 @@ export function AddPhone(): VNode | null {
   const { value: addresses, error } = useQuery('GET /api/addresses', {}, ['network']).value;
   if (addresses === undefined && error === undefined) return null;
   const url = isRemote.value ? location.origin : (addresses?.[0]?.url ?? lanAddress.value);
-  if (url === undefined || status.value?.network.away) return <p class="soft">{words.noAddress}</p>;
+  if (url === undefined || status.value?.network.away)
+    return <p class="soft">{words.noAddress(status.value?.peer.name ?? location.hostname)}</p>;
   return (
     <div class="add-phone">
       <QrCode text={url} label={words.qrCode} />

@@ -1,0 +1,42 @@
+// Which addresses `start` prints, and which of them gets the login link.
+import t from 'tap';
+import { hasBrowser, type Heading, headingLines } from '../../../bin/start/heading.ts';
+
+const [HERE, NAMED, LAN, VPN] = ['127.0.0.1', 'sp-1a2b3c4d.local', '192.168.1.20', '100.64.0.1'].map(
+  (host) => `http://${host}:7700`,
+) as [string, string, string, string];
+const LOGIN = '/login?token=secret';
+
+const FIRST: Heading = {
+  plan: { settings: {}, reused: [], folders: ['/music'], folderSource: 'default', warnings: [] },
+  house: { name: 'home', isOpen: false },
+  addresses: { here: HERE, named: NAMED, lan: LAN, vpn: [VPN] },
+  isFirstStart: true,
+  hasBrowser: true,
+  loginPath: LOGIN,
+};
+
+const linksOf = (change: Partial<Heading>): string[] =>
+  headingLines({ ...FIRST, ...change }).flatMap(([, text]) => text.match(/http:\S+/g) ?? []);
+
+t.test('the first start prints one link, at the address that later starts print', async (t) => {
+  t.strictSame(linksOf({}), [HERE + LOGIN]);
+  t.strictSame(linksOf({ isFirstStart: false }), [HERE, VPN, HERE + LOGIN]);
+});
+
+t.test('without a screen, the link has the name of the computer and never its leased address', async (t) => {
+  t.strictSame(linksOf({ hasBrowser: false }), [NAMED + LOGIN]);
+  t.strictSame(linksOf({ hasBrowser: false, isFirstStart: false }), [NAMED, VPN, NAMED + LOGIN]);
+  t.strictSame(linksOf({ hasBrowser: false, addresses: { ...FIRST.addresses, named: undefined } }), [HERE + LOGIN]);
+});
+
+t.test('a log gets every address and no login link', async (t) => {
+  t.strictSame(linksOf({ loginPath: undefined }), [HERE, LAN, NAMED, VPN]);
+});
+
+t.test('a server, or any computer over SSH, is opened from another device', async (t) => {
+  t.notOk(hasBrowser({}, 'linux'));
+  t.notOk(hasBrowser({ SSH_CONNECTION: '192.168.1.9 50000 192.168.1.20 22' }, 'darwin'));
+  t.ok(hasBrowser({ WAYLAND_DISPLAY: 'wayland-0' }, 'linux'));
+  t.ok(hasBrowser({}, 'win32'));
+});

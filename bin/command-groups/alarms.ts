@@ -14,7 +14,7 @@ export function declareAlarms(program: Command): void {
     alarm
       .command(name, { isDefault: name === 'list' })
       .description(description)
-      .option('--profile <name>', 'Profile to use')
+      .option('--profile <name>', 'Person whose alarms to use')
       .option('--json', 'Output as JSON')
       .addHelpText('after', examples(`alarm ${name} ${example}`.trim()));
   declare('list', 'List your alarms').action(async (options) => (await file()).list(all(options)));

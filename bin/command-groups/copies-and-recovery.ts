@@ -8,11 +8,11 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('pin')
-    .description('Keep a song, album or playlist on this computer, or list what is pinned')
-    .argument('[words-or-id...]', 'Search terms or song ID (omit to list what is pinned)')
-    .option('--album', 'Pin an album')
-    .option('--playlist', 'Pin a playlist, including songs that are added later')
-    .option('--liked', 'Pin your Liked Songs, including songs that you like later')
+    .description('Keep a copy of a song, album or playlist on this computer, or list what it keeps')
+    .argument('[words-or-id...]', 'Search terms or song ID (omit to list what this computer keeps)')
+    .option('--album', 'Keep a copy of an album')
+    .option('--playlist', 'Keep a copy of a playlist, including songs that are added later')
+    .option('--liked', 'Keep a copy of your Liked Songs, including songs that you like later')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('pin please hold', 'pin --playlist Road trip', 'pin --liked'))
@@ -20,11 +20,11 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('unpin')
-    .description('Unpin a song, album or playlist from this computer')
+    .description('Stop keeping a song, album or playlist on this computer')
     .argument('[words-or-id...]', 'Search terms or song ID')
-    .option('--album', 'Unpin an album')
-    .option('--playlist', 'Unpin a playlist')
-    .option('--liked', 'Unpin your Liked Songs')
+    .option('--album', 'Stop keeping an album')
+    .option('--playlist', 'Stop keeping a playlist')
+    .option('--liked', 'Stop keeping your Liked Songs')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('unpin please hold', 'unpin --playlist Road trip'))
@@ -33,7 +33,7 @@ export function declareCopiesAndRecovery(program: Command): void {
   program
     .command('safe')
     .description('Show how many computers have each song, or which songs only one computer has')
-    .argument('[peer...]', 'Computer name or ID prefix, as shown by status')
+    .argument('[computer...]', 'Computer name or ID prefix, as shown by status')
     .option('--json', 'Output as JSON')
     .addHelpText(
       'after',
@@ -66,7 +66,7 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--no-full-copy', 'Stop keeping a full copy')
     .option('--with-data', "Also save everyone's playlists, likes and history on the backup disk, unencrypted")
     .option('--no-with-data', 'Stop saving them there')
-    .option('--offsite', "Keep a copy of the other home's songs on this computer, as an off-site backup")
+    .option('--offsite', 'Keep a copy of the songs at another location on this computer, as an off-site backup')
     .option('--no-offsite', 'Stop keeping the off-site backup')
     .option('--offsite-limit <rate>', 'Set the rate limit of the off-site backup, such as 5Mbit (default: 2Mbit)')
     .option('--verify', "Check this computer's files for damage once a month (default)")
@@ -89,7 +89,7 @@ export function declareCopiesAndRecovery(program: Command): void {
     .command('leave')
     .description("Copy this computer's songs to the others before you retire it")
     .option('--successor <name>', 'Computer that takes over the right to reset passwords')
-    .option('--cancel', 'Cancel leaving and keep this computer in the network')
+    .option('--cancel', 'Cancel leaving and keep this computer in the house')
     .option('--json', 'Output the final result as JSON')
     .addHelpText('after', examples('leave', 'leave --successor desk'))
     .action(async (options) => (await import('../commands/leave.ts')).leave(all(options)));
@@ -97,7 +97,7 @@ export function declareCopiesAndRecovery(program: Command): void {
   program
     .command('forget')
     .description("Remove a retired computer's songs from the library, but keep its playlists")
-    .argument('<peer...>', 'Computer name or ID prefix, as shown by status')
+    .argument('<computer...>', 'Computer name or ID prefix, as shown by status')
     .option('--as <name>', "Log in as an owner, to pass on the computer's right to reset passwords")
     .option('--successor <name>', 'With --as, the computer that gets that right (default: this one)')
     .option('--password-stdin', 'Read the --as password from stdin')
@@ -112,7 +112,7 @@ export function declareCopiesAndRecovery(program: Command): void {
     .argument('[words...]', 'With --deleted, only songs that match these search terms')
     .option('--deleted', 'Songs deleted in the last 30 days (without --to, list them)')
     .option('--machine <name>', 'All songs of this computer, by name or ID prefix')
-    .option('--copy-only', 'Songs that exist only as copies, also from previous networks')
+    .option('--copy-only', 'Songs that exist only as copies, also from previous houses')
     .option('--from <disk>', 'Songs on a backup disk, with their own names (without --to, list them)', filePath)
     .option('--house <id>', 'With --from, choose one of several libraries on the disk')
     .option('--to <dir>', 'Folder to write the songs to, as Artist/Album/NN Title', filePath)
@@ -123,7 +123,7 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--list', 'Show the people and playlists in the backup, and restore nothing')
     .option('--only <name>', "Restore only this person's data from the backup")
     .option('--playlist <name>', 'Restore only this playlist from the backup')
-    .option('--profile <name>', 'Restore a one-person backup to this new or existing profile')
+    .option('--profile <name>', 'Restore a one-person backup to the person with this name, who may be new')
     .option('--yes', 'Do not ask for confirmation')
     .option('--cancel', 'Stop a restore that is running in the background')
     .option('--json', 'Output the result as JSON')

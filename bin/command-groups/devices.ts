@@ -30,8 +30,8 @@ export function declareDevices(program: Command): void {
     .addHelpText('after', examples('devices name 3fa8 Kitchen radio'))
     .action(async (device, name, options) => (await devicesFile()).nameDevice(device, name, all(options)));
   const hiding = [
-    ['hide', 'Hide a network speaker from everyone'],
-    ['unhide', 'Show a hidden network speaker again'],
+    ['hide', 'Hide a UPnP or Cast speaker from everyone'],
+    ['unhide', 'Show a hidden speaker again'],
   ] as const;
   for (const [name, description] of hiding) {
     devices
@@ -44,13 +44,13 @@ export function declareDevices(program: Command): void {
   }
   devices
     .command('hidden')
-    .description('List the hidden network speakers that are online')
+    .description('List the hidden speakers that are online')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('devices hidden'))
     .action(async (options) => (await speakersFile()).listHidden(all(options)));
   devices
     .command('discovery')
-    .description('Show or set whether your computers look for network speakers (UPnP/DLNA and Google Cast)')
+    .description('Show or set whether your computers look for UPnP/DLNA and Google Cast speakers')
     .argument('[state]', "New setting: 'on' or 'off'")
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('devices discovery', 'devices discovery off'))

@@ -12,7 +12,7 @@ export function declareGettingStarted(program: Command): void {
     .option('--json', 'Log as JSON, one object per line')
     .addHelpText(
       'after',
-      '\nThe folders, name, cache size, speaker, sound card and --cloud-files are saved for next time.',
+      '\nThe folders, name, space for copies, speaker, sound card and --cloud-files are saved for next time.',
     )
     .addHelpText('after', examples('start ~/Music /mnt/usb --name kitchen', 'start', 'start --reset name'))
     .action(async (folders, options) => (await import('../commands/start.ts')).start(folders, all(options)));
@@ -71,7 +71,7 @@ function declareFolders(program: Command): void {
 
   folders
     .command('inbox')
-    .description('Accept uploads into a folder, or show the current one')
+    .description('Choose the music folder for uploads, or show the current one')
     .argument('[dir]', 'Folder for uploads; it is created and shared if necessary', filePath)
     .option('--quota <size>', 'Maximum size of the folder (initially 50GB)')
     .option('--off', 'Stop accepting uploads, but keep the music')

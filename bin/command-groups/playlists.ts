@@ -53,7 +53,7 @@ export function declarePlaylists(program: Command): void {
       "Include songs that match a rule, such as 'genre is jazz', 'starred' or 'not heard for 60 days' (repeatable)",
       collect,
     )
-    .option('--private', 'Hide the playlist from other people (requires accounts)')
+    .option('--private', 'Hide the playlist from other people (requires a private house)')
     .option('--any', 'Match any rule instead of all rules')
     .option('--order <words>', "Sort order, such as 'most played', 'random' or 'year'")
     .option('--limit <n>', 'Maximum number of songs in the smart playlist')
@@ -132,10 +132,10 @@ export function declarePlaylists(program: Command): void {
     .action(async (playlist, words, options) => (await commands()).rename(playlist, words, all(options)));
   playlist
     .command('visibility')
-    .description('Choose who can see and edit one of your playlists (requires accounts)')
+    .description('Choose who can see and edit one of your playlists (requires a private house)')
     .argument('<name-or-id>', 'Playlist name or ID')
     .addArgument(
-      new Argument('<visibility>', 'Only you see it, only you edit it, or every member edits it').choices([
+      new Argument('<visibility>', 'Only you see it, only you edit it, or everyone but guests edits it').choices([
         'private',
         'visible',
         'collaborative',

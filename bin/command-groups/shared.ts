@@ -3,7 +3,7 @@ import type { Command, OptionValues } from 'commander';
 import { expandHome } from '../../lib/home-path.ts';
 import { program as name } from '../program.ts';
 
-export const PROFILE = 'Profile to use (default: the one shown by the profile command)';
+export const PROFILE = 'Person to act as (default: the one shown by the profile command)';
 export const PLAY_ON = 'Play on another device';
 export const TAKE_OVER = "Don't ask before interrupting someone else's music on that device";
 

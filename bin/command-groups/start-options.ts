@@ -6,10 +6,10 @@ export function addStartOptions(command: Command): Command {
   return command
     .argument('[folders...]', 'Music folders to share (default: last used, or your Music folder)')
     .option('--name <nick>', 'Name of this computer (default: last used, or the hostname)')
-    .option('--network <name>', 'Network to join (default: last used, or home)')
+    .option('--network <name>', 'House to join (default: last used, or home)')
     .option(
       '--network-key <file>',
-      `Read a private network's join code or passphrase from a file, or from stdin with "-". You can also set ` +
+      `Read a private house's join code from a file, or from stdin with "-". You can also set ` +
         'SPOTIFY_PEER_NETWORK_KEY to the code',
       filePath,
     )
@@ -33,7 +33,7 @@ export function addStartOptions(command: Command): Command {
     .option(
       '--advertise <host[:port]>',
       'Name or address that others use to reach this computer through NAT, a container or a proxy (repeatable). ' +
-        'A public one lets anyone on the internet use an open network',
+        'A public one lets anyone on the internet use an open house',
       collect,
     )
     .option(
@@ -42,7 +42,7 @@ export function addStartOptions(command: Command): Command {
     )
     .option(
       '--cache <size>',
-      'Disk space for songs from other computers, such as 10GB or 5%, or 0 to disable (default: last used, or ' +
+      'Disk space for copies of songs from other computers, such as 10GB or 5%, or 0 to disable (default: last used, or ' +
         '10% of free space up to 10GB)',
     )
     .option(

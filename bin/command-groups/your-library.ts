@@ -14,11 +14,11 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('profile')
-    .description('Show or change the profile that commands use on this computer')
-    .argument('[name...]', 'Profile to use from now on, such as your name in the web app')
-    .option('--rename', 'Rename a profile on all computers, keeping its data; takes the old and the new name')
+    .description('Show or change the person that commands act as on this computer')
+    .argument('[name...]', 'Person to act as from now on, such as your name in the web app')
+    .option('--rename', 'Rename a person on all computers, keeping their data; takes the old and the new name')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', '\nUntil you choose a profile, commands use your username on this computer.')
+    .addHelpText('after', '\nUntil you choose a person, commands use your username on this computer.')
     .addHelpText('after', examples('profile Anna', 'profile --rename Ana Anna'))
     .action(async (name, options) => (await import('../commands/profile.ts')).profile(name, all(options)));
 
@@ -93,7 +93,9 @@ export function declareYourLibrary(program: Command): void {
   program
     .command('listening')
     .description('Show or change whether others can see what you play and like')
-    .addArgument(new Argument('[visibility]', 'New setting; private requires accounts').choices(['private', 'visible']))
+    .addArgument(
+      new Argument('[visibility]', 'New setting; private requires a private house').choices(['private', 'visible']),
+    )
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('listening private --profile Anna'))

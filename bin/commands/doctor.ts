@@ -85,7 +85,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   const look = lookOf(process.stdout);
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   const verdict = first ? findingLines(findings, look) : [look.colors.green(healthLine(mesh))];
-  const lines = [`Network ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
+  const lines = [`House ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
   for (const hint of hints) lines.push('', ...hint);
   if (reportFile) lines.push('', `Saved ${printable(reportFile)}. Look it over, then attach it to your bug report.`);
   if (reportFile && !client && !busy) lines.push("It says nothing about speakers, because spotify-peer isn't running.");

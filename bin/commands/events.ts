@@ -39,7 +39,7 @@ export async function events({ follow, json, limit, ...options }: EventsOptions)
     const event = JSON.parse(text) as EventJson;
     if (!printed.delete(nameOf(event))) await print(event);
   }
-  if (!stop.signal.aborted) throw new PeerError('NO_PEER', `spotify-peer at ${client.url} stopped or switched networks`);
+  if (!stop.signal.aborted) throw new PeerError('NO_PEER', `spotify-peer at ${client.url} stopped or switched houses`);
 }
 
 const nameOf = ({ origin, epoch, seq }: EventJson): string => `${origin}${epoch}${seq}`;

@@ -49,7 +49,7 @@ export async function remove(typed: string, options: FolderOptions): Promise<voi
   const folders = await client.api('POST /api/folders/remove', { body: { path } });
   if (options.json) return print(JSON.stringify(folders));
   print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
-  print(`Its songs stay listed as recently deleted, and other computers keep their copies for up to 30 days.`);
+  print(`Its songs go to the trash, and other computers keep their copies for up to 30 days.`);
   print(`To delete those copies now, search for their title, artist or album with: ${program} empty-trash WORDS`);
 }
 
@@ -70,7 +70,7 @@ export async function inbox(
   const client = await Client.local(dataFolder(options));
   let setting = await client.api('GET /api/inbox');
   if (setting.isMissing && quota !== undefined && typed === undefined && !off)
-    throw new PeerError('INBOX_MISSING', 'the inbox folder is missing; connect its disk first');
+    throw new PeerError('INBOX_MISSING', 'the music folder for uploads is missing; connect its disk first');
   if (off || typed !== undefined || quota !== undefined) {
     const path = off ? null : typed === undefined ? setting.path : pathOf(typed);
     setting = await client.api('POST /api/inbox', { body: { path, quotaBytes } });

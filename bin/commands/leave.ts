@@ -25,7 +25,7 @@ const REST_FACTOR = 5;
 export async function leave({ cancel, json, ...options }: LeaveOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const say = (leaving: LeavingJson, text: string): void => void process.stdout.write(`${json ? JSON.stringify(leaving) : text}\n`);
-  if (cancel) return say(await client.api('POST /api/leave', { body: { leaving: false } }), 'Cancelled. This computer is staying in the network.');
+  if (cancel) return say(await client.api('POST /api/leave', { body: { leaving: false } }), 'Cancelled. This computer is staying in the house.');
   const name = options.successor ?? (process.stdin.isTTY && !json ? await askForSuccessor(client) : '');
   const successor = name === '' ? undefined : await findSuccessor(client, name);
   const stop = new AbortController();

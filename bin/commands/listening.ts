@@ -15,7 +15,7 @@ export async function listening(wanted: 'private' | 'visible' | undefined, optio
   const privacy = await client.api('GET /api/privacy', { query: { profile } });
   const text = privacy.privateListening
     ? `${printable(profile)}'s listening is private. ${privacyNotice(privacy)}`
-    : `${printable(profile)}'s listening is visible to ${privacy.available ? 'members and owners' : 'everyone'}.`;
+    : `${printable(profile)}'s listening is visible to ${privacy.available ? 'everyone but guests' : 'everyone'}.`;
   if (written) tellWritten(options, { ...privacy, ...written }, text);
   else process.stdout.write(`${options.json ? JSON.stringify(privacy) : text}\n`);
 }

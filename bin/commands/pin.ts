@@ -26,8 +26,8 @@ export interface PinOptions extends ProfileOptions {
 const STATES = {
   own: 'It is already in a music folder on this computer.',
   here: 'It is stored on this computer.',
-  coming: 'It is being downloaded.',
-  waiting: "It couldn't be downloaded yet, so spotify-peer will try again.",
+  coming: 'It is being copied.',
+  waiting: "It couldn't be copied yet, so spotify-peer will try again.",
   gone: 'It is no longer available because the original file was deleted.',
 } as const;
 
@@ -37,13 +37,13 @@ export async function pin(words: readonly string[], { json, ...options }: PinOpt
   if (words.length === 0) return list(client, json);
   const [song] = (await chooseSongs(client, [words.join(' ')], { all: false })) as [SongJson];
   const pinned = await client.api('POST /api/pins', { body: { song: song.id, pinned: true } });
-  process.stdout.write(json ? `${JSON.stringify({ song: song.id, ...pinned })}\n` : `Pinned ${titleOf(song)}. ${STATES[pinned.state ?? 'coming']}\n`);
+  process.stdout.write(json ? `${JSON.stringify({ song: song.id, ...pinned })}\n` : `Keeping a copy of ${titleOf(song)}. ${STATES[pinned.state ?? 'coming']}\n`);
 }
 
 /** A song that is on no machine now is known by its id alone. */
 export async function unpin(words: readonly string[], { json, ...options }: PinOptions): Promise<void> {
   if (kindIn(words, options)) return pinCollection(words, { json, ...options }, false);
-  if (words.length === 0) throw new PeerError('BAD_USAGE', `name a song to unpin; see: ${program} pin`);
+  if (words.length === 0) throw new PeerError('BAD_USAGE', `name a song to stop keeping; see: ${program} pin`);
   const client = await Client.local(dataFolder(options));
   const pins = await client.api('GET /api/pins');
   const asked = words.join(' ');
@@ -51,9 +51,9 @@ export async function unpin(words: readonly string[], { json, ...options }: PinO
   const pin =
     pins.find(({ songId }) => looksLikeSongId(asked) && songId.startsWith(asked)) ??
     bySong.get((await songNamed(client, asked, new Set(bySong.keys())))?.id ?? '');
-  if (!pin) throw new PeerError('NOT_FOUND', printable(`no pinned song matches '${asked}'; see: ${program} pin`));
+  if (!pin) throw new PeerError('NOT_FOUND', printable(`no song that this computer keeps matches '${asked}'; see: ${program} pin`));
   const unpinned = await client.api('POST /api/pins', { body: { song: pin.songId, pinned: false } });
-  process.stdout.write(json ? `${JSON.stringify({ song: pin.songId, ...unpinned })}\n` : `Unpinned ${printable(pin.title) || shortId(pin.songId)}\n`);
+  process.stdout.write(json ? `${JSON.stringify({ song: pin.songId, ...unpinned })}\n` : `No longer keeping ${printable(pin.title) || shortId(pin.songId)}\n`);
 }
 
 function kindIn(words: readonly string[], { album, playlist, liked }: PinOptions): Collection['kind'] | undefined {
@@ -77,7 +77,7 @@ async function pinCollection(words: readonly string[], options: PinOptions, pinn
   const before = await client.api('GET /api/pins/collections');
   const after = await client.api('POST /api/pins/collections', { body: { kind, id, pinned } });
   const shown = [...after, ...before].find((each) => each.kind === kind && each.id === id);
-  const text = shown && (pinned ? `Pinned ${collectionName(shown)}: ${collectionState(shown)}` : `Unpinned ${collectionName(shown)}`);
+  const text = shown && (pinned ? `Keeping a copy of ${collectionName(shown)}: ${collectionState(shown)}` : `No longer keeping ${collectionName(shown)}`);
   process.stdout.write(`${options.json ? JSON.stringify({ ...shown, pinned }) : text}\n`);
 }
 
@@ -88,5 +88,5 @@ async function list(client: Client, json: boolean | undefined): Promise<void> {
   const collections = await client.api('GET /api/pins/collections');
   const look = lookOf(process.stdout);
   const tables = [...(collections.length > 0 ? [collectionsText(collections, look)] : []), ...(songs.length > 0 ? [pinsText(songs, look)] : [])];
-  process.stdout.write(`${tables.join('\n\n') || `No songs are pinned on this computer. To pin one, run: ${program} pin SONG`}\n`);
+  process.stdout.write(`${tables.join('\n\n') || `You haven't chosen any songs to keep on this computer. To keep a copy of one, run: ${program} pin SONG`}\n`);
 }

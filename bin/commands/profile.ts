@@ -29,5 +29,5 @@ export async function profile(
   const remembered = rememberedProfile(options) !== undefined;
   if (options.json) return void process.stdout.write(`${JSON.stringify({ name, remembered })}\n`);
   const origin = remembered ? '' : `, your username on this computer. To change it, run: ${program} profile NAME`;
-  process.stdout.write(`Commands use the profile ${printable(name)}${origin}\n`);
+  process.stdout.write(`Commands act as ${printable(name)}${origin}\n`);
 }

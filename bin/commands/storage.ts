@@ -51,9 +51,11 @@ function offsiteText({ state, songs, copied, bytesLeft, bytesPerSecond, fits }: 
   return {
     off: 'off',
     'disk-missing': 'paused until its disk is connected',
-    'no-other-home': `on, but no computer at another home is online (${limit})`,
+    'no-other-home': `on, but no computer at another location is online (${limit})`,
     complete:
-      songs === 0 ? `on, but the other home has no songs of its own (${limit})` : `complete, ${progress} (${limit})`,
+      songs === 0
+        ? `on, but the other location has no songs of its own (${limit})`
+        : `complete, ${progress} (${limit})`,
     offline: `${left}; waiting for an offline computer`,
     'no-space': `${left}; out of space (${remedy})`,
     copying: `${left} (${limit})${fits ? '' : `; not all of it will fit (${remedy})`}`,
@@ -76,7 +78,7 @@ function storageText(storage: StorageJson, data: DataOnDiskJson | undefined): st
     `folder     ${printable(folder)}${isFolderMissing ? ' (missing, so the data folder is used for now)' : ''}`,
     `used       ${formatBytes(usedBytes)}${limit}, with ${formatBytes(freeBytes)} free on the disk`,
     `full copy  ${fullCopyText(storage)}`,
-    ...(data ? [`user data  ${dataOnDiskText(data, isFolderMissing)}`] : []),
+    ...(data ? [`playlists  ${dataOnDiskText(data, isFolderMissing)}`] : []),
     ...(storage.offsite ? offsiteLines(storage.offsite) : []),
     ...(storage.verify === undefined ? [] : [`verify     ${storage.verify ? 'once a month' : 'off'}`]),
     ...backupDiskLines(storage.backupDisk),
@@ -108,7 +110,7 @@ export async function storage({
   const isLowered =
     (cache !== undefined || fullCopy === false) && !(fullCopy ?? current.fullCopy) && limitBytes < current.usedBytes;
   if (isLowered && current.trashBytes > 0)
-    await confirm('This may permanently remove the last copies of recently deleted songs. Continue?', options);
+    await confirm('This may permanently remove the last copies of songs in the trash. Continue?', options);
   if (folder !== undefined && current.isFolderMissing)
     process.stderr.write(`The copies in ${printable(current.folder)} can't be moved while its disk is disconnected.\n`);
   if (folder !== undefined && current.backupDisk?.onlyThere) {

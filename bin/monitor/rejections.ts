@@ -19,7 +19,7 @@ const REASONS: Readonly<Record<DropReason, string>> = {
   version: 'different protocol version',
   oversized: 'too large',
   cut: 'truncated',
-  forged: 'tampered with, or sent without the network key',
+  forged: "tampered with, or sent without the house's key",
   replayed: 'duplicate: received on another interface, or resent',
   own: 'sent by this computer',
 };
@@ -30,7 +30,7 @@ export function rejectionReason(content: DatagramContent): string | undefined {
   if (content.kind === 'unknown') return 'message from another version';
   if (content.kind !== 'dropped') return undefined;
   const { reason, version, elsewhere } = content;
-  if (elsewhere) return `from another network (${elsewhere.networkHash}), computer ${shortId(elsewhere.peer)}`;
+  if (elsewhere) return `from another house (${elsewhere.networkHash}), computer ${shortId(elsewhere.peer)}`;
   return version === undefined ? REASONS[reason] : `${REASONS[reason]}: ${version}`;
 }
 

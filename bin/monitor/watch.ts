@@ -52,7 +52,7 @@ export async function watch({
     },
   });
   if (lines && !json)
-    process.stdout.write(`Monitoring network ${network} on ${listening.where()}. Press Ctrl-C to stop.\n`);
+    process.stdout.write(`Monitoring house ${network} on ${listening.where()}. Press Ctrl-C to stop.\n`);
   const status = (rate: number): string => {
     const notes = [
       ...(missed > 0 ? [`missed ${missed.toLocaleString('en')}`] : []),
@@ -60,7 +60,7 @@ export async function watch({
     ];
     return [...notes, `${rate.toLocaleString('en')}/s`, clockText(Date.now(), 0)].join('  ');
   };
-  const title = (): string => `Network ${network} on ${listening.where()}`;
+  const title = (): string => `House ${network} on ${listening.where()}`;
   const screen = lines ? undefined : new FullScreen({ heard, view, title, status, now: Date.now });
   const ended = screen?.quit ?? new Promise<void>(onStopSignal);
   try {

@@ -33,7 +33,7 @@ export function rememberedProfile(options: DataOptions): string | undefined {
     return text === '' ? undefined : profileNamed(text).name;
   } catch (cause) {
     if (codeOf(cause) === 'ENOENT' || codeOf(cause) === 'ENOTDIR') return undefined;
-    const advice = `choose a profile again with: ${program} profile NAME`;
+    const advice = `choose a person again with: ${program} profile NAME`;
     throw new PeerError('BAD_FILE', `cannot read ${file}: ${messageOf(cause)}; ${advice}`, { cause });
   }
 }
@@ -67,7 +67,7 @@ export async function hintAtNewProfile(client: Client, options: ProfileOptions):
   if (people.length === 0 || findProfile(people, name)) return;
   const names = people.slice(0, HINTED_MAX).map((person) => person.name);
   const existing = `${names.join(', ')}${people.length > names.length ? ', …' : ''}`;
-  const hint = `Using a new profile, ${name}. To switch to an existing one (${existing}), run: ${program} profile NAME`;
+  const hint = `Acting as a new person, ${name}. To switch to someone else (${existing}), run: ${program} profile NAME`;
   process.stderr.write(`${printable(hint)}\n`);
 }
 

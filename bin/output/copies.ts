@@ -192,7 +192,7 @@ function damageLines({ verification }: LeavingJson): string[] {
   return [
     `${plural(damaged, 'song')} ${damaged === 1 ? 'is' : 'are'} damaged on ${computers}, so this computer may have the only good copy:`,
     ...songLines({ songs: damagedSongs, total: damaged }),
-    'Download these songs on this computer, use them to replace the damaged files, and run this again.',
+    'Save these songs as files on this computer, use them to replace the damaged files, and run this again.',
   ];
 }
 
@@ -216,7 +216,7 @@ export function leavingText(leaving: LeavingJson): string {
 /** Why nobody is to wait any longer. @param elsewhere whether it is in another network now */
 export const withdrawnText = ({ elsewhere }: { readonly elsewhere: boolean }): string =>
   elsewhere
-    ? `This computer has switched to another network, where it is not marked as leaving. Before you retire it, run this again: ${program} leave`
+    ? `This computer has switched to another house, where it is not marked as leaving. Before you retire it, run this again: ${program} leave`
     : `This computer is no longer marked as leaving, because someone ran: ${program} leave --cancel`;
 
 /** Why it does not go on. */
@@ -262,7 +262,7 @@ export const collectionName = ({ kind, name }: PinnedCollectionJson): string =>
   printable(kind === 'likes' ? `${name}'s Liked Songs` : name);
 
 export const collectionState = ({ state, songs, downloaded }: PinnedCollectionJson): string =>
-  `${downloaded.toLocaleString('en')} of ${plural(songs, 'song')} downloaded${OBSTACLES[state] ?? ''}`;
+  `${downloaded.toLocaleString('en')} of ${plural(songs, 'song')} copied${OBSTACLES[state] ?? ''}`;
 
 export function collectionsText(pins: readonly PinnedCollectionJson[], look: { readonly width: number; readonly colors: Colors }): string {
   const columns: Column[] = [

@@ -90,7 +90,7 @@ export function exposureNotices(exposure: Exposure): Notice[] {
   }
   if (privateNearby.length > 0) {
     notices.push([
-      `Found a private network nearby, on ${privateNearby.map(nameOf).join(', ')}.`,
+      `Found a private house nearby, on ${privateNearby.map(nameOf).join(', ')}.`,
       `If it is yours, get its join code there with '${program} network show', then run: ${program} network join CODE`,
     ]);
   }

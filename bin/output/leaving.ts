@@ -24,7 +24,7 @@ export function handedOverText(leaving: LeavingJson, status: Pick<StatusJson, 'c
       `Not handed over: the last copies of ${plural(deleted, 'deleted song')}. ` +
         `To keep them, run this on another computer while this one is on: ${program} restore --deleted --to DIR`,
     leftBehind > 0 &&
-      `Not handed over: ${plural(leftBehind, 'song')} from a previous network. ` +
+      `Not handed over: ${plural(leftBehind, 'song')} from a previous house. ` +
         `Before you erase this computer, run this here: ${RESTORE_COPIES}`,
     doneText(leaving, deleted + leftBehind > 0 ? 'Everything else' : 'Everything'),
   ]

@@ -16,7 +16,7 @@ export const privateNetworkHint = (network: {
 }): string[] =>
   network.open && network.tunnels?.length
     ? [
-        `Listening away from home over a VPN (${printable(network.tunnels.join(', '))}) needs a private network.`,
+        `Listening away from home over a VPN (${printable(network.tunnels.join(', '))}) needs a private house.`,
         `To make yours private, run: ${program} network close`,
       ]
     : [];

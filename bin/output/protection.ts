@@ -37,13 +37,15 @@ export function protectionLines(protection: ProtectionJson | undefined, warn?: P
   if (total === 0) return backupDiskLines(backupDisk, warn);
   const needsDisk = isOnlyComputer && songs < total && backupDisk === null;
   return [
-    `${songs.toLocaleString('en')} of ${plural(total, 'song')} protected, ${playable.toLocaleString('en')} playable right now`,
+    `${songs.toLocaleString('en')} of ${plural(total, 'song')} safe, ${playable.toLocaleString('en')} playable right now`,
     ...offline.map((computer) => `That counts ${offlineText(computer)}.`),
     ...(withoutSpare > 0
-      ? [`${plural(withoutSpare, 'song is', 'songs are')} on more than one computer, with no spare yet.`]
+      ? [
+          `${plural(withoutSpare, 'song is', 'songs are')} on more than one computer, but only in music folders, with no separate copy yet.`,
+        ]
       : []),
     ...(sameDisk > 0
-      ? [`${plural(sameDisk, 'song has', 'songs have')} a spare, but it may be on the same disk or file server.`]
+      ? [`${plural(sameDisk, 'song has', 'songs have')} a copy, but it may be on the same disk or file server.`]
       : []),
     ...backupDiskLines(backupDisk, warn),
     ...(needsDisk ? [`To add a backup disk: ${program} storage --full-copy --folder DIR`] : []),

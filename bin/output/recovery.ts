@@ -41,9 +41,7 @@ export function copyOnlyLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): strin
     ...(songs > 0
       ? [`${plural(songs, 'song')} ${songs === 1 ? 'has' : 'have'} only copies, and no readable original file`]
       : []),
-    ...(leftBehind > 0
-      ? [`${plural(leftBehind, 'song')} from a previous network may exist only on this computer`]
-      : []),
+    ...(leftBehind > 0 ? [`${plural(leftBehind, 'song')} from a previous house may exist only on this computer`] : []),
     `To turn them into files, run: ${RESTORE_COPIES}`,
   ];
 }
@@ -122,17 +120,17 @@ function skippedLines({ skipped }: Merged): string[] {
 
 function peopleLines({ people = [], privateAccounts = [] }: Merged): string[] {
   const lines = people.flatMap(({ name, profile }) =>
-    name === profile ? [] : `${name}'s data is in the profile ${profile}.`,
+    name === profile ? [] : `${name}'s data is under the name ${profile}.`,
   );
   if (privateAccounts.length > 0)
-    lines.push(`Accounts that got private data because their names match: ${privateAccounts.join(', ')}`);
+    lines.push(`People who got private data because their names match: ${privateAccounts.join(', ')}`);
   return lines.map((line) => printable(line));
 }
 
 export const restoreQuestion = ({ question, privateAccounts }: MergedJson): string =>
   question === 'exposed'
-    ? 'This backup has private playlists or listening, which everyone can see until you set up accounts. Restore it anyway?'
-    : `These accounts will get the private data saved under their names: ${printable(privateAccounts.join(', '))}. Are they the same people?`;
+    ? 'This backup has private playlists or listening, which everyone can see until you make the house private. Restore it anyway?'
+    : `These people will get the private data saved under their names: ${printable(privateAccounts.join(', '))}. Are they the same people?`;
 
 export function mergedText(merged: Merged): string {
   const { createdAtMs, added, addedOther, hadEverything, unknownSongs, exposed, incompleteStations = [] } = merged;
@@ -162,7 +160,7 @@ export function mergedText(merged: Merged): string {
     );
   if (exposed)
     lines.push(
-      `Private playlists and listening are visible to everyone until you set up accounts with: ${program} network close`,
+      `Private playlists and listening are visible to everyone until you make the house private with: ${program} network close`,
     );
   return lines.join('\n');
 }

@@ -66,7 +66,7 @@ function playbackLines({ playback }: StatusJson, { width, colors }: Pick<Printed
   const began = p50 === null || p99 === null ? '' : `, median start ${formatSpan(p50)} (99% within ${formatSpan(p99)})`;
   const sum = bytes.own + bytes.cache + bytes.peers;
   const share = (part: number): string => `${Math.round((100 * part) / sum)}%`;
-  const from = `${formatBytes(sum)}: ${share(bytes.own)} local, ${share(bytes.cache)} cached, ${share(bytes.peers)} from others`;
+  const from = `${formatBytes(sum)}: ${share(bytes.own)} local, ${share(bytes.cache)} from copies, ${share(bytes.peers)} from others`;
   const rates = providers.map(({ id, name, bytesPerSecond }) => `${shortened(printable(name || shortId(id)), PROVIDER_COLUMNS)} ${formatBytes(bytesPerSecond)}/s`);
   const columns = width - LABEL_COLUMNS - widthOf(from) - 2;
   return [
@@ -207,7 +207,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     // After an upgrade, this command may be newer than the running peer.
     shown('version', printable(peer.version ?? '0.3 or older')),
     ...(peer.leaving ? [shown('', colors.yellow(`leaving, so its copies and deletions don't count; to cancel, run: ${program} leave --cancel`))] : []),
-    shown('network', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
+    shown('house', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
     ...exposureNotices(network).flatMap((notice) => notice.map((line, i) => shown('', i === 0 ? colors.yellow(line) : line))),
     ...(network.finding ? [shown('', colors.yellow(printable(network.finding.cause))), shown('', `for help, run: ${program} doctor`)] : []),
     ...privateNetworkHint(network).map((line) => shown('', line)),
@@ -228,7 +228,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),
     ...(status.disk && status.disk !== 'ok' ? [shown('disk', colors.red(DISK_PROBLEMS[status.disk]))] : []),
     ...databaseNotice(status, printed).map((line, i) => shown(i === 0 ? 'database' : '', line)),
-    shown('cache', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)}, ${plural(cache.songs, 'song')}`),
+    shown('space', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)} for copies, ${plural(cache.songs, 'song')}`),
     ...(status.copiesDiskMissing ? [shown('', colors.yellow(COPIES_DISK_MISSING))] : []),
     ...playbackLines(status, printed).map((line, i) => shown(i === 0 ? 'playback' : '', line)),
     shown('sync', replicationText(status)),
@@ -240,7 +240,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(behind.length === 0 ? [] : [shown('behind', colors.yellow(namesThatFit(behind, width - LABEL_COLUMNS)))]),
     ...(replication.localOnly ? [shown('', localOnlyText(status))] : []),
     ...(network.apart ?? []).map(({ id, peer: with_, name }) =>
-      shown('', colors.yellow(`found another network with the same name (${shortId(id)}, with ${printable(name || shortId(with_))}); to merge them, run: ${program} network join ${shortId(id)}`)),
+      shown('', colors.yellow(`found another house with the same name (${shortId(id)}, with ${printable(name || shortId(with_))}); to merge them, run: ${program} network join ${shortId(id)}`)),
     ),
     ...(network.otherVersions ?? []).map((other) => shown('', colors.yellow(otherVersionText(other, network.version ?? 0)))),
     '',
@@ -303,6 +303,6 @@ function soundLines({ sounds, catalog }: StatusJson): string[] {
 
 function conditionOf({ state, apart, inSync, leaving, lastHeardMs, distant }: StatusJson['members'][number]): string {
   if (state !== 'alive') return `seen ${formatAge(lastHeardMs)} ago`;
-  if (apart != null) return `in network ${shortId(apart)}`;
+  if (apart != null) return `in house ${shortId(apart)}`;
   return `${distant ? 'remote, ' : ''}${inSync ? 'in sync' : 'syncing'}${leaving ? ', leaving' : ''}`;
 }

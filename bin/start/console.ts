@@ -279,7 +279,7 @@ export async function peopleConsole(): Promise<Console> {
     }
     if (met || peer.addresses.length === 0) return;
     const advice = await firewallAdvice({ tcp: [peer.port, peer.httpPort], udp: [peer.groupPort, peer.port, MDNS_PORT] });
-    print('  No other computers found yet. Start spotify-peer on another computer on this network.');
+    print('  No other computers found yet. Start spotify-peer on another computer on the same network.');
     if (!peer.core.open) print(`  ${VPN_ADVICE}`);
     if (advice) print(`  If it is already running, allow it through the firewall on both computers:\n    ${advice.line}`);
     else print(`  If it is already running, find out what's wrong with: ${program} doctor`);

@@ -33,7 +33,7 @@ export function planLines({
     const described: Record<SettingName, string> = {
       folders: 'folders',
       name: `name ${printable(settings.name ?? '')}`,
-      cacheBytes: `cache ${formatBytes(settings.cacheBytes ?? 0)}`,
+      cacheBytes: `${formatBytes(settings.cacheBytes ?? 0)} for copies`,
       speaker: 'speaker',
       soundCard: `sound card ${printable(settings.soundCard ?? '')}`,
       cloudFiles: 'cloud files',

@@ -25,7 +25,7 @@ export const NETWORK_HASH_BYTES = 4;
 export function parseNetworkName(text: string): string {
   const name = text.trim().toLowerCase();
   if (name.length > NETWORK_NAME_CHARACTERS_MAX || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
-    throw new PeerError('BAD_USAGE', `a network name can have up to ${NETWORK_NAME_CHARACTERS_MAX} characters: letters a to z, digits and single dashes`);
+    throw new PeerError('BAD_USAGE', `a house name can have up to ${NETWORK_NAME_CHARACTERS_MAX} characters: letters a to z, digits and single dashes`);
   }
   return name;
 }
@@ -146,7 +146,7 @@ export function passphraseWarning(text: string): string | undefined {
   const [character] = match;
   const codePoint = (character.codePointAt(0) as number).toString(16).toUpperCase().padStart(4, '0');
   const what = `${CHARACTER_NAMES[character] ?? 'an invisible character'} (U+${codePoint})`;
-  return `the passphrase has ${what} at position ${match.index + 1}; computers that type it without that character end up in a different network`;
+  return `the join code has ${what} at position ${match.index + 1}; computers that type it without that character end up in a different house`;
 }
 
 const scryptAsync = promisify<Buffer, Buffer, number, { N: number; r: number; p: number; maxmem: number }, Buffer>(scrypt);
@@ -156,7 +156,7 @@ const scryptAsync = promisify<Buffer, Buffer, number, { N: number; r: number; p:
 export async function networkFromPassphrase(passphrase: string, { name }: { readonly name: string }): Promise<Network> {
   const text = passphrase.trim().normalize('NFC');
   if (text.length < PASSPHRASE_CHARACTERS_MIN || text.length > PASSPHRASE_CHARACTERS_MAX) {
-    throw new PeerError('BAD_CODE', `expected a join code or a passphrase of ${PASSPHRASE_CHARACTERS_MIN} to ${PASSPHRASE_CHARACTERS_MAX} characters`);
+    throw new PeerError('BAD_CODE', `expected a generated join code, or one of your own with ${PASSPHRASE_CHARACTERS_MIN} to ${PASSPHRASE_CHARACTERS_MAX} characters`);
   }
   // 128 * N * r is exactly the default maxmem, which scrypt then refuses
   const key = await scryptAsync(Buffer.from(text), Buffer.from(`spotify-peer/passphrase/${name}`), KEY_BYTES, { N: 2 ** 15, r: 8, p: 1, maxmem: 2 ** 26 });

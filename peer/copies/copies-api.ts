@@ -130,7 +130,7 @@ export class CopiesApi {
     const audio = (!pinned && copies.pins.all.has(id) ? id : catalog.recordings.playable(id)?.audio) ?? id;
     const song = await catalog.encoding(audio);
     if (!pinned) {
-      if (!(await copies.pins.unpin(audio))) throw new PeerError('NOT_FOUND', 'this song is not pinned on this computer');
+      if (!(await copies.pins.unpin(audio))) throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this song");
       return { pinned: false, state: null };
     }
     if (!song) throw new PeerError('NOT_FOUND', 'there is no such song');

@@ -177,7 +177,7 @@ export class Copies {
       deletedWorth: (payload) => options.trash.worthOf(payload),
       onFound: (payload) => this.#mending.surround(payload),
       onRead: (song, payload) => this.#missingCompanions.look(song, payload),
-      trouble: trouble('cannot look up which other computers have the cached songs'),
+      trouble: trouble('cannot look up which other computers have the songs that are copied here'),
     });
     this.#missingCompanions = new MissingCompanions({
       background,
@@ -498,7 +498,7 @@ export class Copies {
     };
     // one after the other: the last to begin has to be the last to end
     this.#settingReads.run(read).catch((error: unknown) => {
-      if (!this.#stopped) trouble('cannot read the network settings')(error);
+      if (!this.#stopped) trouble("cannot read the house's settings")(error);
     });
   }
 

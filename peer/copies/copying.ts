@@ -149,7 +149,7 @@ export class Copying {
   /** Why this has not come yet, if anything keeps it. */
   reasonOf(payload: PayloadId): string | undefined {
     const { state } = this.#driver;
-    if (state.waitsForMusic(payload)) return 'music is playing; it will be downloaded during pauses';
+    if (state.waitsForMusic(payload)) return 'music is playing; it will be copied during pauses';
     return state.waits(payload) ? this.#reasons.get(payload) : undefined;
   }
 
@@ -218,9 +218,9 @@ export class Copying {
     // whoever waits for one in vain blocks all behind it
     const holders = [...song.files.filter((one) => one.description.payload === payload).flatMap(({ providers }) => providers), ...(song.copies.get(payload) ?? []).map(({ peer }) => peer)];
     if (!holders.some(reaches)) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
-    if (!cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
+    if (!cache.takes) throw new PeerError('DISK_FULL', 'the folder for copies is not writable right now');
     const evict = job.why === 'pin' ? 'wanted' : job.why === 'spare' ? 'redundantTrash' : isFavourite(song.id) ? 'ordinary' : 'trash';
-    if (!cache.has(payload) && job.why !== 'pin' && !cache.fits(sizeOf(description), evict, payload)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
+    if (!cache.has(payload) && job.why !== 'pin' && !cache.fits(sizeOf(description), evict, payload)) throw new PeerError('TOO_LARGE', 'not enough space for copies');
     note(song);
     const release = sources.want(song, { lingers: false });
     // whole, it is not to go before it has what surrounds it
@@ -228,8 +228,8 @@ export class Copying {
     try {
       const fill = { payload, payloadBytes: description.payloadBytes, isCopy: true, evict, reach, signal } as const;
       const whole = cache.complete(payload) || (await (isOwn ? payloads.cacheOwn(fill) : payloads.fill(fill)));
-      if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
-      if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no computer could send the whole song, or the cache is full');
+      if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'the folder for copies is not writable right now');
+      if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no computer could send the whole song, or the space for copies is full');
       if (cache.filesOf(payload).includes(description.file)) return;
       // Before the edges, with which the copy counts: its machine may be switched off then.
       await companions.bring(description, signal, reach);
@@ -238,8 +238,8 @@ export class Copying {
       const saved = cache.keepEdges(payload, description.file, { prefix, suffix });
       this.#driver.feed({ kind: 'received', payload });
       if (await saved) return;
-      if (cache.has(payload)) throw new PeerError('DISK_FULL', 'not enough space in the cache for its tags');
-      throw new PeerError('SONG_UNAVAILABLE', 'the song was removed during the download');
+      if (cache.has(payload)) throw new PeerError('DISK_FULL', 'not enough space for a copy of its tags');
+      throw new PeerError('SONG_UNAVAILABLE', 'the song was removed while it was being copied');
     } finally {
       letGo();
       release();

@@ -117,7 +117,8 @@ export class Offline {
       const pins = this.#resolved.filter(
         (each) => each.collection.kind === asked.kind && (each.contents?.id ?? each.collection.id) === id,
       );
-      if (!isPinned && pins.length === 0) throw new PeerError('NOT_FOUND', 'this is not pinned on this computer');
+      if (!isPinned && pins.length === 0)
+        throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this");
       if (!isPinned) for (const { collection } of pins) await store.setCollection(collection, false);
       else if (pins.length === 0) {
         if (!contents) throw new PeerError('NOT_FOUND', `there is no such ${asked.kind}`);
@@ -139,7 +140,10 @@ export class Offline {
     if (this.#resolved.length < PINNED_COLLECTIONS_MAX) return;
     const deleted = this.#resolved.find(({ contents }) => !contents);
     if (!deleted)
-      throw new PeerError('TOO_LARGE', `no more than ${PINNED_COLLECTIONS_MAX} albums and playlists can be pinned`);
+      throw new PeerError(
+        'TOO_LARGE',
+        `a computer can be asked to keep at most ${PINNED_COLLECTIONS_MAX} albums and playlists`,
+      );
     await this.#options.store.setCollection(deleted.collection, false);
   }
 
@@ -156,7 +160,7 @@ export class Offline {
     throw new PeerError(
       'TOO_LARGE',
       `these songs need ${formatBytes(neededBytes)}, but only ${formatBytes(Math.max(0, roomBytes))} of this computer's ` +
-        `${formatBytes(cache.bytesMax)} cache is available; unpin something or raise the cache limit`,
+        `${formatBytes(cache.bytesMax)} for copies is available; stop keeping something, or raise that limit`,
     );
   }
 

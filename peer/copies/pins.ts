@@ -184,8 +184,8 @@ export class Pins {
     const { cache, cache: { bytesMax }, catalog, keeping } = this.#options;
     const { payload } = description;
     const bytes = diskBytesOf(description);
-    if (this.all.size >= PINS_MAX) throw new PeerError('TOO_LARGE', `no more than ${PINS_MAX} songs can be pinned`);
-    if (bytes > bytesMax) throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but this computer's cache is limited to ${megabytes(bytesMax)}; raise the limit with: ${command()} storage --cache SIZE`);
+    if (this.all.size >= PINS_MAX) throw new PeerError('TOO_LARGE', `a computer can be asked to keep at most ${PINS_MAX} songs`);
+    if (bytes > bytesMax) throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but this computer's space for copies is limited to ${megabytes(bytesMax)}; raise the limit with: ${command()} storage --cache SIZE`);
     let pinnedBytes = 0;
     for (const [id, pinned] of this.all) {
       const other = await catalog.encoding(id);
@@ -198,8 +198,8 @@ export class Pins {
     const lastBytes = others.reduce((sum, other) => sum + cache.bytesOf(other), 0);
     if (pinnedBytes + lastBytes + bytes <= bytesMax) return;
     const copies = lastBytes > 0 ? `, and ${megabytes(lastBytes)} is used by songs that no other computer has` : '';
-    const taken = `this computer's cache is limited to ${megabytes(bytesMax)}, of which ${megabytes(pinnedBytes)} is pinned${copies}`;
-    throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but ${taken}; unpin a song, or raise the limit with: ${command()} storage --cache SIZE`);
+    const taken = `this computer's space for copies is limited to ${megabytes(bytesMax)}, of which ${megabytes(pinnedBytes)} is used by songs that you chose to keep${copies}`;
+    throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but ${taken}; stop keeping a song, or raise the limit with: ${command()} storage --cache SIZE`);
   }
 
   /** The one that is pinned, one that is reachable, else the first. */

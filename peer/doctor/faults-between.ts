@@ -188,9 +188,9 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
   const isOurs = moved.length > 0 || machines.length === 0;
   if (elsewhere.size === 0 || !isOurs || machines.some((machine) => !isSilent(machine))) return undefined;
   return {
-    cause: 'The other computers are in a different spotify-peer network.',
-    evidence: `Computers with a different network name or key: ${moved.length > 0 ? machineNames(moved) : elsewhere.size}.`,
-    advice: `If they are yours, run the first command on a computer whose network is private, then run the second on the others with the join code it shows:${commandLine(`${command()} network show`)}${commandLine(`${command()} network join`)}`,
+    cause: 'The other computers are in a different house.',
+    evidence: `Computers with a different house name or join code: ${moved.length > 0 ? machineNames(moved) : elsewhere.size}.`,
+    advice: `If they are yours, run the first command on a computer whose house is private, then run the second on the others with the join code it shows:${commandLine(`${command()} network show`)}${commandLine(`${command()} network join`)}`,
   };
 };
 

@@ -12,5 +12,5 @@ export async function networkTagsOf(core: Core): Promise<string[]> {
 /** @throws PeerError FORBIDDEN if a request is meant for another network */
 export async function checkNetworkTag(core: Core, tag: string | undefined): Promise<void> {
   if (tag !== undefined && !(await networkTagsOf(core)).includes(tag))
-    throw new PeerError('FORBIDDEN', 'this was meant for another network');
+    throw new PeerError('FORBIDDEN', 'this was meant for another house');
 }

@@ -233,6 +233,6 @@ const TEXT_ORDERS: ReadonlySet<string> = new Set<TextOrder>(['title', 'artist', 
 const isByText = (order: SongListQuery['order']): order is TextOrder => TEXT_ORDERS.has(order);
 
 function starredBy({ stars }: SongListOptions['people'], profile: Profile | undefined): readonly SongId[] {
-  if (profile === undefined) throw new PeerError('BAD_USAGE', 'a profile is required to list liked songs');
+  if (profile === undefined) throw new PeerError('BAD_USAGE', 'name a person (profile) to list their liked songs');
   return stars.of(profile).map(({ song }) => song);
 }

@@ -26,10 +26,11 @@ export async function changeDevice(
   if (!dependsOnKind) return store(change);
 
   if (!isNetworkSpeakerId(id)) {
-    if (change.isHidden) throw new PeerError('BAD_USAGE', 'only network speakers can be hidden');
+    if (change.isHidden) throw new PeerError('BAD_USAGE', 'only UPnP and Cast speakers can be hidden');
     return store(change);
   }
-  if (change.lateMs) throw new PeerError('BAD_USAGE', "network speakers can't play in sync, so they have no delay");
+  if (change.lateMs)
+    throw new PeerError('BAD_USAGE', "UPnP and Cast speakers can't play in sync, so they have no delay");
   if (volume === undefined) {
     const acknowledgement = await store(settings);
     // Nobody could select a hidden speaker to stop its music.
@@ -38,7 +39,7 @@ export async function changeDevice(
   }
   // A request with both could fail halfway.
   if (Object.keys(settings).length > 0)
-    throw new PeerError('BAD_USAGE', "set a network speaker's volume separately from its other settings");
+    throw new PeerError('BAD_USAGE', "set this speaker's volume separately from its other settings");
   const speaker = (await core.remote.allDevices()).find((one) => one.id === id);
   await setVolume(core.house, speaker, volume);
   // There is nothing to replicate, and 'local only' would make clients warn about an unsynced change.

@@ -331,7 +331,7 @@ export class Ledger {
         throw new PeerError('TOO_LARGE', 'the change is too large for one entry; nothing was saved');
       }
     }
-    if (this.clock.time + changes.length >= LAMPORT_MAX) throw new PeerError('BUSY', "this network's logical clock is exhausted; no more changes can be saved");
+    if (this.clock.time + changes.length >= LAMPORT_MAX) throw new PeerError('BUSY', "this house's logical clock is exhausted; no more changes can be saved");
   }
 
   /** What was asked for in one network is not merged into another. */
@@ -379,7 +379,7 @@ export class Ledger {
 
   #enter(task: Extract<Task, { kind: 'enter' }>): LedgerEffect[] {
     // somebody here may have written in the moment between
-    if (this.#network !== null && this.#user) return [{ kind: 'refused', task: task.id, error: new PeerError('CANCELLED', 'this network already has user data') }, ...this.#begin()];
+    if (this.#network !== null && this.#user) return [{ kind: 'refused', task: task.id, error: new PeerError('CANCELLED', 'this house already has playlists or likes') }, ...this.#begin()];
     const outcomes = new Map<Task, Outcome>([[task, { kind: 'entered' }]]);
     // Others' operations belong to the network before, and so does what a person said of it: kept, it would bridge the
     // next one to others. Operations that this peer wrote alone go along, since nobody else has seen them. Otherwise a
@@ -420,7 +420,7 @@ export class Ledger {
     // what others said in the network before has no place in this one
     const foreign = this.#queue.filter(({ kind }) => kind === 'append' || kind === 'apply' || kind === 'merge');
     this.#queue = this.#queue.filter((queued) => !foreign.includes(queued));
-    const error = new PeerError('STALE_DELTA', 'this computer has switched networks');
+    const error = new PeerError('STALE_DELTA', 'this computer has switched houses');
     const refused = [...foreign.map(({ id }) => id), this.#mergingTask].map((id) => ({ kind: 'refused' as const, task: id, error }));
     this.#mergingTask = 0;
     return kept ? [{ kind: 'dropped' }, ...refused] : refused;

@@ -103,10 +103,10 @@ export class OtherNetworks {
   async unite(other: NetworkId): Promise<void> {
     const { network, networks } = this.#replica;
     if (network === null) {
-      throw new PeerError('BUSY', 'this computer is still looking for its network; try again in a moment');
+      throw new PeerError('BUSY', 'this computer is still looking for its house; try again in a moment');
     }
     if (networks.size >= NETWORKS_MAX) {
-      throw new PeerError('TOO_LARGE', `no more than ${NETWORKS_MAX} networks can be merged`);
+      throw new PeerError('TOO_LARGE', `no more than ${NETWORKS_MAX} houses can be merged`);
     }
     await this.#replica.write([network, other].map((id) => ({ key: uniteKey(id), value: TRUE })));
   }

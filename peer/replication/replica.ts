@@ -47,7 +47,7 @@ export interface ReplicaOptions {
   readonly carryOut: (effect: NetworkEffect) => void;
 }
 
-const CLOSED_LINE = 'nothing was saved because spotify-peer is stopping or switching networks; try again in a moment';
+const CLOSED_LINE = 'nothing was saved because spotify-peer is stopping or switching houses; try again in a moment';
 
 interface Waiter {
   readonly resolve: (outcome: Outcome) => void;

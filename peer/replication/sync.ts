@@ -70,7 +70,7 @@ function checkNetworks(replica: Replica, raw: unknown): void {
   const networks = check.list(raw);
   if (networks.length > NETWORKS_MAX) check.fail('too many networks');
   const ours = replica.networks;
-  if (!networks.some((network) => ours.has(check.id<NetworkId>(network)))) throw new PeerError('OTHER_NETWORK', 'this peer belongs to another network with the same name');
+  if (!networks.some((network) => ours.has(check.id<NetworkId>(network)))) throw new PeerError('OTHER_NETWORK', 'this computer belongs to another house with the same name');
 }
 
 /** The smallest first: it is the one that everybody goes by. */

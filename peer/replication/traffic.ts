@@ -101,7 +101,7 @@ export class Traffic {
         return;
       case 'network':
         onNetwork();
-        if (replica.formerIds.own.length > 0) reconcile().catch(trouble('cannot publish the former network id'));
+        if (replica.formerIds.own.length > 0) reconcile().catch(trouble("cannot publish the former house's ID"));
         return;
       case 'progress':
         this.#logProgress();
@@ -125,7 +125,7 @@ export class Traffic {
   #tell(news: News): void {
     const { otherNetworks, log, trouble } = this.#options;
     if (news.kind === 'apart') {
-      const failed = trouble('cannot merge with another network that has the same key');
+      const failed = trouble('cannot merge with another house that has the same key');
       otherNetworks.found(news.network, news.peer).catch(failed);
     } else if (news.kind === 'disk') {
       log('trouble', { what: 'changes are no longer being saved', why: news.why });

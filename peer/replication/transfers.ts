@@ -145,6 +145,6 @@ export class Transfers {
     const attempts = (this.#passedOver.get(origin) ?? 0) + 1;
     this.#passedOver.set(origin, attempts);
     if (attempts >= LAGGING_ATTEMPTS_MAX) await this.#downloads.remove(origin);
-    throw new PeerError('BUSY', 'this peer is behind the parts received so far');
+    throw new PeerError('BUSY', 'this computer is behind the parts received so far');
   }
 }

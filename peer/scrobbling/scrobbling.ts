@@ -124,7 +124,8 @@ export class Scrobbling {
       const ended = links
         .all()
         .filter((link) => link.profile === profile && link.service === (service ?? link.service));
-      if (ended.length === 0) throw new PeerError('NOT_FOUND', 'there is no connection to end; check the profile');
+      if (ended.length === 0)
+        throw new PeerError('NOT_FOUND', "there is no connection to end; check the person's name");
       const acknowledged = await links.remove(ended);
       await this.#deleteTokens(ended);
       return acknowledged;
@@ -146,7 +147,7 @@ export class Scrobbling {
       const [account, creators, tokenId] = [accountOf(people, who), await people.links.creatorsOf(profile), randomId()];
       const link = { id, profile, account, service, url, user, sinceMs, computer: core.id, tokenId, creators };
       if (!account && (people.accounts.all().length > 0 || hasLostAccount(people, link)))
-        throw new PeerError('NOT_FOUND', `there is no account named ${who.name}; choose one with --profile`);
+        throw new PeerError('NOT_FOUND', `there is no person named ${who.name}; choose someone with --profile`);
       const earlier = (same ? [] : await waitingPlays(people, link)).map(({ mark }): Receipt => [mark, 'earlier']);
       await people.links.addReceipts(link, earlier);
       const unconfirmed = [...this.#senders].find(({ file }) => file.link.id === id)?.file.unconfirmed ?? {};

@@ -163,7 +163,7 @@ export class Links extends EventEmitter<LinksEvents> {
       const connection = addresses.length > 0 ? await this.#dialAny(peer, addresses, 'control', current) : undefined;
       if (connection?.distant === false) return connection;
       connection?.close();
-      throw new PeerError('NO_PEER', 'that peer is not on this LAN');
+      throw new PeerError('NO_PEER', 'that computer is not on this LAN');
     });
   }
 

@@ -83,7 +83,7 @@ export class Paths {
       if (connection && connection !== ended) return connection;
       await sleep(AGAIN_MS);
     }
-    throw new PeerError('CONNECTION_LOST', 'there is no connection to that peer');
+    throw new PeerError('CONNECTION_LOST', 'there is no connection to that computer');
   }
 }
 
@@ -98,7 +98,7 @@ function unlessSilent<T>(connection: Connection, answer: Promise<T>): Promise<T>
       if (silentLooks === 1) connection.probe();
       if (silentLooks < LOOKS) return;
       clearInterval(watch);
-      const error = new PeerError('TIMED_OUT', 'the other peer is not responding');
+      const error = new PeerError('TIMED_OUT', 'the other computer is not responding');
       if (connection.purpose === 'bulk') connection.close(error);
       reject(error);
     }, SILENT_MS / LOOKS);

@@ -35,7 +35,7 @@ const check = checker('BAD_OPERATION');
 const UNKNOWN: Device = { name: undefined, volume: undefined, lateMs: 0, isHidden: false, rest: [] };
 /** Discovery is off while this pseudo-device is hidden. Earlier versions would show a new kind of register in their
  *  event log, and would refuse to merge two networks that both have one. */
-const ALL_NETWORK_SPEAKERS = contentId<DeviceId>('device', 'all network speakers');
+const ALL_NETWORK_SPEAKERS = contentId<DeviceId>('device', 'all UPnP and Cast speakers');
 
 export const deviceKey = (device: DeviceId): string => `device/${device}`;
 

@@ -26,7 +26,10 @@ const SHARED: readonly Profile[] = [PARTY.profile, profileNamed(UNNAMED_PROFILE)
 function rename(writer: Writer, who: NamedProfile, typed: string): Promise<Acknowledgement> {
   const { profile: alias, name } = profileNamed(typed);
   if (SHARED.includes(who.profile))
-    throw new PeerError('BAD_USAGE', `${who.name} is a shared profile and cannot be renamed; start a new one instead`);
+    throw new PeerError(
+      'BAD_USAGE',
+      `${who.name} is shared by everyone and cannot be renamed; enter a name of your own instead`,
+    );
   if (SHARED.includes(alias)) throw new PeerError('EXISTS', `the name ${name} is reserved; choose another`);
   // New accounts take names too.
   return writer.inTurn('accounts', async () => {
@@ -55,7 +58,7 @@ export const profiles = defineKind({
       sentence: {
         needs: ['profile'],
         words: ({ profile, profileName = profile }, { deleted }) =>
-          `${deleted ? 'deleted' : 'created'} profile ${profileName}`,
+          `${deleted ? 'deleted' : 'created'} person ${profileName}`,
       },
     }),
     alias: defineRegister<StoredNames, AliasKey>({

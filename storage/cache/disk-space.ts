@@ -74,7 +74,7 @@ export class DiskSpace {
     if (isFolderFull(cause, this.#measured))
       return this.#report(new PeerError('DISK_FULL', `cannot add copies to ${this.#folder}: ${FAT_LIMIT}`));
     if (['ENOSPC', 'EDQUOT'].includes(codeOf(cause) ?? '')) return this.reportFull();
-    const what = `${diskProblem('write to', this.#folder, cause)}: songs from other computers will play but won't be cached`;
+    const what = `${diskProblem('write to', this.#folder, cause)}: songs from other computers will play but won't be copied`;
     this.#report(new PeerError('DATA_FOLDER_UNUSABLE', what, { cause }));
   }
 
@@ -82,7 +82,7 @@ export class DiskSpace {
     this.#report(
       new PeerError(
         'DISK_FULL',
-        `the disk containing ${this.#folder} is full: songs from other computers will play but won't be cached`,
+        `the disk containing ${this.#folder} is full: songs from other computers will play but won't be copied`,
       ),
     );
   }

@@ -65,7 +65,7 @@ export async function moveNetworkCache({ from, to }: Move, options: NetworkCache
     await moveCache(cachesFolder(options), from, to);
     return true;
   } catch (error) {
-    log('trouble', { what: 'cannot move cached and pinned songs to this network; will retry at the next start', why: messageOf(error) });
+    log('trouble', { what: "cannot move this computer's copies to this house; will retry at the next start", why: messageOf(error) });
     return false;
   }
 }
@@ -81,7 +81,7 @@ export async function sweepNetworkCaches(
   try {
     await sweepCaches(cachesFolder({ data, folder }), { network, left, fates, bytesMax, now });
   } catch (error) {
-    log('trouble', { what: 'cannot remove the cache of other networks', why: messageOf(error) });
+    log('trouble', { what: 'cannot remove the copies from other houses', why: messageOf(error) });
   }
 }
 

@@ -58,7 +58,7 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
   if (json) return void process.stdout.write(`${JSON.stringify(devices)}\n`);
   if (devices.length === 0) {
     process.stdout.write('No devices are online. Open the web app, or start spotify-peer with --speaker.\n');
-    process.stdout.write('Network speakers only appear on a trusted local network, while discovery is on.\n');
+    process.stdout.write('UPnP and Cast speakers only appear on a trusted local network, while discovery is on.\n');
     return;
   }
   const hasTimer = devices.some(({ sleep }) => sleep !== null);

@@ -52,5 +52,5 @@ export async function discovery(state: string | undefined, options: DevicesOptio
   const client = await Client.any(dataFolder(options));
   if (state !== undefined) await client.api('POST /api/network-speakers', { body: { isOn: state === 'on' } });
   const { isOn } = await client.api('GET /api/network-speakers');
-  print(options, { isOn }, `Discovery of network speakers is ${isOn ? 'on' : 'off'}`);
+  print(options, { isOn }, `Discovery of UPnP and Cast speakers is ${isOn ? 'on' : 'off'}`);
 }

@@ -64,7 +64,7 @@ async function write(client: Client, song: SongJson, output: string, file: strin
     const why =
       cause instanceof PeerError
         ? cause.message
-        : 'the download was interrupted; check the computer and the disk that have it';
+        : 'the transfer was interrupted; check the computer and the disk that have it';
     throw new PeerError('SONG_UNAVAILABLE', `${titleOf(song)}: ${why}`, { cause });
   }
 }

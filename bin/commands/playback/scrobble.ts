@@ -20,7 +20,7 @@ const PROBLEMS: Readonly<Record<ScrobbleProblem, string>> = {
   rateLimit: "The service's rate limit was reached. Sending continues later.",
   token: 'The token is no longer valid. Connect again to send the waiting plays.',
   unknownSongs: "The waiting songs aren't in the library, or have no artist.",
-  namesake: 'Another profile with this name was merged into yours. Connect again to send new plays.',
+  namesake: 'Another person with this name was merged with you. Connect again to send new plays.',
 };
 
 async function readSecrets(prompts: readonly string[], { tokenStdin }: Options): Promise<string[]> {

@@ -108,10 +108,10 @@ export async function backup(file: string | undefined, options: BackupOptions): 
   if (options.json) return print(JSON.stringify({ path, bytes }));
   const whose = printable(profile ?? 'everyone');
   print(`Saved ${whose}'s playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);
-  print('The backup contains no music, accounts or passwords.');
+  print('The backup contains no music, logins or passwords.');
   const { previous, heldBack } = await client.api('GET /api/network');
   if (previous === 'private' || heldBack)
-    print('It also lacks any private data that was left out when the network was opened.');
+    print('It also lacks any private data that was left out when the house was opened.');
 }
 
 async function listAutomatic(client: Client, { json }: BackupOptions): Promise<void> {

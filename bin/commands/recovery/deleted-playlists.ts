@@ -14,7 +14,7 @@ import { nameAndId } from '../../resolve/playlist.ts';
 export async function list(options: ProfileOptions): Promise<void> {
   const playlists = await (await Client.any(dataFolder(options))).api('GET /api/playlists/deleted');
   if (options.json) return void process.stdout.write(`${JSON.stringify(playlists)}\n`);
-  if (playlists.length === 0) return void process.stdout.write('There are no recently deleted playlists.\n');
+  if (playlists.length === 0) return void process.stdout.write('There are no playlists in the trash.\n');
   const look = lookOf(process.stdout);
   const columns: Column[] = [
     { name: 'NAME', share: 4, paint: look.colors.bold },
@@ -47,7 +47,7 @@ export async function restore(words: readonly string[], options: ProfileOptions)
   if (!playlist)
     throw new PeerError(
       'NOT_FOUND',
-      printable(`no recently deleted playlist is named '${asked}'; see: ${program} playlist list --deleted`),
+      printable(`no playlist in the trash is named '${asked}'; see: ${program} playlist list --deleted`),
     );
   const restored = await client.api('POST /api/playlists/:id/restore', { params: { id: playlist.id } });
   tellWritten(options, restored, `Restored ${printable(playlist.owner)}'s playlist ${nameAndId(restored)}`);

@@ -73,7 +73,7 @@ export class StoredNames {
       return { kind: 'value', value: null };
     };
     const stored: Handler = async (params, { peer }) => {
-      if (members.mayBeApart(peer)) throw new PeerError('FORBIDDEN', 'that computer is not in this network');
+      if (members.mayBeApart(peer)) throw new PeerError('FORBIDDEN', 'that computer is not in this house');
       const file = parseCopiedFile(params);
       const isOnline = (owner: PeerId): boolean => owner === self || members.isOnline(owner);
       const names = await namesInCache(cache.folder, file);

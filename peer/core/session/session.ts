@@ -134,7 +134,7 @@ function openParts(context: SessionContext): Session {
 async function goOnline(session: Session, { log, trouble }: SessionContext): Promise<void> {
   const { replica, neighbours } = session;
   // The announced copies have to match the cache before anybody can ask for them.
-  await session.ownRegisters.reconcileCopies().catch(trouble('cannot compare the catalog with the cache'));
+  await session.ownRegisters.reconcileCopies().catch(trouble("cannot compare the library with this computer's copies"));
   await session.household.load();
   await session.places.load();
   await session.backupDisk.load();

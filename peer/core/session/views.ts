@@ -82,10 +82,10 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     },
     open,
     takeName: async (name, account) => {
-      if (open) throw new PeerError('BAD_USAGE', 'an open network has no accounts; make the network private first');
+      if (open) throw new PeerError('BAD_USAGE', 'nobody logs in to an open house; make the house private first');
       return takeName(later().roles, name, account);
     },
-    onError: trouble('cannot read user data'),
+    onError: trouble('cannot read playlists and likes'),
     onChange: (kinds, changes) => {
       if (kinds.has('accounts') && people.accounts.all().length > 0)
         privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));

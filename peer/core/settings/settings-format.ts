@@ -151,7 +151,7 @@ function parseJson(path: string, text: string): unknown {
     const position = /position (\d+)/.exec(messageOf(cause))?.[1];
     const where = position === undefined ? '' : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
     const advice =
-      'look for a stray comma or a single backslash. Deleting the file resets the folders and the network, and shares your Music folder openly';
+      'look for a stray comma or a single backslash. Deleting the file resets the folders and the house, and shares your Music folder openly';
     throw new PeerError('BAD_FILE', `${path} is not valid JSON${where}; ${advice}`, { cause });
   }
 }

@@ -80,7 +80,7 @@ export class Settings {
     const name = parseNetworkName(stored.name);
     if (stored.key === undefined) return openNetwork(name);
     const key = Buffer.from(stored.key, 'hex');
-    if (key.byteLength !== KEY_BYTES) throw new PeerError('BAD_FILE', `the network key in ${join(this.#folder, SETTINGS)} is damaged; join the network again`);
+    if (key.byteLength !== KEY_BYTES) throw new PeerError('BAD_FILE', `the house's key in ${join(this.#folder, SETTINGS)} is damaged; join the house again`);
     return { name, key, open: false };
   }
 

@@ -32,7 +32,7 @@ export async function networkFromKeyFile(
     if (isUtf8(bytes)) return networkFromTypedKey(asUtf8, context);
     // Guessing the code page of a few words could give a different key on each computer.
     warn(
-      `the key file is not UTF-8, so typing its passphrase leads to a different network; on other computers, ${USE_THE_CODE}`,
+      `the key file is not UTF-8, so typing its text leads to a different house; on other computers, ${USE_THE_CODE}`,
     );
     return networkFromText(asUtf8, { name });
   }
@@ -41,7 +41,7 @@ export async function networkFromKeyFile(
   const misread = await networkFromText(asUtf8, { name }).catch(() => undefined);
   if (misread && current && isSameNetwork(misread, current)) {
     warn(
-      `an earlier version misread this UTF-16 key file, so your network doesn't use the key in it. This computer stays in that network. To add another computer, ${USE_THE_CODE}`,
+      `an earlier version misread this UTF-16 key file, so your house doesn't use the key in it. This computer stays in that house. To add another computer, ${USE_THE_CODE}`,
     );
     return current;
   }

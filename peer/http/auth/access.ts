@@ -125,7 +125,7 @@ export class Access {
       'FORBIDDEN',
       audience === 'owner'
         ? `log in to manage this computer: run \`${command()} login\` on it`
-        : `this network is private: log in to the web app, or run \`${command()} login\` on this computer`,
+        : `this house is private: log in to the web app, or run \`${command()} login\` on this computer`,
     );
   }
 

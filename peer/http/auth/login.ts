@@ -59,7 +59,7 @@ export class PersonLogins {
     name: string,
     password: string,
   ): Promise<{ readonly login: string; readonly account: Account }> {
-    if (this.#peer.open) throw new PeerError('BAD_USAGE', 'this network is open, so no login is needed');
+    if (this.#peer.open) throw new PeerError('BAD_USAGE', 'this house is open, so no login is needed');
     try {
       const { token, account } = await this.#checks.run(addressOf(request), async () => {
         if (request.raw.socket.destroyed) throw new PeerError('CANCELLED', 'the browser disconnected');

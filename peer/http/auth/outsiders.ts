@@ -13,10 +13,9 @@ import { forwardedAddresses } from './proxy.ts';
 const MESSAGES: Readonly<Record<RefusalReason, () => string>> = {
   'untrusted-lan': () =>
     `this computer doesn't trust the local network that it is on; if this is your home, run \`${command()} network trust\` on it`,
-  internet: () =>
-    `an open network can't be used from the internet; make it private with \`${command()} network close\``,
+  internet: () => `an open house can't be used from the internet; make it private with \`${command()} network close\``,
   tunnel: () =>
-    `this network is open, so it can only be used at home; to use it over a VPN, make it private with \`${command()} network close\``,
+    `this house is open, so it can only be used at home; to use it over a VPN, make it private with \`${command()} network close\``,
 };
 
 export class Outsiders {

@@ -50,7 +50,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
   },
 
   'POST /api/party/enter': async ({ body, core, persons, reply }) => {
-    if (core.open) throw new PeerError('BAD_USAGE', 'this network is open, so no link is needed');
+    if (core.open) throw new PeerError('BAD_USAGE', 'this house is open, so no invitation is needed');
     const guest = await core.party.enter(body.name, body.key);
     reply.header('set-cookie', persons.cookieOf(core.logins.passOf(guest)));
     return { ok: true };

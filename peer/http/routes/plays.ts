@@ -124,7 +124,7 @@ export const playHandlers: Handlers<typeof playRoutes> = {
       accounts.all().some((one) => one.profile === who.profile),
     );
     if (privateListening && !hasAccount)
-      throw new PeerError('NOT_FOUND', `there is no account named ${who.name}; choose one with --profile`);
+      throw new PeerError('NOT_FOUND', `there is no person named ${who.name}; choose someone with --profile`);
     return written(call.core.people(({ privacy }) => privacy.setListeningPrivate(who, privateListening)));
   },
 };

@@ -76,7 +76,8 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
 
   'POST /api/login-link/own': async ({ access, request }) => {
     const visitor = await access.visitorOf(request);
-    if (visitor.kind !== 'person') throw new PeerError('BAD_USAGE', 'only a person with an account can use this link');
+    if (visitor.kind !== 'person')
+      throw new PeerError('BAD_USAGE', 'log in with your name and password to get this link');
     return access.createLoginLink(visitor.login);
   },
 };

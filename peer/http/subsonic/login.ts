@@ -48,7 +48,7 @@ export async function logIn(parameters: URLSearchParams, peer: LoginPeer): Promi
   if (listener) return listener;
   await sleep(WRONG_PASSWORD_MS);
   const help = ofNetwork
-    ? `\`${command()} status\` shows the app password`
+    ? `\`${command()} status\` shows the password for music apps`
     : `each app needs its own, from \`${command()} user app-password\``;
   throw new Refusal(login.name === undefined ? 'badKey' : 'wrongLogin', `wrong password; ${help}`);
 }
@@ -104,7 +104,7 @@ function keyLogin(key: string): Login {
   if (colon < 1)
     throw new Refusal(
       'badKey',
-      'an API key is a name and an app password separated by a colon, such as anna:lusab-babad',
+      'an API key is a name and a password for music apps, separated by a colon, such as anna:lusab-babad',
     );
   return { name: key.slice(0, colon), fits: (right) => same(key.slice(colon + 1), right) };
 }

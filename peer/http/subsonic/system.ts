@@ -46,7 +46,7 @@ function getUser(call: Call): { readonly user: object } {
   const { parameters, who } = call;
   const username = parameters.maybeText('username') || who.name;
   const isOwn = username === parameters.maybeText('u') || comparable(username) === comparable(who.name);
-  if (!isOwn) throw new Refusal('notAllowed', `you can only look up your own user, which is ${who.name}`);
+  if (!isOwn) throw new Refusal('notAllowed', `you can only look up yourself, and you are ${who.name}`);
   return { user: userNamed(username, call) };
 }
 

@@ -35,6 +35,6 @@ export const unsupported: Endpoints = {
   ]),
   ...refuseAll('shares', ['createShare', 'updateShare', 'deleteShare']),
   ...refuseAll('chat', ['addChatMessage']),
-  ...refuseAll('managing accounts from music apps', ['createUser', 'updateUser', 'deleteUser', 'changePassword']),
+  ...refuseAll('managing people from music apps', ['createUser', 'updateUser', 'deleteUser', 'changePassword']),
   ...refuseAll('HLS streams', ['hls', 'hls.m3u8']),
 };

@@ -55,7 +55,7 @@ async function checkStaysPrivate(file: BackupFile, network: Network): Promise<vo
   const names = privateHouse.accounts.map(({ name }) => name).join(', ');
   throw new PeerError(
     'FORBIDDEN',
-    'this backup is from a private network and this one is open, so nothing was restored; ' +
+    'this backup is from a private house and this one is open, so nothing was restored; ' +
       `first run \`${command()} network close\`${names && `, then \`${command()} user add\` for ${names}`}`,
   );
 }

@@ -150,7 +150,7 @@ function parsePrivateHouse(value: unknown): PrivateHouse {
       })),
     };
   } catch (cause) {
-    throw refused("this backup's list of accounts is invalid", cause);
+    throw refused("this backup's list of people is invalid", cause);
   }
 }
 

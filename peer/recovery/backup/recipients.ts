@@ -123,7 +123,7 @@ export function chosenRecipient({ persons, isPersonal }: Contents, name: string,
   if (!isPersonal)
     throw new PeerError(
       'BAD_USAGE',
-      "this backup has everyone's data, so it can't be restored to one profile; choose a person with --only NAME",
+      "this backup has everyone's data, so it can't be restored to one person; choose someone with --only NAME",
     );
   const who = profiles.named(name);
   if (who.profile === PARTY.profile)

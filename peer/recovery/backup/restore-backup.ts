@@ -83,7 +83,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
     throw new PeerError(
       'EXISTS',
       `this backup belongs to ${currentNameOf(ambiguous.person)}, who shares a current or former name with someone here, so nothing was restored; ` +
-        `name their profile here, or a new one, with: ${command()} restore --backup FILE --profile NAME`,
+        `give their name here, or a new one, with: ${command()} restore --backup FILE --profile NAME`,
     );
   }
   const privateAccounts = accountsGettingPrivateData(recipients, people);

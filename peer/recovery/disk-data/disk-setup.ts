@@ -77,7 +77,7 @@ export class DiskSetup {
     if (accounts.all().every(({ id }) => this.#created.has(id))) return;
     throw new PeerError(
       'FORBIDDEN',
-      `this network already has accounts; to add the disk's data to them, run: ${command()} restore --from DISK --with-data`,
+      `people already log in to this house; to add the disk's data to theirs, run: ${command()} restore --from DISK --with-data`,
     );
   }
 }

@@ -32,7 +32,7 @@ const REASONS: Readonly<Record<string, string>> = {
   711: "it can't seek to that position",
   714: "it can't play this format",
   715: "it's busy",
-  716: "it couldn't download the song from this computer",
+  716: "it couldn't load the song from this computer",
 };
 
 const PROBLEMS: Readonly<Record<string, Problem['code']>> = {

@@ -68,7 +68,7 @@ export class Channel {
     this.keyed = new Promise((resolve, reject) => {
       this.#socket.once(event, () => {
         if (isKeyed(this.#socket)) resolve();
-        else this.close(new PeerError('HANDSHAKE_FAILED', `${remote.host}:${remote.port} does not have this network's key`));
+        else this.close(new PeerError('HANDSHAKE_FAILED', `${remote.host}:${remote.port} does not have this house's key`));
       });
       this.closed.then(reject);
     });
@@ -77,7 +77,7 @@ export class Channel {
     let secured = false;
     this.#socket.once(event, () => (secured = true));
     const lost = (cause?: unknown): void =>
-      this.close(secured ? new PeerError('CONNECTION_LOST', 'the connection to the other peer was lost', { cause }) : dialError(cause, remote));
+      this.close(secured ? new PeerError('CONNECTION_LOST', 'the connection to the other computer was lost', { cause }) : dialError(cause, remote));
     this.#socket.on('error', lost);
     this.#socket.on('close', () => lost());
     this.#socket.on('end', () => lost());
@@ -149,7 +149,7 @@ export class Channel {
       this.#socket.write(header);
       this.#socket.write(body, sent);
     }
-    if (this.#socket.writableLength > 2 * SEND_QUEUE_BYTES_MAX) this.close(new PeerError('BUSY', 'the other peer asks and does not read'));
+    if (this.#socket.writableLength > 2 * SEND_QUEUE_BYTES_MAX) this.close(new PeerError('BUSY', 'the other computer asks and does not read'));
   }
 
   /** Has so much waiting that a producer has to wait too? */

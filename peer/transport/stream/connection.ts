@@ -66,7 +66,10 @@ export class Connection {
     const respond = (method: string, params: unknown, signal: AbortSignal): Reply | Promise<Reply> => {
       const handler = handlers.get(method);
       if (!handler)
-        throw new PeerError('UNSUPPORTED', `this peer does not support ${method}; it may be running an older version`);
+        throw new PeerError(
+          'UNSUPPORTED',
+          `this computer does not support ${method}; it may be running an older version`,
+        );
       return handler(params, { peer: hello.peer, remote: channel.remote, signal });
     };
     this.#responder = new Responder(channel, respond, report);
@@ -121,7 +124,7 @@ export class Connection {
     this.#channel.send(FRAME.ping, 0);
   }
 
-  close(reason = new PeerError('CLOSED', 'the other peer has closed the connection')): void {
+  close(reason = new PeerError('CLOSED', 'the other computer has closed the connection')): void {
     this.#channel.close(reason, { tell: true });
   }
 
@@ -159,6 +162,6 @@ export class Connection {
     this.#bytesInAtTick = this.#channel.bytesIn;
     if (!silent) return;
     if (!this.#pinging) this.probe();
-    else this.#channel.close(new PeerError('TIMED_OUT', 'the other peer stopped responding'));
+    else this.#channel.close(new PeerError('TIMED_OUT', 'the other computer stopped responding'));
   }
 }

@@ -74,12 +74,12 @@ export function shakeHands<Opened>(
   });
 }
 
-export const notAdmitted = (): PeerError => new PeerError('FORBIDDEN', 'new computers can only join an open network at its home');
+export const notAdmitted = (): PeerError => new PeerError('FORBIDDEN', 'new computers can only join an open house on its home network');
 
 function refuseWrongPeer({ peer, bootId }: Hello, self: Self, expect: PeerId | undefined): void {
   if (peer === self.identity.peer) {
     if (bootId === self.bootId) throw new PeerError('SELF', 'this address is our own');
     throw new PeerError('CLONE', 'another process has the same identity: its data folder is a copy of this one');
   }
-  if (expect !== undefined && peer !== expect) throw new PeerError('WRONG_PEER', 'a different peer answered at this address');
+  if (expect !== undefined && peer !== expect) throw new PeerError('WRONG_PEER', 'a different computer answered at this address');
 }

@@ -103,7 +103,7 @@ export function decodeHello(body: Uint8Array, from: { readonly side: Side; reado
   const publicKey = check.bytes(key, { exactly: PUBLIC_KEY_BYTES });
   const peer = peerOf(publicKey);
   if (!isSignature(publicKey, proofText(from.side, peer, from.binding), check.bytes(signature, { exactly: SIGNATURE_BYTES }))) {
-    throw new PeerError('BAD_PROOF', 'the other peer is not who it says it is');
+    throw new PeerError('BAD_PROOF', 'the other computer is not who it says it is');
   }
   if (purpose !== 'control' && purpose !== 'bulk') return check.fail('a purpose');
   const { route } = (more ?? {}) as Readonly<Record<string, unknown>>;

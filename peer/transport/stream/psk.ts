@@ -62,13 +62,13 @@ export function dialError(cause: unknown, { host, port }: { readonly host: strin
   if (cause instanceof PeerError) return cause;
   const code = codeOf(cause) ?? '';
   const at = `${host}:${port}`;
-  if (code === 'ECONNREFUSED') return new PeerError('CONNECTION_REFUSED', `no peer is listening at ${at}`, { cause });
+  if (code === 'ECONNREFUSED') return new PeerError('CONNECTION_REFUSED', `spotify-peer is not listening at ${at}`, { cause });
   if (code === 'ETIMEDOUT') return new PeerError('TIMED_OUT', `${at} is not responding`, { cause });
   if (/^(ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|EHOSTDOWN|EADDRNOTAVAIL|EINVAL)$/.test(code)) {
     return new PeerError('NO_PEER', `${at} cannot be reached`, { cause });
   }
   if (code.startsWith('ERR_SSL') || code.startsWith('ERR_TLS')) {
-    return new PeerError('HANDSHAKE_FAILED', `${at} does not have this network's key`, { cause });
+    return new PeerError('HANDSHAKE_FAILED', `${at} does not have this house's key`, { cause });
   }
   return new PeerError('HANDSHAKE_FAILED', `${at} hung up during the handshake`, { cause });
 }

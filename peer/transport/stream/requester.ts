@@ -19,7 +19,7 @@ interface Call {
 }
 
 const cancelled = (): PeerError => new PeerError('CANCELLED', 'the request was cancelled');
-const timedOut = (method: string): PeerError => new PeerError('TIMED_OUT', `the other peer did not answer ${method} in time`);
+const timedOut = (method: string): PeerError => new PeerError('TIMED_OUT', `the other computer did not answer ${method} in time`);
 const unexpected = (): PeerError => new PeerError('BAD_FRAME', 'an answer of the wrong kind');
 
 export class Requester {

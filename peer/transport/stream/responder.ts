@@ -79,7 +79,7 @@ export class Responder {
       else await this.#channel.sendContent(FRAME.value, id, fitting(encode(reply.value)), { wanted: signal });
     } catch (error) {
       if (!(error instanceof PeerError)) this.#report(error);
-      const told = error instanceof PeerError ? error : new PeerError('INTERNAL', 'the other peer failed');
+      const told = error instanceof PeerError ? error : new PeerError('INTERNAL', 'the other computer failed');
       if (!signal.aborted) this.#channel.send(FRAME.failed, id, encodeFailure(told));
     } finally {
       this.#serving.delete(id);
@@ -98,7 +98,7 @@ export class Responder {
 
   cancel(id: number): void {
     const serving = this.#serving.get(id);
-    serving?.abort.abort(new PeerError('CANCELLED', 'the other peer no longer wants it'));
+    serving?.abort.abort(new PeerError('CANCELLED', 'the other computer no longer wants it'));
     serving?.credit.wake();
   }
 

@@ -97,7 +97,7 @@ export class Streams extends EventEmitter<StreamsEvents> {
     let failed: unknown;
     for (const keys of this.#options.keys.accepted) {
       if (this.#closed) throw new PeerError('CLOSED', 'spotify-peer is stopping');
-      if (this.#full) throw new PeerError('BUSY', `this peer has ${CONNECTIONS_MAX} connections`);
+      if (this.#full) throw new PeerError('BUSY', `this computer has ${CONNECTIONS_MAX} connections`);
       if (signal?.aborted) throw notWanted();
       const channel = Channel.connect(address, keys);
       const callOff = (): void => {

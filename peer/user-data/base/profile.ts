@@ -16,7 +16,7 @@ export interface NamedProfile {
 }
 
 const check = checker('BAD_OPERATION');
-const LENGTH = { what: 'a profile name', charactersMax: PROFILE_CHARACTERS_MAX } as const;
+const LENGTH = { what: "a person's name", charactersMax: PROFILE_CHARACTERS_MAX } as const;
 
 /** Validates a name, without resolving renames. To find the person that it means, use `profiles.named`.
  *  @throws PeerError BAD_USAGE */

@@ -417,7 +417,7 @@ class Playlists {
     return this.#writer.inTurn(playlistKey(id), async () => {
       const playlist = await this.#restorable(id);
       if (!playlist)
-        throw new PeerError('NOT_FOUND', 'this playlist is not among the recently deleted; it may have been restored');
+        throw new PeerError('NOT_FOUND', 'this playlist is not in the trash; it may have been restored');
       const restored = restoredId(id);
       const items = Array.from(await readItems(this.#writer, id), ([item, record]) => ({ ...record, id: item }));
       return { id: restored, acknowledged: await this.#writer.write(this.recreation(restored, playlist, items)) };

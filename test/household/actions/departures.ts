@@ -55,7 +55,7 @@ export const DEPARTURE_ACTIONS = {
     async run(world, { computer, farewell }) {
       const { house, model } = world;
       const said = await runLeave(world, computer);
-      if (!said.includes('It is safe to switch it off') || /Not handed over.*previous network/.test(said)) {
+      if (!said.includes('It is safe to switch it off') || /Not handed over.*previous house/.test(said)) {
         await house.client(computer).api('POST /api/leave', { body: { leaving: false } });
         return "It doesn't, so leaving is cancelled.";
       }

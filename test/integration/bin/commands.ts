@@ -99,7 +99,7 @@ t.test('what cannot work is said in one line, with the code for scripts', async 
     ['a port that is none', 2, /invalid port 'many'/, 'start', '--data', other, '--port', 'many'],
     ['a group that is no multicast address', 2, /multicast/, 'start', '--data', other, '--group', '10.0.0.1'],
     ['a cache of no size', 2, /invalid size/, 'start', '--data', other, '--cache', 'large'],
-    ['a network with an odd name', 2, /a network name/, 'start', '--data', other, '--network', 'my home!'],
+    ['a network with an odd name', 2, /a house name/, 'start', '--data', other, '--network', 'my home!'],
     ['an unknown command', 2, /unknown command/, 'sing'],
     ['a song that is not there', 4, /no song matches/, 'play', 'nothing', '--data', data],
     ['a machine that was never here', 4, /no computer is named/, 'forget', 'nobody', '--data', data],

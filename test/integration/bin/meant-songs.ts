@@ -64,6 +64,6 @@ t.test('every command takes the same song, and lists the other hits on stderr', 
     { code: 2, stderr: /specify search terms or a song ID/ },
     'a search for nothing finds everything',
   );
-  t.match(await run('pin', 'rain', '--data', data), { code: 0, stdout: /^Pinned Nora - Rain\. / });
+  t.match(await run('pin', 'rain', '--data', data), { code: 0, stdout: /^Keeping a copy of Nora - Rain\. / });
   t.match(await does('unstar', 'ra'), { code: 0, stdout: /^Unliked / });
 });

@@ -189,8 +189,8 @@ t.test('status says what listening was like, once somebody has listened', async 
     for (const line of text.split('\nplayback ')[1]?.split('\nsync')[0]?.split('\n') ?? []) t.ok(widthOf(line) <= width, line);
     return /^playback +([^]*?)\nsync/m.exec(text)?.[1]?.replaceAll(/\n +/g, '\n') ?? '';
   };
-  t.equal(playedOf({}), '1,234 stream requests, median start 3.2 ms (99% within 61 ms), no stalls\n1.2 GB: 50% local, 42% cached, 8% from others');
-  t.equal(playedOf({ stalls: 2, stalledMs: 1_312, failures: 3, wrongChunks: 1 }), '1,234 stream requests, median start 3.2 ms (99% within 61 ms)\n2 stalls (1.3 s total), 3 failed, 1 corrupt chunk rejected\n1.2 GB: 50% local, 42% cached, 8% from others');
+  t.equal(playedOf({}), '1,234 stream requests, median start 3.2 ms (99% within 61 ms), no stalls\n1.2 GB: 50% local, 42% from copies, 8% from others');
+  t.equal(playedOf({ stalls: 2, stalledMs: 1_312, failures: 3, wrongChunks: 1 }), '1,234 stream requests, median start 3.2 ms (99% within 61 ms)\n2 stalls (1.3 s total), 3 failed, 1 corrupt chunk rejected\n1.2 GB: 50% local, 42% from copies, 8% from others');
   const providers = [{ id: 'a'.repeat(32), name: 'attic', bytesPerSecond: 11.2e6 }, { id: 'b'.repeat(32), name: '', bytesPerSecond: 9e5 }, { id: 'c'.repeat(32), name: '\x1b[2J雨'.repeat(9), bytesPerSecond: 5 }];
   t.match(playedOf({ providers: providers.slice(0, 2) }, 120), /8% from others; attic 11\.2 MB\/s, bbbbbbbb 900 kB\/s$/);
   t.match(playedOf({ providers }), /8% from others; attic 11\.2 MB\/s and 2 more$/);
@@ -252,11 +252,11 @@ t.test('status says in words how far all have the same', async (t) => {
   t.match(changesOf({ localOnly: 2 }), /\n2 changes since startup initially saved on this computer only; now synced$/);
   const elsewhere = { ...studio, inSync: false, apart: id };
   t.match(changesOf({ members: [elsewhere], localOnly: 1 }), /^no other computers online\n1 change since startup initially saved on this computer only$/);
-  t.match(changesOf({ members: [elsewhere], network: { apart: [{ id, peer: studio.id, name: 'studio' }] } }), /\nfound another network with the same name \(e6fd8869, with studio\); to merge them, run: .*spotify-peer network join e6fd8869$/);
+  t.match(changesOf({ members: [elsewhere], network: { apart: [{ id, peer: studio.id, name: 'studio' }] } }), /\nfound another house with the same name \(e6fd8869, with studio\); to merge them, run: .*spotify-peer network join e6fd8869$/);
   const leaves = statusText({ ...status, peer: { ...status.peer, leaving: true }, members: [{ ...elsewhere, apart: null, inSync: true, leaving: true }] }, { width: 100, colors: plain });
   t.match(leaves, /studio +online .* in sync, leaving +[0-9a-f]{8}$/m);
   t.match(leaves, /^ +leaving, so .*leave --cancel$/m);
-  t.match(statusText({ ...status, members: [elsewhere] }, { width: 100, colors: plain }), /studio +online .* in network e6fd8869 +[0-9a-f]{8}$/m);
+  t.match(statusText({ ...status, members: [elsewhere] }, { width: 100, colors: plain }), /studio +online .* in house e6fd8869 +[0-9a-f]{8}$/m);
   const other = { peer: null, name: 'attic', address: '10.0.0.7:17784', version: 1 };
   t.match(changesOf({ network: { version: 2, otherVersions: [other, { ...other, name: '\x1b[2J', version: 3 }, { ...other, name: '', version: null }] } }), new RegExp(
     ['', 'attic (10.0.0.7:17784) uses protocol version 1; update that computer', '[2J (10.0.0.7:17784) uses protocol version 3; update this computer, which uses version 2', '10.0.0.7:17784 uses a different protocol version; update whichever computer is older'].join('\n').replaceAll(/[()[\].]/g, '\\$&'),

@@ -10,7 +10,7 @@ t.test('the profile is remembered, and --profile overrides it once', async (t) =
   const { run, attempt } = await commandHouse(t);
   t.match(JSON.parse(await run('profile', '--json')), { remembered: false });
   await run('star', 'alpha', '--profile', 'Ben');
-  t.equal(await run('profile', 'Anna', 'Lee'), 'Commands use the profile Anna Lee\n');
+  t.equal(await run('profile', 'Anna', 'Lee'), 'Commands act as Anna Lee\n');
   t.equal((await attempt('star', 'beta')).stderr, '', 'a chosen profile needs no hint');
   t.match(await run('stars', '--profile', 'anna lee'), /Beta/);
   t.notMatch(await run('stars', '--profile', 'Ben'), /Beta/);
@@ -23,7 +23,7 @@ t.test('a command that creates a profile for the username points to the existing
   const { run, attempt } = await commandHouse(t);
   await run('star', 'alpha', '--profile', 'Anna Lee');
   t.equal((await attempt('stars')).stderr, '', 'reading creates no profile');
-  const hint = /^Using a new profile, .* existing one \(Anna Lee\), run: .* profile NAME\n$/;
+  const hint = /^Acting as a new person, .* someone else \(Anna Lee\), run: .* profile NAME\n$/;
   t.match(await attempt('star', 'beta'), { code: 0, stderr: hint });
   t.equal((await attempt('star', 'gamma')).stderr, '', 'the profile exists now');
 });

@@ -69,7 +69,7 @@ t.test('a plain start shares the same songs under the same name, says so, and su
   const second = await start([]);
   t.same(second.titles, ['nas', 'usb']);
   t.match(second.output, / on kitchen\n/);
-  t.match(second.output, /reusing +folders, name kitchen, cache 5(\.0)? MB .*\n.*--reset/);
+  t.match(second.output, /reusing +folders, name kitchen, 5(\.0)? MB for copies .*\n.*--reset/);
 
   const typo = await start(['~/ubs']);
   t.same(typo.titles, ['nas', 'usb']);

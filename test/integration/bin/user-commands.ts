@@ -68,7 +68,7 @@ t.test('playlists and listening can be made private once there are accounts', as
   const peer = await startPeerOf(t, where);
   const run = (...args: readonly string[]): Promise<Ended> =>
     quickly(...args, '--profile', 'Anna', '--data', where.data);
-  t.match(await run('listening', 'private'), { code: 2, stderr: /requires accounts/ });
+  t.match(await run('listening', 'private'), { code: 2, stderr: /requires a private house/ });
   await peer.core.network.close({ newKey: false });
   await addPeople(peer, { Anna: 'owner' });
   t.match(await run('listening', 'private'), {

@@ -465,7 +465,7 @@ t.test('a pin is fetched and stays, over a restart too; a full cache says how la
   t.ok(it.cache.complete(one.description.payload), 'it outlives what is played');
   const [large, second] = [await it.has(ANN, 500_000), await it.has(ANN, 350_000)];
   await t.rejects(it.copies.pins.pin(await songOf(it, large)), { code: 'TOO_LARGE', message: /needs 0\.5 MB.*limited to 0\.4 MB/ });
-  await t.rejects(it.copies.pins.pin(await songOf(it, second)), { code: 'TOO_LARGE', message: /0\.1 MB is pinned/ });
+  await t.rejects(it.copies.pins.pin(await songOf(it, second)), { code: 'TOO_LARGE', message: /0\.1 MB is used by songs that you chose/ });
   t.same([...(await PinStore.open(it.database, 'home')).pins], [[one.description.song, one.description.payload]]);
   t.same([...(await PinStore.open(it.database, 'zone')).pins], [], 'of this network alone');
   t.ok(await it.copies.pins.unpin(one.description.song));
@@ -638,7 +638,7 @@ t.test('a song does not go before it has what surrounds it, and where nothing ca
   const pin = await it.has(ANN, 1_000);
   await it.copies.pins.pin(await songOf(it, pin));
   await until('it has failed', SOON_MS, () => stateOf(it, pin), (state) => state === 'waiting');
-  t.match(it.copies.pins.reasonOf(await songOf(it, pin), pin.description.payload), /cache is not writable/);
+  t.match(it.copies.pins.reasonOf(await songOf(it, pin), pin.description.payload), /for copies is not writable/);
 });
 
 t.test('a database that cannot be read while something is mended is told of, and ends nothing', { buffered: true }, async (t) => {
@@ -674,7 +674,7 @@ t.test('of pins that are asked for at once each has its room or is refused, and 
   const { pins } = it.copies;
   const [first, second, third, ...unpinned] = await Promise.allSettled([pins.pin(large), pins.pin(middle), pins.pin(small), pins.unpin(large.id), pins.unpin(middle.id)]);
   t.match(first, { value: 'coming' });
-  t.match(second, { reason: { code: 'TOO_LARGE', message: /0\.3 MB is pinned/ } });
+  t.match(second, { reason: { code: 'TOO_LARGE', message: /0\.3 MB is used by songs that you chose/ } });
   t.match(third, { value: 'coming' });
   t.match(unpinned, [{ value: true }, { value: false }], 'in the order that they were asked for');
   t.same([...pins.all.keys()], [small.id]);

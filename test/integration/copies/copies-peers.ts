@@ -171,7 +171,7 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
   const left = await command(one, 'leave');
   t.match(left, { code: 0, stdout: /safe to switch it off\.\n$/ });
   t.match(await command(two, 'safe', 'a'), { code: 0, stdout: /^Right now, no songs would be lost without a\.\n/ });
-  t.match(await command(one, 'leave', '--cancel'), { code: 0, stdout: 'Cancelled. This computer is staying in the network.\n' });
+  t.match(await command(one, 'leave', '--cancel'), { code: 0, stdout: 'Cancelled. This computer is staying in the house.\n' });
   await a.stop();
   const [song] = await songsOf(b);
   t.equal(song?.machines, 1);
@@ -182,7 +182,7 @@ t.test('who waits to leave is told when that is over because the machine changed
   const one = await home(t);
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Here') }));
   const a = await start(t, one, { name: 'a' });
-  for (const [end, reason] of [[() => a.core.network.join(codeOf(closeNetwork('elsewhere')), { bring: false }), /another network/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /leave --cancel/]] as const) {
+  for (const [end, reason] of [[() => a.core.network.join(codeOf(closeNetwork('elsewhere')), { bring: false }), /another house/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /leave --cancel/]] as const) {
     const left = command(one, 'leave');
     await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     await end();
@@ -218,10 +218,10 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   await (await a.core.session()).copiesApi.setCopies(1);
   const b = await start(t, two);
   await until('b knows them', SOON_MS, () => songsOf(b), (songs) => songs.length === 2);
-  t.match(await command(two, 'pin'), { code: 0, stdout: /^No songs are pinned/ });
+  t.match(await command(two, 'pin'), { code: 0, stdout: /^You haven't chosen any songs/ });
   t.match(await command(two, 'pin', 'nothing'), { code: 4, stderr: /no song matches/ });
   t.match(await command(two, 'pin', ''), { code: 2, stderr: /specify search terms/ }, 'a search for nothing finds everything');
-  t.match(await command(two, 'pin', 'rain', 'song'), { code: 0, stdout: /Rain song\. It is being downloaded/ });
+  t.match(await command(two, 'pin', 'rain', 'song'), { code: 0, stdout: /Rain song\. It is being copied/ });
   t.match(await command(one, 'pin', 'rain', 'song'), { code: 0, stdout: /already in a music folder on this computer/ });
   await until('it is here', SOON_MS, async () => (await b.core.session()).copiesApi.pins(), ([pin]) => pin?.state === 'here');
   await Promise.all([a.stop(), b.stop()]);

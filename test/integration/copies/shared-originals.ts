@@ -38,7 +38,7 @@ t.test('a NAS folder that two computers mount is only protected by spares, which
   t.equal((await desk.api.get('safe')).protected, 0);
   t.match(
     (await desk.run('safe')).stdout,
-    /^0 of 2 songs protected.*\n2 songs are on more than one computer, with no spare/,
+    /^0 of 2 songs safe.*\n2 songs are on more than one computer, but only in music folders/,
   );
 
   await laptop.run('storage', '--cache', '1GB');

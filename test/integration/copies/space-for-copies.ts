@@ -70,7 +70,7 @@ t.test('a shortfall is named everywhere, favourites get the space, and the sugge
         stdout,
         /5 songs can't be copied: 500 kB more space is needed\s+To make room for 500 kB, run this on laptop: .* storage --cache 980kB/,
       );
-      t.match(stdout, /3 (of 8 )?songs protected/);
+      t.match(stdout, /3 (of 8 )?songs safe/);
       t.notMatch(stdout, /to copy/);
     }
   }
@@ -106,7 +106,7 @@ t.test('pinned albums, playlists and likes stay current, and play while the othe
     [8, 1],
   );
   t.match(await laptop.run('pin', '--album', 'static'), { code: 1, stderr: /need 601 kB, but only 600 kB/ });
-  t.match((await laptop.run('pin', '--album', 'pair')).stdout, /^Pinned Pair: \d of 2 songs downloaded/);
+  t.match((await laptop.run('pin', '--album', 'pair')).stdout, /^Keeping a copy of Pair: \d of 2 songs copied/);
   await laptop.run('pin', '--playlist', 'train', '--profile', 'Anna');
   await laptop.run('pin', '--liked', '--profile', 'Anna');
   t.same(...(await eventually(() => heldBy(laptop), 'ABC')));
@@ -118,7 +118,7 @@ t.test('pinned albums, playlists and likes stay current, and play while the othe
   laptop = await computer(t, 'laptop', laptop);
   await nas.api.post(`playlists/${playlist}/add`, { songs: [nas.id('F')] });
   await eventually(
-    async () => /Train +playlist +2 of 3 songs downloaded, not enough space/.test((await laptop.run('pin')).stdout),
+    async () => /Train +playlist +2 of 3 songs copied, not enough space/.test((await laptop.run('pin')).stdout),
     true,
   );
   await original(laptop.peer, nas.id('G'));
@@ -128,7 +128,7 @@ t.test('pinned albums, playlists and likes stay current, and play while the othe
 
   await nas.peer.stop();
   t.ok((await original(laptop.peer, nas.id('F'))).byteLength > SONG_BYTES);
-  t.match((await laptop.run('unpin', '--album', 'pair')).stdout, /^Unpinned Pair/);
+  t.match((await laptop.run('unpin', '--album', 'pair')).stdout, /^No longer keeping Pair/);
   t.same((await laptop.api.get('pins/collections')).map(({ name }: any) => name).sort(), ['Anna', 'Train']);
 });
 

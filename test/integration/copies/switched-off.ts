@@ -21,7 +21,7 @@ async function withSong(t: Test, name: string, options: Partial<PeerOptions> = {
 t.test('a single computer is offered a backup disk, which counts until it has been away for 30 days', async (t) => {
   const [clock, { music: usb }] = [new SkippingClock(), await home(t)];
   let laptop = await withSong(t, 'laptop');
-  t.match((await laptop.run('status')).stdout, /0 of 1 song protected.*\n.*To add a backup disk/);
+  t.match((await laptop.run('status')).stdout, /0 of 1 song safe.*\n.*To add a backup disk/);
   t.notMatch((await laptop.run('storage', '--full-copy', '--folder', usb)).stdout, /own disk/);
   await protectionIs(laptop, { songs: 1 });
   t.equal((await laptop.api.get('safe')).protected, 0, 'the older field is still about computers');
@@ -32,16 +32,16 @@ t.test('a single computer is offered a backup disk, which counts until it has be
   await writeSong(laptop, 'Bought later');
   await clock.skip(29 * DAY_MS);
   laptop = await computer(t, 'laptop', laptop, { clock });
-  t.match((await laptop.run('safe')).stdout, /^1 of 2 songs protected.*\nThe backup disk is unplugged \(last seen \d/);
+  t.match((await laptop.run('safe')).stdout, /^1 of 2 songs safe.*\nThe backup disk is unplugged \(last seen \d/);
   await clock.skip(2 * DAY_MS);
-  t.match((await laptop.run('safe')).stdout, /^0 of 2 songs protected.*\nThe backup disk hasn't been seen since/);
+  t.match((await laptop.run('safe')).stdout, /^0 of 2 songs safe.*\nThe backup disk hasn't been seen since/);
 });
 
 t.test("a full copy on the music's own disk gets a warning, and protects nothing", async (t) => {
   const laptop = await withSong(t, 'laptop', { diskOf: systemDisks('laptop') });
   t.match((await laptop.run('storage', '--full-copy', '--folder', (await home(t)).music)).stdout, /music's own disk/);
   await eventually(async () => (await laptop.peer.core.storage.describe()).songsHere, 1);
-  t.match((await laptop.run('status')).stdout, /0 of 1 song protected.*\n.*music's own disk/);
+  t.match((await laptop.run('status')).stdout, /0 of 1 song safe.*\n.*music's own disk/);
 });
 
 t.test('a computer that is switched off counts in reports for 30 days, but never for leaving', async (t) => {
@@ -55,7 +55,7 @@ t.test('a computer that is switched off counts in reports for 30 days, but never
   await protectionIs(hall, { total: 3 });
   t.match(
     (await hall.run('safe')).stdout,
-    /^2 of 3 songs protected, 3 playable right now\nThat counts attic, .*last seen \d/,
+    /^2 of 3 songs safe, 3 playable right now\nThat counts attic, .*last seen \d/,
   );
   t.match(await hall.run('safe', 'hall'), {
     code: 1,
@@ -63,7 +63,7 @@ t.test('a computer that is switched off counts in reports for 30 days, but never
   });
   t.equal((await (await hall.peer.core.session()).copiesApi.leaving()).total, 3);
   await clock.skip(31 * DAY_MS);
-  t.match((await hall.run('safe')).stdout, /^0 of 3 songs protected/);
+  t.match((await hall.run('safe')).stdout, /^0 of 3 songs safe/);
   t.match((await hall.run('safe', 'hall')).stdout, /3 songs would be lost/);
 });
 

@@ -58,7 +58,7 @@ t.test('closing a network lists the computers that are still open, until each ha
 
   const { code } = await desk.core.network.close({ newKey: false });
   await shows(desk, /attic: still open to everyone/);
-  await shows(attic, /Found a private network nearby, on desk/);
+  await shows(attic, /Found a private house nearby, on desk/);
   t.ok(attic.core.open, 'nobody is moved without their owner');
 
   await desk.stop();

@@ -323,7 +323,7 @@ t.test('what is done on one machine stands in the event log of every one, in one
   t.same(lines.slice(0, 2).map(({ key }) => key), events.map(({ key }) => key), 'what there was');
   t.equal(lines[2]?.key, `forget/${b.core.id}`, 'and what came');
   t.equal(code, 3);
-  t.match(stderr, /^spotify-peer: spotify-peer at .* stopped or switched networks[^\n]*\n$/, 'the end of the peer is one line');
+  t.match(stderr, /^spotify-peer: spotify-peer at .* stopped or switched houses[^\n]*\n$/, 'the end of the peer is one line');
 });
 
 t.test('what people make on one machine is on the other, and stays when the first is gone', { buffered: true }, async (t) => {
@@ -520,7 +520,7 @@ t.test('what could not be taken along is swept by nobody, and taken along at the
   const troubles: unknown[] = [];
   const options = { cacheBytes: 1_000_000, log: (event: string, facts?: object) => event === 'trouble' && troubles.push(facts) } as const;
   await (await start(t, one, options)).stop();
-  t.match(troubles, [{ what: /cannot move cached and pinned songs/ }]);
+  t.match(troubles, [{ what: /cannot move this computer's copies/ }]);
   t.equal((await readdir(join(folder, from))).length, 1);
   await rm(join(folder, to), { force: true });
   await (await start(t, one, { cacheBytes: 2_000_000 })).stop();

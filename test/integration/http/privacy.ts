@@ -115,7 +115,7 @@ t.test('on an open network nothing is reported as private', async (t) => {
   t.equal(playlist.public, true);
   t.match(
     (await app.ask('updatePlaylist', { playlistId: playlist.id, public: false })).error.message,
-    /requires accounts/,
+    /requires a private house/,
   );
   t.equal(
     (await app.ask('updatePlaylist', { playlistId: playlist.id, public: false, name: 'Run', comment: 'Hi' })).status,

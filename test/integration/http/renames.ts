@@ -63,7 +63,7 @@ t.test('commands and music apps follow a renamed profile, across a restart', asy
 
   const peer = await startPeerOf(t, where);
   t.match((await command('events')).stdout, /Anna created [^]*renamed ana to Anna/);
-  t.match((await command('profile')).stdout, /profile Anna\n/);
+  t.match((await command('profile')).stdout, /act as Anna\n/);
   for (const name of ['Ana', 'Anna']) {
     const { playlists } = await (await MusicApp.of(peer, name)).ask('getPlaylists', { username: name });
     t.has(playlists.playlist, [{ name: 'Car', owner: name }]);

@@ -107,7 +107,10 @@ t.test('commands list, rename and hide network speakers', async (t) => {
   );
   t.same(JSON.parse(await run('devices', 'hidden', '--json')), [{ id: tv.id, name: 'Telly' }]);
   t.match(await run('devices', 'unhide', 'telly'), /no longer hidden/);
-  t.match(await attempt('devices', 'hide', 'kitchen'), { code: 2, stderr: /only network speakers can be hidden/ });
+  t.match(await attempt('devices', 'hide', 'kitchen'), {
+    code: 2,
+    stderr: /only UPnP and Cast speakers can be hidden/,
+  });
 
   await run('play', '--on', 'telly', '--profile', 'Anna');
   t.match(await attempt('devices', 'discovery', 'maybe'), { code: 2 });

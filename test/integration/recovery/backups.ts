@@ -228,7 +228,10 @@ t.test(
 
     await peer.stop();
     const fresh = await computer(t, 'fresh');
-    t.match((await fresh.run('restore', '--backup', file)).stdout, /visible to everyone until you set up accounts/);
+    t.match(
+      (await fresh.run('restore', '--backup', file)).stdout,
+      /visible to everyone until you make the house private/,
+    );
   },
 );
 

@@ -49,7 +49,7 @@ t.test('user data is only saved on a disk that someone has agreed to, and then d
   const other = (await home(t)).music;
   t.match(await laptop.run('storage', '--folder', other), {
     code: 0,
-    stdout: /user data +off/,
+    stdout: /playlists +off/,
     stderr: /earlier backups stay/,
   });
   await nextDay();
@@ -128,7 +128,7 @@ t.test("an open house refuses a private house's data, and a private one takes it
   for (const account of passwords) await fresh.api.post('users/add', account);
   await t.rejects(
     fresh.api.post('backup-disk/setup', { from: disk, to: fresh.music, backup, passwords }),
-    /already has accounts/,
+    /already log in to this house/,
   );
   t.has(JSON.parse((await fresh.run(...args, '--json')).stdout), { restored: 2, data: { added: { playlists: 2 } } });
   await fresh.peer.core.folders.rescan();

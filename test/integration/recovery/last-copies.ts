@@ -141,7 +141,7 @@ t.test('without --bring, last copies stay on disk, unshared and restorable', asy
   const joined = await before.run('network', 'join', partnersCode(t));
   t.match(joined, { code: 0, stdout: /Copies of 4 songs with no original file stay on this computer, unshared/ });
   let hall = await monthLater(t, before, { cacheBytes: 0 });
-  t.match((await hall.run('status')).stdout, /4 songs from a previous network may exist only on this computer/);
+  t.match((await hall.run('status')).stdout, /4 songs from a previous house may exist only on this computer/);
   await restoresAll(t, hall, originals, join(dirname(hall.music), 'elsewhere'));
   t.same(await titlesOn(hall), []);
 

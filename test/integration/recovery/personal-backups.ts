@@ -80,7 +80,7 @@ t.test('in another home, a personal backup needs --profile, and a whole one name
   t.strictSame(await playlistsOn(flat.api), []);
   t.match(
     (await flat.run('restore', '--backup', own, '--profile', 'Annie')).stdout,
-    "Anna's data is in the profile Annie",
+    "Anna's data is under the name Annie",
   );
   t.strictSame(await playlistsOn(flat.api), ['Annie: Secret']);
   t.match(await quickly(...args), { code: 0, stdout: /got private data because their names match: Anna\n/ });

@@ -59,7 +59,7 @@ t.test('what was asked over a connection that ends is asked again over the next'
     asked.push(link);
     if (link !== (second as unknown)) {
       current = second;
-      throw new PeerError('CLOSED', 'the other peer has closed the connection');
+      throw new PeerError('CLOSED', 'the other computer has closed the connection');
     }
     return 'answer';
   });

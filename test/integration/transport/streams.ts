@@ -146,7 +146,7 @@ t.test('who holds another key fails in the handshake, and is told so in one line
   const ben = await startPeer(t);
   const stranger = await startPeer(t, { keys: ring(closeNetwork('home')) });
   const refused = once(ben.streams, 'refused');
-  await t.rejects(stranger.streams.dial(ben.address, { purpose: 'control' }), { code: 'HANDSHAKE_FAILED', message: /does not have this network's key$/ });
+  await t.rejects(stranger.streams.dial(ben.address, { purpose: 'control' }), { code: 'HANDSHAKE_FAILED', message: /does not have this house's key$/ });
   t.match(await refused, [{ code: 'HANDSHAKE_FAILED' }]);
   t.equal(ben.streams.connections.size, 0);
   t.equal(ben.streams.counts.handshakesFailed, 1);

@@ -38,7 +38,7 @@ t.test(
       await shows('storage', /missing/);
     };
     await run('storage', '--full-copy', '--folder', USB, '--with-data');
-    await shows('safe', /3 of 3 songs protected/);
+    await shows('safe', /3 of 3 songs safe/);
 
     await unplug();
     rmSync(join(musicFolder(host), deleted!.name));
@@ -53,7 +53,7 @@ t.test(
       'an empty mount point is refused',
     );
     await shell(`mount -t tmpfs tmpfs ${USB}`);
-    t.match(await run('storage', '--folder', USB), { code: 0, stdout: /user data +off/ });
+    t.match(await run('storage', '--folder', USB), { code: 0, stdout: /playlists +off/ });
     await shows('storage', /complete, 3 songs/);
     t.match(await run('restore', '--from', USB, '--to', '/run/restored'), { code: 0, stdout: /Restored 3 of 3/ });
   },

@@ -49,7 +49,7 @@ t.test('a full disk stops the caching with one line, and not the playing', { ski
   await playAll();
   const troubles = peers[1].process.lines().filter((line) => line.includes('"trouble"'));
   t.equal(troubles.length, 1, troubles.join('\n'));
-  t.match(troubles[0], /the disk containing .* is full: songs from other computers will play but won't be cached/);
+  t.match(troubles[0], /the disk containing .* is full: songs from other computers will play but won't be copied/);
   const api = await Api.open(listener);
   // more than what is left of a block
   await Promise.all(Array.from({ length: 20 }, (_, i) => api.post('/api/stars', { profile: `person-${i}`, songs: songs.map(({ id }) => id), starred: true })));

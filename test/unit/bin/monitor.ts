@@ -128,8 +128,8 @@ t.test('what cannot be read is told with reason and sender', async (t) => {
   heard.hear(datagram(Buffer.from('no dns'), 0, 'names'));
   const why = heard.rejections.all.map(({ from, why }) => `${from} ${why}`).toReversed();
   t.match(why, [
-    '10.99.0.1 tampered with, or sent without the network key',
-    /^10\.99\.0\.1 from another network \([0-9a-f]{8}\), computer [0-9a-f]{8}$/,
+    "10.99.0.1 tampered with, or sent without the house's key",
+    /^10\.99\.0\.1 from another house \([0-9a-f]{8}\), computer [0-9a-f]{8}$/,
     '10.99.0.1 not from spotify-peer',
     '10.99.0.1 different protocol version: 9',
     '10.99.0.1 too large',

@@ -106,7 +106,7 @@ t.test('status lists remote and unreachable computers, and only online ones as r
 });
 
 t.test('status explains how to make the network private only if it is open and there is a VPN', async (t) => {
-  const hint = /VPN \(wg0\) needs a private network.*network close/s;
+  const hint = /VPN \(wg0\) needs a private house.*network close/s;
   t.match(shown({ network: { ...STATUS.network, tunnels: ['wg0'] } }), hint);
   t.notMatch(shown({ network: { ...STATUS.network, tunnels: ['wg0'], open: false } }), hint);
   t.notMatch(shown({ network: { ...STATUS.network, tunnels: [] } }), /VPN/);

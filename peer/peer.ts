@@ -145,6 +145,7 @@ export class Peer {
       shutdown: this.#services,
       defaultFolder: options.defaultFolder ?? (async () => undefined),
       isOnBattery: options.isOnBattery ?? createBatteryCheck(),
+      isInAppMenu: options.isInAppMenu === true,
       lanUrls: () => this.#lanUrls(),
       speakerExchanges: () => this.#speakerLog.list(),
       onStopRequest: () => options.onStopRequest?.(),

@@ -15,6 +15,7 @@ import { STILL_LEAVING } from '../output/leaving.ts';
 import { inFolder, program, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
 import { onAppPassword } from '../start/app-login.ts';
+import { isInAppMenu } from '../start/app-menu.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
 import { onExposure } from '../start/exposure.ts';
 import { musicFolder } from '../start/music-folder.ts';
@@ -49,6 +50,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
   const peer = await Peer.start({
     ...parsed,
     defaultFolder: musicFolder,
+    isInAppMenu: isInAppMenu(parsed.data),
     runsOutputs: true,
     inhibitSleep,
     onStopRequest,

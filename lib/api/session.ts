@@ -25,6 +25,7 @@ const SessionSchema = object(
       ...text,
       description: 'How to run spotify-peer in a terminal on this computer; absent if it is `npx spotify-peer`',
     },
+    appMenu: { ...flag, description: "Whether an entry in this computer's app menu opens it with its login" },
     refused: {
       ...RefusalReasonSchema,
       description: 'Why the open network is not open to this client; absent if it is',

@@ -71,6 +71,7 @@ import { verificationStatus } from './verification-status.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 
 export interface CoreOptions {
+  readonly isInAppMenu: boolean;
   readonly version: string;
   readonly clock: Clock;
   readonly internet: InternetOptions | undefined;
@@ -99,6 +100,7 @@ export class Core {
   /** The addresses at which other devices can open the web app, the most likely first. */
   readonly lanUrls: () => readonly string[];
   readonly speakerExchanges: () => readonly SpeakerLogJson[];
+  readonly isInAppMenu: boolean;
   /** Asks the program that runs this peer to stop it. */
   readonly requestStop: () => void;
   /** Who is listening, and on which devices. */
@@ -141,6 +143,7 @@ export class Core {
     const folders = (): readonly string[] => this.folders.paths;
     this.awake = new StayAwake(options.inhibitSleep, clock);
     shutdown.add(() => this.awake.stop());
+    this.isInAppMenu = options.isInAppMenu;
     this.lanUrls = options.lanUrls;
     this.speakerExchanges = options.speakerExchanges;
     this.requestStop = options.onStopRequest;

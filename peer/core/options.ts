@@ -36,6 +36,8 @@ export interface PeerOptions extends StartRequest {
   readonly runsOutputs?: boolean;
   /** How to keep the computer awake. By default, it may sleep. */
   readonly inhibitSleep?: Inhibit;
+  /** Whether the desktop's app menu has an entry that opens this peer. */
+  readonly isInAppMenu?: boolean;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
   readonly version: string;

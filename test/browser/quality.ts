@@ -69,9 +69,9 @@ t.test('streaming quality', { skip, jobs: 5 }, async (t) => {
       await page.getByRole('button', { name: 'Play', exact: true }).last().click();
       await page.locator('.player a[href="/playing"]').first().click();
     };
-    const choose = async (name: RegExp): Promise<void> => {
+    const choose = async (label: string): Promise<void> => {
       await page.goto(`${link.urls[0]}/settings`);
-      await page.getByRole('group', { name: 'Streaming quality' }).getByText(name).click();
+      await page.getByLabel('Streaming quality').selectOption({ label });
     };
     return { link, page, play, choose, audioUrl: `${peer.url}/api/songs/${song?.id}/audio` };
   }
@@ -131,7 +131,7 @@ t.test('streaming quality', { skip, jobs: 5 }, async (t) => {
 
   void t.test('a fixed quality is remembered, and applies to formats that the browser cannot decode', async (t) => {
     const { link, page, play, choose, audioUrl } = await open(t, { file: 'noise.wv' });
-    await choose(/Low \(64 kbps\)/);
+    await choose('Low (64 kbps)');
     await page.reload();
     await play();
     await showsFormat(page, /OPUS · 64 kbps/);
@@ -143,7 +143,7 @@ t.test('streaming quality', { skip, jobs: 5 }, async (t) => {
 
   void t.test('without ffmpeg, the original plays and the setting says why', async (t) => {
     const { page, play, choose } = await open(t, { env: { PATH: '' } });
-    await choose(/Low/);
+    await choose('Low (64 kbps)');
     await page.getByText('Lower bitrates need ffmpeg').waitFor();
     await play();
     await heardTo(page, 2);

@@ -62,6 +62,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       owner,
       user,
       ...(command() !== DEFAULT_COMMAND && { command: command() }),
+      ...(core.isInAppMenu && { appMenu: true }),
       ...(session && !refused && { networkTags: await networkTagsOf(core).catch(() => []) }),
       ...(machine && { machine }),
       ...(refused && { refused }),

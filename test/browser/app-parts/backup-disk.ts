@@ -3,6 +3,7 @@ import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
 import { appTest } from './app-test.ts';
+import { expand } from './sections.ts';
 
 appTest('the first run restores a private house from its backup disk', async (t, watch) => {
   const { disk, files, data } = await lostHouse(t, { songs: 2, isPrivate: true });
@@ -27,15 +28,15 @@ appTest('the first run restores a private house from its backup disk', async (t,
   t.strictSame([peer.core.open, await hashesIn(to), await dataOn(fresh)], [false, files, data]);
 
   await api.post('storage/folder', { folder: disk });
-  await page.goto(`${peer.httpUrl}/settings`);
-  await page.getByRole('switch', { name: 'Keep a full copy' }).click();
+  await page.goto(`${peer.httpUrl}/settings/advanced#copies`);
+  await page.getByRole('switch', { name: 'Keep a copy of every song' }).click();
   await dialog.getByText('unencrypted').waitFor();
   await press('Save on this disk');
   await page.getByText('Last saved').waitFor();
 
   await peer.core.backups.automatic.saveToday();
   for (const { id } of await api.get('playlists')) await api.post(`playlists/${id}/delete`, {});
-  await page.goto(`${peer.httpUrl}/recovery`);
+  await expand(page, 'backups');
   await page.locator('#backups li').getByRole('button').click();
   await dialog.getByLabel('For Anna').check();
   await press('Restore');

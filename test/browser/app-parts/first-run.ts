@@ -10,6 +10,7 @@ import { Listener } from '../../fixtures/listener.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
+import { expand } from './sections.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
 import { heardTo, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
 
@@ -70,7 +71,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await page.getByRole('heading', { name: 'Recently added' }).waitFor();
   t.equal(await page.evaluate('scrollY'), 0);
 
-  await page.goto(`${peer.httpUrl}/settings`);
+  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
   await button(page, 'Add folder').click();
   await page.getByRole('list', { name: 'Folders' }).waitFor();
   watch.expect(/status of 4\d\d.*\/api\/folders/);
@@ -79,21 +80,22 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await page.getByText('There’s no folder at that path').waitFor();
   await path.fill(second);
   await button(page, 'Add this folder').click();
-  await page.getByText('Sharing 2 songs').waitFor();
+  await page.getByText('hall shares 2 songs').waitFor();
   await button(page, /^Remove .*More <b>music$/).click();
   await button(page, 'Remove').click();
-  await page.getByText('Sharing 1 song').waitFor();
+  await page.getByText('hall shares 1 song').waitFor();
   await hasSongs(peer, 1);
 
+  await expand(page, 'computer');
   await page.getByRole('textbox', { name: 'Computer name' }).fill('Living room');
   await button(page, 'Rename').click();
-  await page.getByText('On Living room, the computer').waitFor();
+  await page.getByText('Living room shares 1 song').waitFor();
 
   watch.expect(REFUSED);
   await visit(other, link, 'Ben');
   await other.getByText('That link has expired or was already used').waitFor();
-  await other.goto(`${peer.httpUrl}/settings`);
-  await other.getByText('Sharing 1 song').waitFor();
+  await other.goto(`${peer.httpUrl}/settings/house#music`);
+  await other.locator('#music li', { hasText: '1 file' }).waitFor();
   t.equal(await button(other, 'Add folder').count(), 0);
   t.notMatch(await other.locator('main').textContent(), first);
   const statuses = await other.evaluate(`Promise.all([

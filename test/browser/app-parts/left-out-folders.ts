@@ -17,14 +17,14 @@ appTest('a folder that is left out is announced, and can be shared in the settin
   const { peer, api } = await computer(t, 'hall', folders);
   await api.act('playlists', { name: 'Mornings' });
   await visit(page, peer.loginLink());
-  await page.goto(`${peer.httpUrl}/settings`);
-  await page.getByText('Sharing 2 songs').waitFor();
+  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.getByText('hall shares 2 songs').waitFor();
 
   await writeFile(join(lessons, '.nomedia'), '');
   await page.getByText('Stopped sharing 1 song').first().waitFor();
   await page.getByText('1 folder is left out').click();
   await page.getByRole('button', { name: /^Share .*Lessons$/ }).click();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByText('Sharing 2 songs').waitFor();
+  await page.getByText('hall shares 2 songs').waitFor();
   t.strictSame(peer.core.folders.paths, [folders.music, lessons]);
 });

@@ -27,7 +27,7 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
   await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
-  await page.goto(`${ours.httpUrl}/settings`);
+  await page.goto(`${ours.httpUrl}/settings/advanced#network`);
 
   await press('Make open');
   await dialog.getByText('private listening: Anna, Dad.').waitFor();
@@ -61,7 +61,7 @@ appTest('copying to a network without accounts says whose private data it shows'
   await ours.core.network.join((await theirs.core.network.show()).code as string);
   const page = await watch.open();
   await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
-  await page.goto(`${ours.httpUrl}/settings`);
+  await page.goto(`${ours.httpUrl}/settings/advanced#network`);
   await page.getByText('Previous network', { exact: true }).click();
   await page.getByRole('button', { name: 'Copy them to this network' }).click();
   const warning = page.getByRole('dialog').getByText('Until this network has accounts');

@@ -83,7 +83,7 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await page.getByText('Nothing downloaded here').waitFor();
 
   await phone.go('/settings');
-  await page.getByText('Español').tap();
+  await page.getByLabel('Language').selectOption('es');
   await page.locator('.top').getByRole('link', { name: 'Descargas' }).tap();
   await phone.tap(`Eliminar la descarga de ${WINDOW.name}`);
   await phone.tap('Eliminar');

@@ -12,10 +12,10 @@ appTest('a member downloads their data, and another home asks whose it is', asyn
   await as.Anna.ask('POST /api/plays', { body: { profile: 'Anna', song: songs[0], listenedMs: 1_000 } });
   const phone = await watch.open(PHONE);
   await phone.request.post(`${peer.httpUrl}/api/login`, { data: { name: 'Anna', password: PASSWORD } });
-  await phone.goto(`${peer.httpUrl}/settings`);
+  await phone.goto(`${peer.httpUrl}/settings#export`);
   const [download] = await Promise.all([
     phone.waitForEvent('download'),
-    phone.getByRole('button', { name: 'Download your data' }).tap(),
+    phone.getByRole('button', { name: 'Export your data' }).tap(),
   ]);
   t.match(download.suggestedFilename(), /^spotify-peer-Anna-.*\.jsonl\.gz$/);
   const folder = t.testdir();
@@ -30,13 +30,13 @@ appTest('a member downloads their data, and another home asks whose it is', asyn
   const owners = async (): Promise<string[]> => (await flat.api.get('playlists')).map(({ owner }: any) => owner);
   const page = await watch.open();
   await page.goto(flat.peer.loginLink());
-  await page.goto(`${flat.peer.httpUrl}/recovery`);
+  await page.goto(`${flat.peer.httpUrl}/settings/advanced#backups`);
   const restore = page.getByRole('dialog').getByRole('button', { name: 'Restore' });
   await page.locator('input[type=file]').setInputFiles(own);
   await restore.click();
-  await page.getByLabel('Restore to profile').fill('Annie');
+  await page.getByLabel('Restore under the name').fill('Annie');
   await restore.click();
-  await page.getByText('The data of Anna is in the profile Annie').waitFor();
+  await page.getByText('The data of Anna is under the name Annie').waitFor();
 
   await page.locator('input[type=file]').setInputFiles(whole);
   await restore.click();

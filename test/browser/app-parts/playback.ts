@@ -42,7 +42,7 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
   await becomes('element.duration >= 5 && !element.paused', true, 'an element holds the audio focus');
 
   await page.getByRole('link', { name: 'Settings', exact: true }).click();
-  const levelling = page.getByRole('switch', { name: 'Normalize volume' });
+  const levelling = page.getByRole('switch', { name: 'Normalise volume' });
   await levelling.uncheck();
   await becomes('level.value', 1, 'turning it off changes the song that is playing');
   t.ok((await secondOf(page)) >= 2, 'which keeps its position');

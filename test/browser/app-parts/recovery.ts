@@ -28,13 +28,10 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await visit(page, `${attic.peer.httpUrl}/house`, 'Ben');
   await page.locator('.what-if').getByText('5 songs can’t be copied').waitFor();
   await page.locator('.cellar').getByText('On hall, raise the limit for copies').waitFor();
-  await page.goto(`${attic.peer.httpUrl}/recovery`);
-  await page.getByText('backup of everyone’s data, you need the computer login').waitFor();
-  t.equal(await page.getByRole('link', { name: 'Download backup' }).count(), 0);
 
-  await logIn(page, hall, '/settings');
+  await logIn(page, hall, '/settings/advanced#copies');
   await page.getByText('5 songs can’t be copied').waitFor();
-  await page.getByRole('switch', { name: 'Keep a full copy' }).click();
+  await page.getByRole('switch', { name: 'Keep a copy of every song' }).click();
   await page.getByText('The full copy is complete').waitFor();
   await page.getByText('5 of 5 songs protected').waitFor();
   await page.goto(`${hall.peer.httpUrl}/albums/${songs[0]?.albumId}`);
@@ -76,10 +73,11 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.getByText('There are no recently deleted songs').waitFor();
   t.strictSame(Object.values(await hashesIn(folders.music)).sort(), hashes);
 
+  await page.goto(`${attic.peer.httpUrl}/settings/advanced#backups`);
   const backup = join(t.testdir(), 'backup');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('link', { name: 'Download backup' }).click(),
+    page.getByRole('link', { name: 'Export backup' }).click(),
   ]);
   await download.saveAs(backup);
   await page.locator('input[type=file]').setInputFiles(backup);

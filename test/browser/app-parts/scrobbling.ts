@@ -9,8 +9,8 @@ import { PHONE, visit } from './visitor.ts';
 appTest('a person connects to both services, sees why a play is waiting, and disconnects', async (t, watch) => {
   const [server, page] = [await scrobbleServer(t), await watch.open(PHONE)];
   const peer = await startPeerOf(t, await home(t), { internet: TEST_INTERNET });
-  await visit(page, `${peer.httpUrl}/settings`, 'Anna');
-  await page.getByText('To set up scrobbling').waitFor();
+  await visit(page, `${peer.httpUrl}/settings#scrobbling`, 'Anna');
+  await page.getByRole('link', { name: 'Change on' }).waitFor();
   await page.goto(peer.loginLink());
   await page.goto(`${peer.httpUrl}/settings#scrobbling`);
   const row = (name: string) => page.getByRole('group', { name });

@@ -67,8 +67,7 @@ appTest('a phone has a back arrow, tabs that keep their place, and Settings in o
   await phone.locator('.search-results .song', { hasText: 'Seven Spoons' }).waitFor();
 
   await phone.getByRole('link', { name: 'Settings', exact: true }).tap();
-  await phone.locator('.jump').getByRole('link', { name: 'Language' }).tap();
-  await phone.waitForFunction('scrollY > 0');
+  await phone.getByLabel('Language').waitFor();
 });
 
 appTest('a finger can only reorder a playlist after a long press', async (t, watch) => {

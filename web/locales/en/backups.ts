@@ -13,24 +13,23 @@ export const backups = {
   files,
 
   copyOnly: 'Songs that exist only as copies',
-  copyOnlyMore: 'These songs are kept, but only spotify-peer can read them. Restore them to get ordinary files.',
+  copyOnlyMore: 'Only spotify-peer can read them. Restore them to get ordinary files.',
   withoutOriginal: (songs: number): string =>
-    `With files that are damaged, unreadable or on a computer that has left: ${common.songs(songs)}. To repair a damaged file in place, open this page on its computer.`,
-  leftBehind: (songs: number): string => `From a previous network, and not shared here: ${common.songs(songs)}.`,
+    `Damaged, unreadable or from a computer that has left: ${common.songs(songs)}. A damaged file can be repaired on its own computer instead.`,
+  leftBehind: (songs: number): string => `From a previous house, and not shared here: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restore as files',
 
   computers: 'Restore a computer',
-  computersMore: 'If a computer or its disk is lost, you can rebuild its music from the copies on the others.',
+  computersMore: 'Rebuild the music of a lost computer or disk from its copies.',
   noComputers: 'No computer with music is offline.',
   failedDisk: 'Has a music disk failed?',
 
-  backups: 'Backups',
-  backupsMore:
-    'A backup holds everyone’s playlists, likes, ratings, listening history and edits, including private ones. It contains no music, accounts or passwords.',
-  download: 'Download backup',
+  backups: 'Backup files',
+  backupsMore: 'Everyone’s playlists, likes, history and edits, including private ones. No music or passwords.',
+  download: 'Export backup',
   upload: 'Restore from file',
-  automatic: 'Automatic backups',
-  noAutomatic: 'There are none yet. This computer saves one every day.',
+  automatic: 'Daily backups',
+  noAutomatic: 'None yet.',
   mergeTitle: 'Restore this backup?',
   mergeMore:
     'Anything in the backup that your library doesn’t have will be added, including playlists and likes that were removed since. Nothing is deleted.',
@@ -53,12 +52,12 @@ export const backups = {
   } satisfies Partial<Record<keyof AddedJson, string>>,
   unknown: (songs: number): string =>
     `Not in your library: ${common.songs(songs)}. After you add the music, restore the backup again.`,
-  exposed: 'Private playlists and listening are visible to everyone until you make your network private.',
+  exposed: 'Private playlists and listening are visible to everyone until you make your house private.',
 
-  downloadOwn: 'Download your data',
+  downloadOwn: 'Export your data',
   downloadOwnMore:
-    'Your playlists, likes and listening history, including private ones, in a file that you can restore in another home. It isn’t encrypted.',
-  noOwnData: 'Nothing has been saved under this name yet, or this computer needs an update.',
+    'Your playlists, likes and history, including private ones, in an unencrypted file that you can restore in another house.',
+  noOwnData: 'Nothing has been saved under this name yet, or your computers need an update.',
 
   whatToRestore: 'What to restore',
   wholeBackup: 'Everything',
@@ -85,21 +84,21 @@ export const backups = {
     onlyMusic: 'Only music',
     unreadable: 'Some backups on this disk are damaged or can’t be read, so they aren’t listed.',
     wasPrivate:
-      'This backup is from a private network, so yours will be made private first. The disk holds no passwords.',
+      'This backup is from a private house, so yours will be made private first. The disk holds no passwords.',
     password: (name: string): string => `New password for ${name}`,
   },
 
   whoseTitle: 'Whose data is this?',
   whoseMore: (name: string): string =>
     `This backup holds the data of ${name}, which could be mixed up with that of someone here who has or had the same name. Enter that name if it’s the same person, or else a new one.`,
-  whoseLabel: 'Restore to profile',
+  whoseLabel: 'Restore under the name',
   accountsTitle: 'Are these the same people?',
   accountsMore: (names: string): string =>
-    `These accounts will get the private playlists or listening of the people with the same names in the backup: ${names}. This can’t be undone.`,
+    `These people will get the private playlists or listening of those with the same names in the backup: ${names}. This can’t be undone.`,
   samePeople: 'They’re the same people',
   restoreAnyway: 'Restore the private data anyway',
-  privateAccounts: (names: string): string => `Accounts that got private data because their names match: ${names}.`,
-  restoredTo: (name: string, profile: string): string => `The data of ${name} is in the profile ${profile}.`,
+  privateAccounts: (names: string): string => `People who got private data because their names match: ${names}.`,
+  restoredTo: (name: string, profile: string): string => `The data of ${name} is under the name ${profile}.`,
 
   incompleteStations: (names: string): string =>
     `You’ll need to enter these stations’ addresses again, because possible tokens and passwords were left out: ${names}.`,
@@ -128,7 +127,7 @@ export const damage = {
   repairMore: 'Each file is replaced with a good copy. The damaged one stays beside it, with the ending “.damaged”.',
   intact: (count: number): string => `No damage was found in ${files(count)}.`,
   repaired: (count: number): string => `Repaired ${files(count)}.`,
-  replaced: (count: number): string => `Damaged copies downloaded again: ${number(count)}.`,
+  replaced: (count: number): string => `Damaged copies replaced: ${number(count)}.`,
   unreadable: (count: number): string => `Couldn’t read ${files(count)}.`,
   cancelled: 'The check was cancelled.',
   failed: (why: string): string => `The check stopped: ${why}.`,

@@ -1,4 +1,4 @@
-// Texts of the Settings page.
+// Texts of Settings.
 
 export const settings = {
   offline: 'Only this device’s settings work offline. The rest, and logging out, need one of your computers.',
@@ -45,7 +45,7 @@ export const apps = {
   password: 'Password',
   copyPassword: 'Copy password',
   open: 'One password for all apps',
-  anyName: 'You can use any username while the network is open.',
+  anyName: 'You can use any username while the house is open.',
   label: 'App or device name',
   example: 'Phone',
   make: 'Create password',
@@ -66,7 +66,7 @@ export const apps = {
   guide: 'Enter these three details in your app to play the music from all your computers.',
   guideServer: 'Server address',
   guideUser: 'Username',
-  keepsOut: 'Anyone on your network can see this password on this page.',
+  keepsOut: 'Anyone on your Wi-Fi can see this password.',
   noServer: 'App can’t find the server?',
   noServerMore: (address: string): string =>
     `Some phones can’t open addresses that end in .local. Use ${address} instead. The app will then only work while that computer is online.`,

@@ -98,7 +98,7 @@ export const folders = {
   leftOut: (count: number): string =>
     plural(count, { one: '1 folder is left out', other: `${number(count)} folders are left out` }),
   newlyLeftOut: (songs: number): string =>
-    `Stopped sharing ${common.songs(songs)} in folders that are now left out. To share them, open Settings on their computer.`,
+    `Stopped sharing ${common.songs(songs)} in folders that are now left out. To share them, open Settings > Advanced on their computer.`,
   share: 'Share',
   shareTitle: 'Share this folder?',
   shareMore: (folder: string): string => `Everyone who uses your library will be able to play the audio in ${folder}.`,

@@ -11,25 +11,24 @@ export const backups: Texts['backups'] = {
   files,
 
   copyOnly: 'Canciones que solo existen como copias',
-  copyOnlyMore:
-    'Estas canciones se conservan, pero solo spotify-peer puede leerlas. Restáuralas para obtener archivos normales.',
+  copyOnlyMore: 'Solo spotify-peer puede leerlas. Restáuralas para obtener archivos normales.',
   withoutOriginal: (songs) =>
-    `Con archivos dañados, ilegibles o en un ordenador que ya no está: ${common.songs(songs)}. Para reparar un archivo dañado, abre esta página en su ordenador.`,
-  leftBehind: (songs) => `De una red anterior, sin compartir aquí: ${common.songs(songs)}.`,
+    `Con archivos dañados, ilegibles o de un ordenador que ya no está: ${common.songs(songs)}. Un archivo dañado también se puede reparar en su ordenador.`,
+  leftBehind: (songs) => `De una casa anterior, sin compartir aquí: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restaurar como archivos',
 
   computers: 'Restaurar un ordenador',
-  computersMore: 'Si pierdes un ordenador o su disco, puedes recuperar su música a partir de las copias de los demás.',
+  computersMore: 'Recupera la música de un ordenador o un disco perdido a partir de sus copias.',
   noComputers: 'No hay ningún ordenador con música sin conexión.',
   failedDisk: '¿Ha fallado un disco de música?',
 
   backups: 'Copias de seguridad',
   backupsMore:
-    'Una copia de seguridad contiene las listas, los me gusta, las valoraciones, el historial y las ediciones de todos, incluidos los datos privados. No contiene música, cuentas ni contraseñas.',
-  download: 'Descargar copia de seguridad',
+    'Las listas, los me gusta, el historial y las ediciones de todos, incluidos los datos privados. Sin música ni contraseñas.',
+  download: 'Exportar copia de seguridad',
   upload: 'Restaurar desde un archivo',
-  automatic: 'Copias de seguridad automáticas',
-  noAutomatic: 'Todavía no hay ninguna. Este ordenador guarda una cada día.',
+  automatic: 'Copias diarias',
+  noAutomatic: 'Todavía no hay ninguna.',
   mergeTitle: '¿Restaurar esta copia de seguridad?',
   mergeMore:
     'Se añadirá todo lo que esté en la copia y falte en tu biblioteca, incluidas las listas y los me gusta que se hayan quitado después. No se elimina nada.',
@@ -52,12 +51,12 @@ export const backups: Texts['backups'] = {
   },
   unknown: (songs) =>
     `Fuera de tu biblioteca: ${common.songs(songs)}. Cuando añadas la música, vuelve a restaurar la copia.`,
-  exposed: 'Las listas y escuchas privadas serán visibles para todos hasta que hagas privada tu red.',
+  exposed: 'Las listas y escuchas privadas serán visibles para todos hasta que hagas privada tu casa.',
 
-  downloadOwn: 'Descargar tus datos',
+  downloadOwn: 'Exportar tus datos',
   downloadOwnMore:
-    'Tus listas, tus me gusta y tu historial, incluidos los privados, en un archivo que puedes restaurar en otra casa. No está cifrado.',
-  noOwnData: 'Todavía no hay nada guardado con este nombre, o hay que actualizar este ordenador.',
+    'Tus listas, tus me gusta y tu historial, incluidos los privados, en un archivo sin cifrar que puedes restaurar en otra casa.',
+  noOwnData: 'Todavía no hay nada guardado con este nombre, o hay que actualizar tus ordenadores.',
 
   whatToRestore: 'Qué restaurar',
   wholeBackup: 'Todo',
@@ -83,21 +82,21 @@ export const backups: Texts['backups'] = {
     onlyMusic: 'Solo la música',
     unreadable: 'Algunas copias de este disco están dañadas o no se pueden leer, por lo que no aparecen.',
     wasPrivate:
-      'Esta copia procede de una red privada, así que antes se hará privada la tuya. El disco no contiene contraseñas.',
+      'Esta copia procede de una casa privada, así que antes se hará privada la tuya. El disco no contiene contraseñas.',
     password: (name) => `Nueva contraseña de ${name}`,
   },
 
   whoseTitle: '¿De quién son estos datos?',
   whoseMore: (name) =>
     `Esta copia contiene los datos de ${name}, que podrían mezclarse con los de alguien de aquí que tiene o tuvo el mismo nombre. Escribe ese nombre si es la misma persona o, si no, uno nuevo.`,
-  whoseLabel: 'Restaurar en el perfil',
+  whoseLabel: 'Restaurar con el nombre',
   accountsTitle: '¿Son las mismas personas?',
   accountsMore: (names) =>
-    `Estas cuentas recibirán las listas o escuchas privadas de quienes se llaman igual en la copia: ${names}. No se puede deshacer.`,
+    `Estas personas recibirán las listas o escuchas privadas de quienes se llaman igual en la copia: ${names}. No se puede deshacer.`,
   samePeople: 'Son las mismas personas',
   restoreAnyway: 'Restaurar los datos privados de todos modos',
-  privateAccounts: (names) => `Cuentas que han recibido datos privados por coincidir el nombre: ${names}.`,
-  restoredTo: (name, profile) => `Los datos de ${name} están en el perfil ${profile}.`,
+  privateAccounts: (names) => `Personas que han recibido datos privados por coincidir el nombre: ${names}.`,
+  restoredTo: (name, profile) => `Los datos de ${name} están con el nombre ${profile}.`,
 
   incompleteStations: (names) =>
     `Tendrás que volver a introducir las direcciones de estas emisoras, porque se omitieron posibles tokens y contraseñas: ${names}.`,
@@ -132,7 +131,7 @@ export const damage: Texts['damage'] = {
     'Cada archivo se sustituye por una copia correcta. El dañado se conserva al lado, terminado en «.damaged».',
   intact: (count) => `No se han encontrado daños en ${files(count)}.`,
   repaired: (count) => `Archivos reparados: ${number(count)}.`,
-  replaced: (count) => `Copias dañadas descargadas de nuevo: ${number(count)}.`,
+  replaced: (count) => `Copias dañadas sustituidas: ${number(count)}.`,
   unreadable: (count) => `Archivos que no se han podido leer: ${number(count)}.`,
   cancelled: 'Se ha cancelado la comprobación.',
   failed: (why) => `La comprobación se ha detenido (${why}).`,

@@ -46,7 +46,7 @@ export const apps: Texts['apps'] = {
   password: 'Contraseña',
   copyPassword: 'Copiar contraseña',
   open: 'Una contraseña para todas las aplicaciones',
-  anyName: 'Mientras la red esté abierta, puedes usar cualquier nombre de usuario.',
+  anyName: 'Mientras la casa esté abierta, puedes usar cualquier nombre de usuario.',
   label: 'Nombre de la aplicación o del dispositivo',
   example: 'Móvil',
   make: 'Crear contraseña',
@@ -67,7 +67,7 @@ export const apps: Texts['apps'] = {
   guide: 'Introduce estos tres datos en tu aplicación para escuchar la música de todos tus ordenadores.',
   guideServer: 'Dirección del servidor',
   guideUser: 'Usuario',
-  keepsOut: 'Cualquiera que esté en tu red puede ver esta contraseña en esta página.',
+  keepsOut: 'Cualquiera que esté en tu wifi puede ver esta contraseña.',
   noServer: '¿La aplicación no encuentra el servidor?',
   noServerMore: (address) =>
     `Algunos móviles no pueden abrir direcciones terminadas en .local. Usa ${address} en su lugar. En ese caso, la aplicación solo funcionará mientras ese ordenador esté en línea.`,

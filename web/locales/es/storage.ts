@@ -92,7 +92,7 @@ export const folders: Texts['folders'] = {
   others: (count) => `Y ${number(count)} más. Para verlos todos, ejecuta:`,
   leftOut: (count) => plural(count, { one: '1 carpeta excluida', other: `${number(count)} carpetas excluidas` }),
   newlyLeftOut: (songs) =>
-    `Hay carpetas recién excluidas, con ${common.songs(songs)}. Para compartirlas, abre Ajustes en su ordenador.`,
+    `Hay carpetas recién excluidas, con ${common.songs(songs)}. Para compartirlas, abre Ajustes > Avanzado en su ordenador.`,
   share: 'Compartir',
   shareTitle: '¿Compartir esta carpeta?',
   shareMore: (folder) => `Todas las personas que usan tu biblioteca podrán reproducir el audio de ${folder}.`,

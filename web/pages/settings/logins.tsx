@@ -15,12 +15,13 @@ const removeComputerLogin = (): void =>
   void apiHere('POST /api/logout', { query: { only: 'computer' } }).then(() => location.reload(), showError);
 
 function HowToGetIt(): VNode {
-  const { open, owner } = session.value ?? {};
+  const { open, owner, appMenu } = session.value ?? {};
   const name = computerName();
   return (
     <>
       <p class="soft">
-        {owner ? words.neededByOwner(name) : words.needed(name)} {!open && !owner && words.askOwner} {words.steps(name)}
+        {owner ? words.neededByOwner(name) : words.needed(name)} {!open && !owner && words.askOwner}{' '}
+        {(appMenu ? words.stepsWithMenu : words.steps)(name)}
       </p>
       <code>{command()} login</code>
     </>

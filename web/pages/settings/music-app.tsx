@@ -23,7 +23,7 @@ export function MusicApp() {
   return (
     <>
       <p>
-        <a href="/settings">{common.settingsPage}</a>
+        <a href="/settings#apps">{common.settingsPage}</a>
       </p>
       <h1>{words.guideTitle}</h1>
       {login === undefined ? (

@@ -1,0 +1,9 @@
+// Whether the desktop's app menu has an entry that opens this peer.
+import { existsSync } from 'node:fs';
+import { dataFolder } from '../options/data-folder.ts';
+
+/** Only the Debian package installs one. */
+const ENTRY = '/usr/share/applications/spotify-peer.desktop';
+
+/** The entry runs `spotify-peer open`, which finds only the peer of the default data folder. */
+export const isInAppMenu = (data: string, entry = ENTRY): boolean => data === dataFolder({}) && existsSync(entry);

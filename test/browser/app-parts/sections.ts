@@ -1,0 +1,17 @@
+// Opens the pages and collapsed sections of Settings as a person does.
+import type { Page } from 'playwright-core';
+
+/** From any page of Settings. */
+export const openTab = (page: Page, name: 'You' | 'House' | 'Advanced'): Promise<void> =>
+  page.locator('.settings-tabs').getByRole('link', { name }).click();
+
+/** Expands a section of the current page, unless it is expanded already. */
+export async function expand(page: Page, id: string): Promise<void> {
+  const opener = page.locator(`#${id} > h2 > button`);
+  if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.click();
+}
+
+export async function expandAll(page: Page): Promise<void> {
+  const collapsed = page.locator('.setting-opener[aria-expanded=false]');
+  while ((await collapsed.count()) > 0) await collapsed.first().click();
+}

@@ -1,0 +1,175 @@
+// The three pages of Settings: their length, who sees what, and links from earlier releases.
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import type { Peer } from '../../../peer/peer.ts';
+import { wav } from '../../fixtures/audio.ts';
+import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { faultsOf, go } from './accessibility.ts';
+import { appTest } from './app-test.ts';
+import { machineWith, WINDOW } from './house.ts';
+import { expand, expandAll, openTab } from './sections.ts';
+import { drawn, PHONE, visit } from './visitor.ts';
+
+const PAGES = ['/settings', '/settings/house', '/settings/advanced'] as const;
+const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
+
+const sectionsOf = (page: Page): Promise<string[]> =>
+  page.locator('.settings > section[id]').evaluateAll((all) => all.map(({ id }) => id));
+
+/** Replaces all logins of the browser. */
+async function logInAs(page: Page, peer: Peer, name: string): Promise<void> {
+  await visit(page, `${peer.httpUrl}/icon.svg`);
+  await page.request.post(`${peer.httpUrl}/api/login`, { data: { name, password: PASSWORD }, failOnStatusCode: true });
+}
+
+/** @returns a function that waits until the page has drawn the answers to all its requests */
+function trackRequests(page: Page): () => Promise<void> {
+  const pending = new Set<Promise<unknown>>();
+  page.on('request', (request) => {
+    const answered = request.response().catch(() => null);
+    pending.add(answered);
+    void answered.then(() => pending.delete(answered));
+  });
+  return async () => {
+    do {
+      await Promise.all(pending);
+      await drawn(page);
+    } while (pending.size > 0);
+  };
+}
+
+appTest('no page of Settings is longer than three phone screens, whichever section is expanded', async (t, watch) => {
+  const where = await home(t);
+  const folders = ['Discos de la abuela', 'Conciertos', 'Audiolibros'].map((name) => join(where.music, name));
+  for (const [i, folder] of folders.entries()) {
+    await mkdir(folder);
+    await writeFile(join(folder, 'song.wav'), wav({ seconds: i + 1 }));
+  }
+  const people = { Nora: 'owner', Ben: 'member', Clara: 'member', David: 'member', Eva: 'guest' } as const;
+  const peer = await closedPeer(t, people, where, { folders, name: 'kitchen' });
+  const page = await watch.open({ ...SMALL_PHONE, locale: 'es' });
+  const settled = trackRequests(page);
+  await logInAs(page, peer, 'Nora');
+  await page.goto(peer.loginLink());
+  await page.goto(`${peer.httpUrl}/settings/advanced`);
+  await page.locator('#backups').waitFor();
+
+  const tooLong: string[] = [];
+  for (const path of PAGES) {
+    await go(page, path);
+    await settled();
+    for (const opener of await page.locator('.setting-opener[aria-expanded]').all()) {
+      await opener.click();
+      await settled();
+      const height = await page.evaluate<number>('document.documentElement.scrollHeight');
+      if (height > 3 * SMALL_PHONE.viewport.height) tooLong.push(`${path}, ${await opener.innerText()}: ${height}`);
+      await opener.click();
+    }
+    await expandAll(page);
+    await settled();
+    t.equal(await page.evaluate('document.documentElement.scrollWidth'), 360, `${path} doesn't scroll sideways`);
+    t.strictSame(await faultsOf(page), [], `axe finds nothing in the sections of ${path}`);
+  }
+  t.strictSame(tooLong, []);
+});
+
+appTest('Settings shows people only what they can use and the house has', async (t, watch) => {
+  const peer = await closedPeer(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' }, undefined, { name: 'kitchen' });
+  const page = await watch.open(PHONE);
+  const settled = trackRequests(page);
+  /** The test fails if one of the sections makes a request that is refused. */
+  const seenOn = async (path: string): Promise<string[]> => {
+    await page.goto(peer.httpUrl + path);
+    await page.locator('.settings > section').first().waitFor();
+    await settled();
+    await expandAll(page);
+    await settled();
+    return sectionsOf(page);
+  };
+  const forEveryone = ['name', 'playback', 'look', 'notices', 'history'];
+
+  await logInAs(page, peer, 'Eva');
+  t.strictSame(await seenOn('/settings/advanced'), forEveryone, 'a guest has only You');
+  t.equal(await page.locator('.settings-tabs').count(), 0);
+
+  await logInAs(page, peer, 'Ben');
+  t.strictSame(await seenOn('/settings'), [...forEveryone, 'scrobbling', 'apps', 'export', 'import']);
+  t.strictSame(await seenOn('/settings/house'), ['people', 'add', 'network-speakers', 'music', 'recovery']);
+  t.strictSame(await seenOn('/settings/advanced'), ['logins']);
+
+  await logInAs(page, peer, 'Nora');
+  const forOwners = ['logins', 'computer', 'folders', 'copies', 'network'];
+  t.strictSame(await seenOn('/settings/advanced'), forOwners);
+  await page.getByRole('button', { name: 'Rescan' }).waitFor();
+  t.equal(await page.getByRole('button', { name: /Add folder|Accept uploads|^Change$/ }).count(), 0);
+  t.notMatch(await page.locator('main').innerText(), /another location|this computer/i);
+
+  await page.goto(peer.loginLink());
+  t.strictSame(await seenOn('/settings/advanced'), [...forOwners, 'damaged', 'backups']);
+  await page.locator('#folders').getByRole('button', { name: 'Accept uploads' }).waitFor();
+});
+
+appTest('the computer’s login is explained once, and with the app menu only if there is an entry', async (t, watch) => {
+  const peer = await startPeerOf(t, await home(t), { name: 'kitchen' });
+  const page = await watch.open();
+  const settled = trackRequests(page);
+  await visit(page, `${peer.httpUrl}/settings`, 'Ben');
+  await page.locator('#keys').waitFor();
+  const explainedOn: string[] = [];
+  for (const path of [...PAGES, '/recovery', '/upload', '/import', '/house']) {
+    await go(page, path);
+    await settled();
+    await expandAll(page);
+    await settled();
+    const text = await page.locator('main').innerText();
+    for (const [words] of text.matchAll(/’s login|computer login|spotify-peer login|app menu/g))
+      explainedOn.push(`${path}: ${words}`);
+  }
+  t.strictSame(explainedOn, ['/settings/advanced: ’s login', '/settings/advanced: spotify-peer login']);
+
+  await go(page, '/settings#scrobbling');
+  await page.getByRole('link', { name: 'Change on kitchen' }).click();
+  await page.getByRole('heading', { name: 'kitchen’s login' }).waitFor();
+
+  const installed = await startPeerOf(t, await home(t), { name: 'study', isInAppMenu: true });
+  await visit(page, `${installed.httpUrl}/settings/advanced`, 'Ben');
+  await page.getByText('Open spotify-peer from the app menu on study').waitFor();
+});
+
+appTest('links to the old places of sections open the right page, with the section in view', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open(SMALL_PHONE);
+  await visit(page, peer.loginLink(), 'Ben');
+  const moved = {
+    '/recovery#backups': '/settings/advanced#backups',
+    '/settings#history': '/settings#history',
+    '/settings#network': '/settings/advanced#network',
+    '/settings#apps': '/settings#apps',
+    '/settings#add': '/settings/house#add',
+    '/settings#uploads': '/settings/advanced#folders',
+    '/settings#network-speakers': '/settings/house#network-speakers',
+    '/recovery#damaged': '/settings/advanced#damaged',
+    '/settings#copies': '/settings/advanced#copies',
+    '/recovery#computers': '/settings/advanced#computers',
+  };
+  for (const [from, to] of Object.entries(moved)) {
+    await page.goto(peer.httpUrl + from);
+    await page.waitForURL(peer.httpUrl + to);
+    const { hash } = new URL(page.url());
+    await page.locator(`${hash} > .setting-body`).waitFor();
+    await page.waitForFunction(`document.querySelector('${hash} > h2').getBoundingClientRect().bottom < innerHeight`);
+    t.equal(await page.locator('.setting-body:visible').count(), 1, `${from} expands nothing else`);
+  }
+  await page.goBack();
+  await page.waitForURL(`${peer.httpUrl}/settings/advanced#copies`);
+
+  await openTab(page, 'House');
+  await openTab(page, 'Advanced');
+  await expand(page, 'computer');
+  await page.getByLabel('Computer name').fill('Living room');
+  await page.getByRole('button', { name: 'Name and speaker' }).click();
+  await expand(page, 'computer');
+  t.equal(await page.getByLabel('Computer name').inputValue(), 'Living room', 'collapsing keeps what was typed');
+});

@@ -7,7 +7,7 @@ import { privateHouse } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { PHONE } from './visitor.ts';
 
-appTest('a member downloads their data, and another home asks whose it is', async (t, watch) => {
+appTest('a person exports their data, and another house asks whose it is', async (t, watch) => {
   const { peer, as, songs } = await privateHouse(t);
   await as.Anna.ask('POST /api/plays', { body: { profile: 'Anna', song: songs[0], listenedMs: 1_000 } });
   const phone = await watch.open(PHONE);

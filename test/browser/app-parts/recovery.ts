@@ -32,8 +32,8 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await logIn(page, hall, '/settings/advanced#copies');
   await page.getByText('5 songs can’t be copied').waitFor();
   await page.getByRole('switch', { name: 'Keep a copy of every song' }).click();
-  await page.getByText('The full copy is complete').waitFor();
-  await page.getByText('5 of 5 songs protected').waitFor();
+  await page.getByText('Every song has been copied').waitFor();
+  await page.getByText('5 of 5 songs safe').waitFor();
   await page.goto(`${hall.peer.httpUrl}/albums/${songs[0]?.albumId}`);
   // The menu has this item once the page knows what is pinned.
   const keep = page.getByRole('menuitem', { name: 'Keep a copy on hall' });

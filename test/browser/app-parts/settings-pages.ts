@@ -54,7 +54,7 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
   await logInAs(page, peer, 'Nora');
   await page.goto(peer.loginLink());
   await page.goto(`${peer.httpUrl}/settings/advanced`);
-  await page.locator('#backups').waitFor();
+  await page.locator('#logins', { hasText: 'Nora' }).waitFor();
 
   const tooLong: string[] = [];
   for (const path of PAGES) {

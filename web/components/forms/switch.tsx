@@ -18,9 +18,8 @@ export function Switch({ label, name, hint, isOn, isDisabled, save, reasons }: P
   const { attempt, fault } = useAttempt();
   const hintId = useId();
   return (
-    <div>
-      <label class="setting-control">
-        {label}
+    <div class="setting-switch">
+      <label class="line">
         <input
           type="checkbox"
           role="switch"
@@ -31,6 +30,7 @@ export function Switch({ label, name, hint, isOn, isDisabled, save, reasons }: P
           disabled={isDisabled}
           onChange={({ currentTarget: { checked } }) => void attempt(async () => save(checked), reasons)}
         />
+        {label}
       </label>
       {hint && (
         <p id={hintId} class="soft small">

@@ -1,7 +1,8 @@
 // Texts about a computer's own login.
 export const logins = {
   title: (computer: string): string => `${computer}’s login`,
-  needed: (computer: string): string => `You need it to manage ${computer}.`,
+  needed: (computer: string): string =>
+    `You need it to change the music folders, copies and other settings of ${computer}.`,
   neededByOwner: (computer: string): string =>
     `You need it to choose folders on ${computer}, repair files and use backup files.`,
   askOwner: 'An owner can help.',

@@ -11,27 +11,26 @@ export const copies = {
   toDo: (songs: number): string => `${common.songs(songs)} still to copy.`,
   protection: {
     summary: (safe: number, songs: number, playable: number): string =>
-      `${number(safe)} of ${common.songs(songs)} protected, ${number(playable)} playable right now.`,
+      `${number(safe)} of ${common.songs(songs)} safe, ${number(playable)} playable now.`,
     offline: (computer: string, date: string): string => `That counts ${computer}, last seen on ${date}.`,
     withoutSpare: (songs: number): string =>
-      `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} on more than one computer, with no spare yet.`,
+      `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} on more than one computer, but only as original files.`,
     sameDisk: (songs: number): string =>
-      `${common.songs(songs)} ${plural(songs, { one: 'has', other: 'have' })} a spare, but it may be on the same disk or file server.`,
-    offer: 'To add a backup disk, choose it as the location for copies in Settings, and turn on the full copy.',
+      `${common.songs(songs)} ${plural(songs, { one: 'has', other: 'have' })} a copy, but it may be on the same disk or file server.`,
+    offer: 'To add a backup disk, choose it below and keep a copy of every song.',
     unplugged: (date: string): string => `The backup disk is unplugged, and was last seen on ${date}.`,
     overdue: (date: string): string =>
       `The backup disk hasn’t been seen since ${date}, so it no longer counts. Connect it.`,
     ownDisk: 'The copies seem to be on the music’s own disk, so they won’t survive its failure. Choose another disk.',
     onlyThere: (songs: number): string =>
-      `The unplugged disk has the last ${plural(songs, { one: 'copy', other: 'copies' })} of ${common.songs(songs)}. Connect it before you change the location.`,
+      `The unplugged disk has the last ${plural(songs, { one: 'copy', other: 'copies' })} of ${common.songs(songs)}. Connect it before you choose another folder.`,
   },
   shortfall: (songs: number, space: string): string =>
     `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
   priority: 'Liked songs, songs in playlists and songs you’ve played are copied first.',
-  raiseLimit: (computer: string, limit: string): string =>
-    `On ${computer}, raise the limit for copies to ${limit} in Settings.`,
+  raiseLimit: (computer: string, limit: string): string => `On ${computer}, raise the limit for copies to ${limit}.`,
   largerDisk: (computer: string, space: string): string =>
-    `On ${computer}, move the copies to a disk with ${space} more free space, and raise the limit in Settings.`,
+    `On ${computer}, move the copies to a disk with ${space} more free space, and raise the limit.`,
   restartOlder: (computer: string): string => `Restart spotify-peer on ${computer} with a larger --cache.`,
   limit: 'Limit for copies (GB)',
   save: 'Save',
@@ -40,7 +39,7 @@ export const copies = {
   fullCopyProgress: (here: number, songs: number, space: string): string =>
     `${number(here)} of ${common.songs(songs)} copied, with ${space} to go.`,
   fullCopyNoSpace: 'The disk doesn’t have enough free space for the rest.',
-  fullCopyDone: 'The full copy is complete.',
+  fullCopyDone: 'Every song has been copied.',
   offsiteSwitch: 'Keep copies of songs from another location',
   offsiteLimit: 'Speed limit (Mbit/s)',
   offsiteNoHome: 'No computer at another location is online.',

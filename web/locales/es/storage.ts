@@ -11,23 +11,22 @@ export const copies: Texts['copies'] = {
   toDo: (songs) => `Pendiente de copiar: ${common.songs(songs)}.`,
   protection: {
     summary: (safe, songs, playable) =>
-      `Canciones protegidas: ${number(safe)} de ${number(songs)}. Disponibles ahora: ${number(playable)}.`,
+      `Canciones a salvo: ${number(safe)} de ${number(songs)}. Disponibles ahora: ${number(playable)}.`,
     offline: (computer, date) => `Se incluye ${computer}, visto por última vez el ${date}.`,
-    withoutSpare: (songs) => `Hay ${common.songs(songs)} en más de un ordenador, aún sin copia de reserva.`,
+    withoutSpare: (songs) => `Hay ${common.songs(songs)} en más de un ordenador, pero solo como archivos originales.`,
     sameDisk: (songs) => `Hay ${common.songs(songs)} cuya copia podría estar en el mismo disco o servidor.`,
-    offer:
-      'Para añadir un disco de respaldo, elígelo como ubicación de las copias en Ajustes y activa la copia completa.',
+    offer: 'Para añadir un disco de respaldo, elígelo abajo y guarda una copia de cada canción.',
     unplugged: (date) => `El disco de respaldo está desconectado; se vio por última vez el ${date}.`,
     overdue: (date) => `El disco de respaldo no se conecta desde el ${date}, así que ya no cuenta. Conéctalo.`,
     ownDisk: 'Las copias parecen estar en el mismo disco que la música y se perderán si falla. Elige otro disco.',
     onlyThere: (songs) =>
-      `El disco desconectado tiene la última copia de ${common.songs(songs)}. Conéctalo antes de cambiar la ubicación.`,
+      `El disco desconectado tiene la última copia de ${common.songs(songs)}. Conéctalo antes de elegir otra carpeta.`,
   },
   shortfall: (songs, space) => `No hay sitio para copiar ${common.songs(songs)}: faltan ${space}.`,
   priority: 'Primero se copian las canciones que gustan, están en listas o se han escuchado.',
-  raiseLimit: (computer, limit) => `En ${computer}, sube el límite para copias a ${limit} en Ajustes.`,
+  raiseLimit: (computer, limit) => `En ${computer}, sube el límite para copias a ${limit}.`,
   largerDisk: (computer, space) =>
-    `En ${computer}, mueve las copias a un disco con ${space} más de espacio libre y sube el límite en Ajustes.`,
+    `En ${computer}, mueve las copias a un disco con ${space} más de espacio libre y sube el límite.`,
   restartOlder: (computer) => `Reinicia spotify-peer en ${computer} con un valor mayor de --cache.`,
   limit: 'Límite para copias (GB)',
   save: 'Guardar',
@@ -36,7 +35,7 @@ export const copies: Texts['copies'] = {
   fullCopyProgress: (here, songs, space) =>
     `${number(here)} de ${common.songs(songs)} en este ordenador; faltan ${space}.`,
   fullCopyNoSpace: 'El disco no tiene espacio libre suficiente para el resto.',
-  fullCopyDone: 'La copia está completa.',
+  fullCopyDone: 'Se han copiado todas las canciones.',
   offsiteSwitch: 'Guardar copias de las canciones de otra ubicación',
   offsiteLimit: 'Límite de velocidad (Mbit/s)',
   offsiteNoHome: 'No hay ningún ordenador en línea en otra ubicación.',

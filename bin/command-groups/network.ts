@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { allOptions, examples } from './shared.ts';
 
 const SELF =
-  'Your profile, whose private data goes along into an open network (default: the one shown by the profile command)';
-const EXPOSE = "Do not ask, and include other people's private data in an open network";
+  'Your name, so that your private data goes along into an open house (default: the one shown by the profile command)';
+const EXPOSE = "Do not ask, and include other people's private data in an open house";
 
 export function declareNetwork(program: Command): void {
   const all = allOptions(program);
@@ -12,29 +12,29 @@ export function declareNetwork(program: Command): void {
 
   const network = program
     .command('network')
-    .description("Manage this computer's network")
+    .description('Manage your house: who can join it, and which local networks it trusts')
     .addHelpText('after', examples('network show'));
   network
     .command('show', { isDefault: true })
-    .description('Show the network, its join code and any other networks with the same name')
+    .description('Show the house, its join code and any other houses with the same name')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network show'))
     .action(async (options) => (await import('../commands/network.ts')).show(all(options)));
   network
     .command('close')
-    .description('Make the network private, so that computers need a code to join')
+    .description('Make the house private, so that computers need a code to join')
     .option('--new-key', 'Generate a new join code, which disconnects all other computers until they rejoin')
-    .option('--passphrase <words...>', 'Use your own passphrase instead of a generated code')
+    .option('--passphrase <words...>', 'Use your own words as the join code')
     .option(
       '--restore-private',
-      'Bring back accounts and private data, although other computers joined while the network was open',
+      'Bring back logins and private data, although other computers joined while the house was open',
     )
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network close'))
     .action(async (options) => (await import('../commands/network.ts')).close(all(options)));
   network
     .command('open')
-    .description('Open the network to everyone on the local network')
+    .description('Open the house to everyone on the local network')
     .option('--profile <name>', SELF)
     .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
@@ -57,7 +57,7 @@ export function declareNetwork(program: Command): void {
     .action(async (options) => (await import('../commands/trust.ts')).untrust(all(options)));
   network
     .command('back')
-    .description('Switch back to the previous network')
+    .description('Switch back to the previous house')
     .option('--profile <name>', SELF)
     .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
@@ -73,16 +73,16 @@ export function declareNetwork(program: Command): void {
     .action(async (what, value, options) => (await import('../commands/network.ts')).set(what, value, all(options)));
   network
     .command('join')
-    .description('Join a private network, or merge with another open network')
-    .argument('[code-or-id...]', 'Join code, passphrase, or a network ID prefix from network show')
-    .option('--bring', 'Permanently copy playlists and likes from the previous network to this one')
+    .description('Join a private house, or merge with another open house')
+    .argument('[code-or-id...]', 'Join code, or the start of a house ID from network show')
+    .option('--bring', 'Permanently copy playlists and likes from the previous house to this one')
     .option('--profile <name>', "With --bring: copy only this person's data")
     .option(
       '--same <name>',
-      'With --bring: this name is the same person in both networks (repeatable)',
+      'With --bring: this name is the same person in both houses (repeatable)',
       (name, names: string[] = []) => [...names, name],
     )
-    .option('--password-stdin', "Read the password of each --same person's account from stdin, one per line")
+    .option('--password-stdin', 'Read the password of each --same person from stdin, one per line')
     .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
     .addHelpText(

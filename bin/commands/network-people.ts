@@ -42,7 +42,7 @@ async function exposesOthers(names: readonly string[], options: MoveOptions): Pr
   if (!mayAsk(options) || names.length === 0) return options.yes === true;
   process.stderr.write(
     `These people have private playlists or private listening: ${listed(names)}\n` +
-      'In an open network, anyone on the local network could see and copy them.\n' +
+      'In an open house, anyone on the local network could see and copy them.\n' +
       (options.profile === undefined ? 'To include only your own, cancel and add --profile NAME.\n' : ''),
   );
   const answer = await ask('Include them (y), leave them out (l), or cancel (n)? [y/l/N] ');
@@ -64,16 +64,16 @@ export async function confirmMerge(client: Client, code: string, options: MoveOp
   const { people, namesKnown } = await client.api('GET /api/network/preview', { query: { action: 'merge', id: code } });
   if (namesKnown && people.length === 0) return;
   const names = namesKnown
-    ? `Both networks have these names: ${listed(people)}`
-    : "Couldn't compare names, because the other network is offline or runs an older version.";
+    ? `Both houses have these names: ${listed(people)}`
+    : "Couldn't compare names, because the other house is offline or runs an older version.";
   process.stderr.write(`${names}\nPeople with the same name will share their playlists, likes and history.\n`);
-  await confirm('Merge the networks permanently?', options);
+  await confirm('Merge the houses permanently?', options);
 }
 
 async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOptions) {
   const names = [...(options.same ?? [])];
   if (mayAsk(options) && namesakes.length > 0) {
-    process.stderr.write(`Both networks have these names: ${listed(namesakes.map(({ name }) => name))}\n`);
+    process.stderr.write(`Both houses have these names: ${listed(namesakes.map(({ name }) => name))}\n`);
     for (const { name, newName, namesake, account } of namesakes) {
       if (account === 'removed' || names.some((one) => isSameName(one, name))) continue;
       const question = `Is your ${name} the same person as ${namesake} here? If not, they are copied as ${newName}.`;
@@ -86,7 +86,7 @@ async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOpti
     for (const name of names) {
       const other = namesakes.find((one) => isSameName(one.name, name) || isSameName(one.namesake, name));
       if (other?.account !== 'active') same.push({ name });
-      else same.push({ name: other.name, password: await passwords.known(`${other.namesake} in this network`) });
+      else same.push({ name: other.name, password: await passwords.known(`${other.namesake} in this house`) });
     }
     return same;
   } finally {
@@ -95,15 +95,15 @@ async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOpti
 }
 
 const unprotectedLine = (names: readonly string[]): string =>
-  `Until this network has accounts, everyone in it can see the private playlists and listening of: ${listed(names)}`;
+  `Until people log in to this house, everyone in it can see the private playlists and listening of: ${listed(names)}`;
 
 /** @throws PeerError CANCELLED */
 async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson): Promise<void> {
   const warnings: string[] = [];
   if (!namesKnown && people.length > 0)
     warnings.push(
-      "Couldn't compare names, because no computer of another household answered. That is expected for a new network of your own.",
-      `Otherwise, people with the same name may end up sharing a profile. To avoid that, switch one on and run: ${program} network join --bring`,
+      "Couldn't compare names, because no computer of the other house answered. That is expected for a new house of your own.",
+      `Otherwise, people with the same name may end up sharing their playlists and likes. To avoid that, switch one on and run: ${program} network join --bring`,
     );
   if (unprotected.length > 0) warnings.push(unprotectedLine(unprotected));
   if (warnings.length === 0) return;
@@ -115,7 +115,7 @@ async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson)
 async function askAndBring(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
   if (code !== undefined) {
     await client.api('POST /api/network/join', { body: { code } });
-    process.stderr.write('Switched networks. Comparing names before copying…\n');
+    process.stderr.write('Switched houses. Comparing names before copying…\n');
   }
   const who = { self: selfOf(options), profile: options.profile };
   const preview = await client.api('GET /api/network/preview', { query: { action: 'bring', ...who } });
@@ -141,10 +141,10 @@ export async function bringData(client: Client, code: string | undefined, option
 
 export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut }: NetworkJson): string {
   const lines = namesakes.map(({ name, newName, namesake }) =>
-    printable(`Copied ${name} as ${newName}, separately from this network's ${namesake}.`),
+    printable(`Copied ${name} as ${newName}, separately from this house's ${namesake}.`),
   );
   if (namesakes.some(({ account }) => account !== 'none'))
-    lines.push('Accounts are not copied. An owner can add one under each new name.');
+    lines.push('Passwords are not copied. An owner can add each person under their new name.');
   if (namesUnknown)
     lines.push(
       `Names weren't compared. If a namesake turns up, someone with private data becomes NAME-2, and must then run: ${program} profile NAME-2`,
@@ -161,6 +161,6 @@ export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut
 
 export const heldBackLines = ({ heldBack }: NetworkJson): string =>
   heldBack
-    ? `Other computers joined while the network was open, so the earlier accounts haven't returned, nor has the private data of: ${listed(heldBack)}\n` +
+    ? `Other computers joined while the house was open, so the earlier logins haven't returned, nor has the private data of: ${listed(heldBack)}\n` +
       `If all computers belong to that household, run: ${program} network close --restore-private\n`
     : '';

@@ -53,7 +53,7 @@ export async function open(options: MoveOptions): Promise<void> {
     }
     return client.api('POST /api/network/open', { body });
   };
-  const outside = (): string => (others.length > 0 ? `Still in the private network: ${others.join(', ')}. On each of them, run: ${program} network open\n` : '');
+  const outside = (): string => (others.length > 0 ? `Still in the private house: ${others.join(', ')}. On each of them, run: ${program} network open\n` : '');
   await print(options, ask, (network) => outside() + exposedLine(network) + cameLine(network) + stayedLine(network));
 }
 
@@ -63,7 +63,7 @@ export async function back(options: MoveOptions): Promise<void> {
     await handOverLastCopies(client);
     const network = await client.api('POST /api/network/back', { body });
     await followMovedProfile(client, options);
-    if (!options.json) process.stdout.write('Switched back to the previous network.\n');
+    if (!options.json) process.stdout.write('Switched back to the previous house.\n');
     return network;
   };
   await print(options, ask, (network) => exposedLine(network) + cameLine(network) + stayedLine(network));
@@ -71,7 +71,7 @@ export async function back(options: MoveOptions): Promise<void> {
 
 /** `copies N`: on how many machines each song is to be. */
 export async function set(what: string, value: string, { json, ...options }: NetworkOptions): Promise<void> {
-  if (what !== 'copies') throw new PeerError('BAD_USAGE', `unknown network setting '${what}'; the only setting is copies`);
+  if (what !== 'copies') throw new PeerError('BAD_USAGE', `unknown setting '${what}'; the only setting is copies`);
   const copies = /^\d$/.test(value) ? Number(value) : 0;
   if (copies < 1 || copies > COPIES_MAX) throw new PeerError('BAD_USAGE', `copies must be a whole number from 1 to ${COPIES_MAX}, not '${value}'`);
   const client = await Client.local(dataFolder(options));
@@ -97,19 +97,19 @@ export async function join(code: readonly string[], { json, bring = false, ...op
     return;
   }
   if (network.united) {
-    process.stdout.write('Merged the two networks. All computers now share everything.\n');
+    process.stdout.write('Merged the two houses. All computers now share everything.\n');
     return;
   }
   if (!asked) {
-    process.stdout.write((cameLine(network) || 'Nothing to copy from the previous network\n') + peopleLines(network));
+    process.stdout.write((cameLine(network) || 'Nothing to copy from the previous house\n') + peopleLines(network));
     return;
   }
-  process.stdout.write(`Joined the ${network.open ? 'open' : 'private'} network ${network.name}\n`);
+  process.stdout.write(`Joined the ${network.open ? 'open' : 'private'} house ${network.name}\n`);
   const met = await meet(client);
   process.stdout.write(
     met.length > 0
       ? `Connected to ${met.join(', ')}\n`
-      : `No computers with this code found yet. Unless this is a new network, check that they are online and that any passphrase matches exactly. To switch back, run: ${program} network back\n`,
+      : `No computers with this code found yet. Unless this is a new house, check that they are online and that you typed the code exactly. To switch back, run: ${program} network back\n`,
   );
   // Only one previous network is remembered, and this computer may hold its only key.
   if (met.length === 0 && network.came && before.code && process.stdout.isTTY)
@@ -130,7 +130,7 @@ function exposedLine(network: NetworkJson): string {
 }
 
 const cameLine = ({ came, songsCame }: NetworkJson): string =>
-  (came ? `Copied ${userDataCountsText(came)} from the previous network\n` : '') +
+  (came ? `Copied ${userDataCountsText(came)} from the previous house\n` : '') +
   (songsCame ? `Brought ${plural(songsCame, 'song')} with no original file. To turn them into files, run: ${RESTORE_COPIES}\n` : '');
 
 const songsStayedLine = ({ songsStayed }: NetworkJson): string =>
@@ -143,8 +143,8 @@ const stayedLine = (network: NetworkJson): string => userDataStayedLine(network)
 
 const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   if (!stayed) return '';
-  const who = isOpen ? 'everyone on the local network' : 'all computers in this network';
-  return `Left behind in the previous network: ${userDataCountsText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\n`;
+  const who = isOpen ? 'everyone on the local network' : 'all computers in this house';
+  return `Left behind in the previous house: ${userDataCountsText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\n`;
 };
 
 const machinesHere = async (client: Client): Promise<string[]> =>
@@ -169,7 +169,7 @@ async function print({ json, ...options }: NetworkOptions, ask: (client: Client)
 function describe(network: NetworkJson): string {
   const apart = network.apart.map(
     ({ id, peer, name }) =>
-      `\nFound another network with the same name (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}). Each has its own playlists or likes.\nTo merge them and keep everything, run: ${program} network join ${id.slice(0, 8)}\n`,
+      `\nFound another house with the same name (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}). Each has its own playlists or likes.\nTo merge them and keep everything, run: ${program} network join ${id.slice(0, 8)}\n`,
   );
   const { copies } = network;
   const copiesLine = copies === undefined ? '' : `Target: each song on ${plural(copies, 'computer')}. To change this, run: ${program} network set copies N\n`;
@@ -177,10 +177,10 @@ function describe(network: NetworkJson): string {
 }
 
 function describeCode({ name, open, code, away }: NetworkJson): string {
-  if (away) return `Network ${name} is open, but only at home.\n`;
-  if (open || code === null) return `Network ${name} is open: anyone on the local network can join.\nTo make it private, run: ${program} network close\n`;
+  if (away) return `The house ${name} is open, but only at home.\n`;
+  if (open || code === null) return `The house ${name} is open: anyone on the local network can join.\nTo make it private, run: ${program} network close\n`;
   const lines = [
-    `Network ${name} is private. Anyone with this join code has full access:`,
+    `The house ${name} is private. Anyone with this join code has full access:`,
     '',
     `  ${code}`,
     '',

@@ -19,7 +19,7 @@ const chosenLans = (network: NetworkJson, options: TrustOptions): string =>
   chosen(network, options).map(lanText).join(' and ');
 
 function report(network: NetworkJson, { json }: TrustOptions, done: string, effect: string): void {
-  const note = network.open ? effect : 'This has no effect while your network is private.';
+  const note = network.open ? effect : 'This has no effect while your house is private.';
   process.stdout.write(json ? `${JSON.stringify(network)}\n` : `${done}\n${note}\n`);
 }
 
@@ -29,7 +29,7 @@ export async function trust(options: TrustOptions): Promise<void> {
     const lans = chosenLans(await client.api('GET /api/network'), options);
     if (lans)
       await confirm(
-        `While your network is open, anyone on ${lans} can listen, edit and copy your library. Trust it?`,
+        `While your house is open, anyone on ${lans} can listen, edit and copy your library. Trust it?`,
         options,
       );
   }
@@ -48,6 +48,6 @@ export async function untrust(options: TrustOptions): Promise<void> {
   const network = await client.api('POST /api/network/untrust', { body: { interface: options.interface } });
   const effect =
     "Devices on it can't use this computer any more. Run the same command on your other computers here.\n" +
-    `Computers that have already joined stay in your network. To find and remove a stranger's, run '${program} status' and '${program} forget NAME'.`;
+    `Computers that have already joined stay in your house. To find and remove a stranger's, run '${program} status' and '${program} forget NAME'.`;
   report(network, options, `No longer trusting ${chosenLans(network, options)}.`, effect);
 }

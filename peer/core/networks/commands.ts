@@ -148,7 +148,7 @@ export class NetworkApi {
       if (profile !== undefined)
         throw new PeerError(
           'BAD_USAGE',
-          "merging two networks shares everyone's data, so it cannot be limited to one profile",
+          "merging two houses shares everyone's data, so it cannot be limited to one person",
         );
       await (await current.session()).merging.merge(other);
       return { ...(await this.show()), united: true };
@@ -207,7 +207,7 @@ export class NetworkApi {
     const source = await former.read(hashOf(from));
     const target = await current.session();
     if (hashOf(target.network) !== hashOf(to))
-      throw new PeerError('BUSY', 'nothing was copied, because this computer has switched networks again');
+      throw new PeerError('BUSY', 'nothing was copied, because this computer has switched houses again');
     await target.people.settled();
     const only = request.profile === undefined ? undefined : personIn(source.people, request.profile);
     // Computers that came along from the previous network know no more about this one than we do.
@@ -270,7 +270,7 @@ export class NetworkApi {
   /** Returns to the network that this machine was in before. @throws PeerError NOT_FOUND */
   async back(request: ExposureRequest = {}): Promise<NetworkJson> {
     const before = this.#options.settings.networkBefore;
-    if (before === undefined) throw new PeerError('NOT_FOUND', 'this computer has no previous network');
+    if (before === undefined) throw new PeerError('NOT_FOUND', 'this computer has no previous house');
     return this.#change(before, { ...request, along: false });
   }
 
@@ -312,12 +312,12 @@ export class NetworkApi {
     const start = code.trim().toLowerCase();
     if (!NETWORK_ID_START.test(start)) return undefined;
     const [id, another] = session.otherNetworks.met.filter((network) => network.startsWith(start));
-    if (id && another) throw new PeerError('BAD_USAGE', `several network IDs start with ${start}; type more of the ID`);
+    if (id && another) throw new PeerError('BAD_USAGE', `several house IDs start with ${start}; type more of the ID`);
     // without a match, a text that is long enough may be a passphrase
     if (id || start.length >= PASSPHRASE_CHARACTERS_MIN) return id;
     const own = [...session.replica.networks].some((network) => network.startsWith(start));
     throw own
-      ? new PeerError('BAD_USAGE', 'this computer is already in that network')
-      : new PeerError('NOT_FOUND', `no other network has an ID starting with ${start}; 'network show' lists them`);
+      ? new PeerError('BAD_USAGE', 'this computer is already in that house')
+      : new PeerError('NOT_FOUND', `no other house has an ID starting with ${start}; 'network show' lists them`);
   }
 }

@@ -123,7 +123,7 @@ export class CurrentNetwork {
     try {
       await settings.saveNetwork(network, how.along ? before : undefined, { exposed: how.exposed, keepsPrevious: how.previous !== undefined });
     } catch (cause) {
-      throw new PeerError('DISK_FULL', `cannot switch networks because the change could not be saved (${messageOf(cause)})`, { cause });
+      throw new PeerError('DISK_FULL', `cannot switch houses because the change could not be saved (${messageOf(cause)})`, { cause });
     }
     try {
       const session = await this.#leaveFor(network);
@@ -144,7 +144,7 @@ export class CurrentNetwork {
     const last = this.#session?.catch(() => undefined); // one that did not start needs no stop
     const next = async (): Promise<Session> => {
       // all of it is closed that can be
-      await (await last)?.stop().catch(this.#trouble('cannot leave the network cleanly'));
+      await (await last)?.stop().catch(this.#trouble('cannot leave the house cleanly'));
       const from = this.#network;
       this.#network = network;
       this.#options.onLeft();
@@ -170,7 +170,7 @@ export class CurrentNetwork {
     if (this.#stopping) return;
     const { retryMs = RETRY_MS } = this.#options;
     clearTimeout(this.#retry);
-    this.#retry = setTimeout(() => this.session().catch(this.#trouble('cannot load any network')), Math.min(retryMs * 2 ** this.#failures, RETRY_MAX_MS)).unref();
+    this.#retry = setTimeout(() => this.session().catch(this.#trouble('cannot load any house')), Math.min(retryMs * 2 ** this.#failures, RETRY_MAX_MS)).unref();
     this.#failures += 1;
   }
 
@@ -179,8 +179,8 @@ export class CurrentNetwork {
     try {
       return await this.#leaveFor(network);
     } catch (error) {
-      this.#trouble('cannot return to the previous network')(error);
-      throw new PeerError('CLOSED', 'cannot switch networks or return to the previous one; try again', { cause });
+      this.#trouble('cannot return to the previous house')(error);
+      throw new PeerError('CLOSED', 'cannot switch houses or return to the previous one; try again', { cause });
     }
   }
 

@@ -127,7 +127,7 @@ export class LeftBehind {
         fates.set(other, survey.fates);
         files.push(survey.files);
       } catch (error) {
-        this.#caches.log('trouble', { what: 'cannot check the copies of a previous network', why: messageOf(error) });
+        this.#caches.log('trouble', { what: 'cannot check the copies of a previous house', why: messageOf(error) });
       }
     }
     this.#files = files.flat();

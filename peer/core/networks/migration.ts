@@ -65,7 +65,7 @@ export class NetworkMigration {
         } catch (error) {
           if (move.from === before) throw error;
           log('trouble', {
-            what: 'cannot copy user data from another network; will retry at the next start',
+            what: 'cannot copy playlists and likes from another house; will retry at the next start',
             why: messageOf(error),
           });
           return false;
@@ -92,7 +92,7 @@ export class NetworkMigration {
       if ((await this.ofOneNetwork(current.key)).length > 0) await current.takeAlong();
     };
     this.#queue.run(look).catch((error: unknown) => {
-      const what = "cannot copy this computer's data from the network's earlier keys";
+      const what = "cannot copy this computer's data from the house's earlier keys";
       this.#options.log('trouble', { what, why: messageOf(error) });
     });
   }

@@ -16,7 +16,7 @@ export async function checkSuccessor(
   if (successor === retired || catalog.leaves(successor) || catalog.isForgotten(successor))
     throw new PeerError('BAD_USAGE', 'the successor must be a computer that is staying; choose another');
   if (successor !== core.id && !household.has(successor))
-    throw new PeerError('NOT_FOUND', 'the successor is not a computer of this network');
+    throw new PeerError('NOT_FOUND', 'the successor is not a computer of this house');
 }
 
 /** What to do about a forgotten password that this computer can't reset. */
@@ -27,6 +27,6 @@ export function resetAdvice(core: Core, account: Account, everyone: readonly Acc
   if (owner) return `${there}, or ask an owner to add: --as '${owner.name}'`;
   return (
     `${there}, or change it in a browser where ${account.name} is still logged in. If both are gone, move everything ` +
-    `but the accounts to a new network with: ${command()} network join --bring NEW-PASSPHRASE`
+    `but the passwords to a new house with: ${command()} network join --bring NEW-JOIN-CODE`
   );
 }

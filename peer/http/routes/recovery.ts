@@ -63,9 +63,9 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
     const { profile, name } = await core.person(query.profile);
     const viewer = await viewerOf(call);
     if (!viewer.isUnrestricted && viewer.profile !== profile)
-      throw new PeerError('FORBIDDEN', 'you can only download your own data');
+      throw new PeerError('FORBIDDEN', 'you can only export your own data');
     if (!(await core.people(({ profiles }) => profiles.isUsed(name))))
-      throw new PeerError('NOT_FOUND', `there is no profile named ${name}`);
+      throw new PeerError('NOT_FOUND', `there is no person named ${name}`);
     return reply
       .type('application/gzip')
       .header('cache-control', 'no-store')

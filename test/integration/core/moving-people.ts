@@ -272,7 +272,7 @@ t.test('a terminal is asked before anything is exposed or copied', { skip: !scri
         'it asks',
         SOON_MS,
         async () => screen,
-        (shown) => shown.split(/N\] |network: /).length > i + 1,
+        (shown) => shown.split(/N\] |house: /).length > i + 1,
       );
       child.stdin.write(`${text}\n`);
     }
@@ -286,12 +286,12 @@ t.test('a terminal is asked before anything is exposed or copied', { skip: !scri
   await answer('open --profile Ben', 'l');
   t.strictSame(await ours.lists(), []);
   await ours.network.back();
-  t.match(await answer(`join ${code} --bring`, 'y', PASSWORD), 'Both networks have these names: Anna');
+  t.match(await answer(`join ${code} --bring`, 'y', PASSWORD), 'Both houses have these names: Anna');
   t.strictSame(await ours.lists(), ['Anna: Diary (private)', 'Anna: Gym']);
   const withoutAccounts = await household(t);
   t.match(
     await answer(`join ${await withoutAccounts.code()} --bring`, ''),
-    /Until this network has accounts.*: Anna.*nothing was copied/s,
+    /Until people log in to this house.*: Anna.*nothing was copied/s,
   );
   t.strictSame(await ours.lists(), []);
 });
@@ -302,7 +302,7 @@ t.test('a move names the people whose private data a network without accounts sh
   await ours.addAccount('Dad');
   await ours.create('Dad', 'Garage');
   const warning = async (...args: string[]) =>
-    /Until this network has accounts.*: (.*)/.exec((await ours.run(['join', ...args, '--bring'])).stdout)?.[1];
+    /Until people log in to this house.*: (.*)/.exec((await ours.run(['join', ...args, '--bring'])).stdout)?.[1];
   t.equal(await warning(code, '--profile', 'Ben'), 'Ben');
   t.equal(await warning(), 'Ben, Mum');
   t.equal(await warning(own), undefined, 'accounts protect it');

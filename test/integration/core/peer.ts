@@ -383,7 +383,7 @@ t.test('two networks of one name that both hold something stay apart until a per
   t.equal(value.members[0]?.apart, other?.id, 'and who is in it');
   t.same(await titles(b), ['Of 1'], 'nothing passes');
   const start8 = (id: string | undefined): string => (id ?? '').slice(0, 8);
-  await t.rejects(b.core.network.join('00000000'), { code: 'NOT_FOUND', message: /no other network has an ID starting with 00000000/ });
+  await t.rejects(b.core.network.join('00000000'), { code: 'NOT_FOUND', message: /no other house has an ID starting with 00000000/ });
   await t.rejects(b.core.network.join(start8((await b.core.network.show()).id)), { code: 'BAD_USAGE', message: /already/ });
   t.ok((await b.core.network.show()).open, 'a wrong id is no passphrase');
   await b.core.network.join(` ${start8(other?.id).toUpperCase()} `);

@@ -45,7 +45,7 @@ t.test('only --profile makes a backup personal', async (t) => {
   t.match(await run('backup', whole, '--data', attic.data), { code: 0, stdout: /^Saved everyone's/ });
   t.match(await attic.run('restore', '--backup', whole), { code: 0, stdout: /already has everything/ });
   t.match(await attic.run('backup', whole, '--profile', 'Anna'), { code: 1, stderr: /backup of everyone's data/ });
-  t.match(await attic.run('backup', own, '--profile', 'Ana'), { code: 4, stderr: /no profile named Ana/ });
+  t.match(await attic.run('backup', own, '--profile', 'Ana'), { code: 4, stderr: /no person named Ana/ });
   for (const args of [
     ['backup', own, '--profile', ''],
     ['backup', '--profile', 'Anna'],

@@ -84,10 +84,7 @@ t.test(
       'it is closed: nothing has vanished, and the command says what came along',
       { timeout: TEST_MS },
       async (t) => {
-        t.match(
-          await say(t, peers[0], 'close'),
-          /Copied 3 playlists and 3 likes by 2 people from the previous network/,
-        );
+        t.match(await say(t, peers[0], 'close'), /Copied 3 playlists and 3 likes by 2 people from the previous house/);
         t.same(await viewOf(first, PROFILES), before);
         await tellsOfMove(t, peers[1], { open: false });
       },
@@ -98,7 +95,7 @@ t.test(
       await make(second, 'ana', 'Late');
       await first.post(`/api/playlists/${regretted.id}/delete`, {});
       const { code } = await first.get<{ readonly code: string }>('/api/network');
-      t.match(await say(t, peers[1], 'join', code), /Connected to h1[^]*Copied .* from the previous network/);
+      t.match(await say(t, peers[1], 'join', code), /Connected to h1[^]*Copied .* from the previous house/);
       await say(t, peers[2], 'join', code);
       const inside = await everywhere(t);
       t.same(
@@ -133,7 +130,7 @@ t.test(
         await peers[2].process.kill('SIGKILL');
         peers[2] = await start(cellar);
         t.same(await everywhere(t), inside);
-        t.notMatch(await say(t, peers[2], 'show'), /another network/);
+        t.notMatch(await say(t, peers[2], 'show'), /another house/);
       },
     );
   },

@@ -133,7 +133,7 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
     t.same([...(view.stars['ana'] ?? [])].sort(), [leftMade.star, rightMade.star].sort(), 'and both stars');
     t.same(await Promise.all(all.map(async (api) => (await api.songs()).length)), [8, 8, 8, 8], 'and the songs of all');
     t.equal(new Set(await Promise.all(all.map(idOf))).size, 1, 'and all say one network id');
-    t.notMatch(await show(t, second), 'another network', 'network show tells of no other any more');
+    t.notMatch(await show(t, second), 'another house', 'network show tells of no other any more');
   });
 
   if (isLong) {

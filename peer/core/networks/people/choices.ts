@@ -42,7 +42,7 @@ export function unprotectedAmong(arrivals: readonly Arrival[], source: People, t
 export function personIn({ profiles }: People, typed: string): Profile {
   const { profile, name } = profiles.named(typed);
   if (profiles.isUsed(name)) return profile;
-  throw new PeerError('NOT_FOUND', `nothing was copied, because the network to copy from has no profile named ${name}`);
+  throw new PeerError('NOT_FOUND', `nothing was copied, because the house to copy from has no person named ${name}`);
 }
 
 export const namesakesAmong = (arrivals: readonly Arrival[], { accounts }: People): NamesakeJson[] =>
@@ -61,21 +61,21 @@ export async function confirmSame(
   { accounts, profiles }: People,
 ): Promise<SamePerson | undefined> {
   const refusal = (code: 'BAD_USAGE' | 'FORBIDDEN', why: string): PeerError =>
-    new PeerError(code, `this computer has joined the network, but nothing was copied: ${why}`);
+    new PeerError(code, `this computer has joined the house, but nothing was copied: ${why}`);
   if (arrival === undefined) throw refusal('BAD_USAGE', `${name} is not among the people to copy`);
   const { from, to, isKnown, namesake } = arrival;
   if (isKnown && profiles.isUsed(name) && profiles.idOf(name) !== to.profile)
-    throw refusal('BAD_USAGE', `${from.name} is already here as ${to.name}, and two profiles cannot be merged`);
+    throw refusal('BAD_USAGE', `${from.name} is already here as ${to.name}, and two people cannot be merged`);
   if (isKnown) return undefined;
   if (namesake === undefined)
     throw refusal('BAD_USAGE', `nobody named ${from.name} was found here; check that another computer is online`);
   const account = accounts.named(namesake.name);
   if (account === undefined && accounts.hadAccount(namesake))
-    throw refusal('FORBIDDEN', `${namesake.name} no longer has an account here; an owner must add it again first`);
+    throw refusal('FORBIDDEN', `${namesake.name} was removed from this house; an owner must add them again first`);
   if (account && !(await hasConsent(account)))
     throw refusal(
       'FORBIDDEN',
-      `the password for ${account.name} in this network is missing or wrong; to try again, run: ${command()} network join --bring`,
+      `the password for ${account.name} in this house is missing or wrong; to try again, run: ${command()} network join --bring`,
     );
   return { from: from.profile, to: namesake.profile };
 }

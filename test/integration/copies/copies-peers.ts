@@ -242,7 +242,7 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   again = await start(t, two);
   t.same(await pinsAndSongs(again), [1, 1], 'and it is there for whoever comes back');
   t.match(await (await again.core.session()).copiesApi.pins(), [{ title: 'Rain song', state: 'here' }]);
-  t.match(await command(two, 'unpin', 'rain'), { code: 0, stdout: 'Unpinned Rain song\n' });
+  t.match(await command(two, 'unpin', 'rain'), { code: 0, stdout: 'No longer keeping Rain song\n' });
   t.match(await command(two, 'unpin', 'rain'), { code: 4 });
   t.ok((await songsOf(again)).some(({ providers }) => providers.includes(again.core.id)));
   await again.stop();

@@ -55,7 +55,7 @@ t.test('the songs of a missing folder are not protected until it is back, also a
   for (const one of [attic, hall]) t.same(...(await eventually(() => countsOn(one), away)));
   const warning = `attic can't read its music folder "${basename(disk)}", so 2 songs aren't counted there`;
   t.match((await hall.run('status')).stdout, warning);
-  t.match((await hall.run('safe')).stdout, new RegExp(`^1 of 3 songs protected[^]*${warning}`));
+  t.match((await hall.run('safe')).stdout, new RegExp(`^1 of 3 songs safe[^]*${warning}`));
   const seen = async (route: string): Promise<any> => (await fetch(`${hall.peer.httpUrl}/api/${route}`)).json();
   for (const { unreadable } of [await seen('safe'), (await seen('status')).copies])
     t.strictSame(unreadable[0].folderNames, [], 'visitors are not told the names of folders');

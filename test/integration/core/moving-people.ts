@@ -180,7 +180,7 @@ t.test('former names and removed accounts are taken too', async (t) => {
   for (const name of ['Dad', 'Dad-2', 'Jo', 'Sam']) await ours.create(name, name);
   t.match(await ours.run(['join', await theirs.code(), '--bring', '--same', 'Dad']), {
     code: 1,
-    stderr: /no longer has/,
+    stderr: /was removed from this house/,
   });
   await ours.network.join(undefined, { bring: true });
   t.strictSame(await ours.lists(), ['Dad-2: Dad-2', 'Dad-3: Dad', 'Jo-2: Jo', 'Samuel: Sam']);

@@ -149,6 +149,7 @@ export class Peer {
       lanUrls: () => this.#lanUrls(),
       speakerExchanges: () => this.#speakerLog.list(),
       onStopRequest: () => options.onStopRequest?.(),
+      demo: options.demo,
     });
     this.#cacheLocation = cacheLocation;
     this.#ownNames = new OwnNames({ advertised: options.advertise.map(({ host }) => host), clock });

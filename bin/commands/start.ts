@@ -8,6 +8,7 @@ import { inhibitSleep } from '../../lib/stay-awake.ts';
 import { Peer } from '../../peer/peer.ts';
 import { allGates } from '../../storage/gate/gates.ts';
 import { onShareFound } from '../../storage/gate/presence.ts';
+import { connectToDemo } from '../demo/channel.ts';
 import { endProcess } from '../end-process.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
@@ -53,6 +54,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
     isInAppMenu: isInAppMenu(parsed.data),
     runsOutputs: true,
     inhibitSleep,
+    demo: connectToDemo(),
     onStopRequest,
     version,
     log,

@@ -32,22 +32,35 @@ const HouseSchema = array(
 );
 export type HouseJson = Infer<typeof HouseSchema>;
 
-const OutageSchema = object({
-  coordinator: { ...maybeId, description: 'Computer that would become coordinator' },
-  roles: array(
-    object({ role: oneOf(ROLES), to: { ...maybeId, description: 'Null if no other computer is allowed to hold it' } }),
-    { description: 'Roles that would move to another computer' },
-  ),
-  listeners: array(
-    object({
-      player: text,
-      person: text,
-      silent: { ...flag, description: 'Whether their music would stop' },
-      from: array(id, { description: 'Computers that have the rest of the song' }),
-    }),
-    { description: 'People who would be affected, or whose song would continue from another computer' },
-  ),
-});
+const OutageSchema = object(
+  {
+    coordinator: { ...maybeId, description: 'Computer that would become coordinator' },
+    roles: array(
+      object({
+        role: oneOf(ROLES),
+        to: { ...maybeId, description: 'Null if no other computer is allowed to hold it' },
+      }),
+      { description: 'Roles that would move to another computer' },
+    ),
+    listeners: array(
+      object(
+        {
+          player: text,
+          person: text,
+          silent: { ...flag, description: 'Whether their music would stop' },
+          from: array(id, { description: 'Computers that have the rest of the song' }),
+        },
+        { local: { ...flag, description: 'Whether their browser seems to run on that computer itself' } },
+      ),
+      { description: 'People who would be affected, or whose song would continue from another computer' },
+    ),
+  },
+  {
+    responded: { ...flag, description: 'Whether that computer reported its listeners and speakers' },
+    speakers: array(text, { description: 'Names of the speakers that no other computer can play on' }),
+    alarms: { ...count, description: "Number of everyone's alarms that would have no speaker to ring on" },
+  },
+);
 export type OutageJson = Infer<typeof OutageSchema>;
 
 const TimeSchema = object({

@@ -4,6 +4,7 @@ import { artworkRoutes } from './artwork.ts';
 import { computerRoutes } from './computer.ts';
 import { copyRoutes } from './copies.ts';
 import { correctionRoutes } from './corrections.ts';
+import { demoRoutes } from './demo.ts';
 import { eventRoutes } from './events.ts';
 import { hiddenRoutes } from './hidden.ts';
 import { houseRoutes } from './house.ts';
@@ -39,6 +40,7 @@ export const routes = {
   ...computerRoutes,
   ...copyRoutes,
   ...correctionRoutes,
+  ...demoRoutes,
   ...eventRoutes,
   ...hiddenRoutes,
   ...houseRoutes,

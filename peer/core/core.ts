@@ -1,6 +1,7 @@
 // Everything a peer can do, independent of HTTP. The core outlives a change of networks; what belongs to one network is
 // reached through `session()`. peer/peer.ts starts and stops it.
 import { resolve } from 'node:path';
+import type { DemoControl } from '../../lib/api/demo.ts';
 import type { SpeakerLogJson } from '../../lib/api/computer.ts';
 import type { ApiEvent, ApiEventKind } from '../../lib/api/events.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
@@ -81,6 +82,7 @@ export interface CoreOptions {
   readonly lanUrls: () => readonly string[];
   readonly speakerExchanges: () => readonly SpeakerLogJson[];
   readonly onStopRequest: () => void;
+  readonly demo: DemoControl | undefined;
   readonly isOnBattery: () => Promise<boolean>;
   readonly cacheLocation: CacheLocation;
   readonly log: Log;
@@ -103,6 +105,7 @@ export class Core {
   readonly isInAppMenu: boolean;
   /** Asks the program that runs this peer to stop it. */
   readonly requestStop: () => void;
+  readonly demo: DemoControl | undefined;
   /** Who is listening, and on which devices. */
   readonly house: House;
   /** Control of what the devices of the house play. */
@@ -147,6 +150,7 @@ export class Core {
     this.lanUrls = options.lanUrls;
     this.speakerExchanges = options.speakerExchanges;
     this.requestStop = options.onStopRequest;
+    this.demo = options.demo;
     this.computer = new ComputerSettings({
       initial: machine.plan.settings,
       settings: machine.settings,

@@ -1,5 +1,6 @@
 // The options that a peer is started with.
 import type { Address } from '../../discovery/address.ts';
+import type { DemoControl } from '../../lib/api/demo.ts';
 import type { Background } from '../../lib/background.ts';
 import type { HttpAddress } from '../../lib/http-address.ts';
 import type { Log } from '../../lib/log.ts';
@@ -40,6 +41,8 @@ export interface PeerOptions extends StartRequest {
   readonly isInAppMenu?: boolean;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
+  /** Only the computers of `spotify-peer demo` have one. */
+  readonly demo?: DemoControl | undefined;
   readonly version: string;
   readonly log: Log;
   readonly clock?: Clock;

@@ -4,4 +4,5 @@ import './app-parts/remote.ts';
 import './app-parts/network-speakers.ts';
 import './app-parts/party.ts';
 import './app-parts/switched-off.ts';
+import './app-parts/your-house.ts';
 import './app-parts/alarms.ts';

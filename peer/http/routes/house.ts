@@ -4,9 +4,11 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Activity, Listener } from '../../playback/activity.ts';
+import { affectedListeners, strandedAlarms, strandedSpeakers } from '../../playback/outage.ts';
 import { isLocalRequest } from '../auth/origins.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
+import { failoverAddresses } from './machines.ts';
 
 async function songsPlayed(
   core: Core,
@@ -50,28 +52,27 @@ async function houseNow(caller: Caller): Promise<HouseJson> {
   }));
 }
 
-/** What happens when a machine goes off: to jobs, and to those who listen on it or get their song from it. */
+/** What happens to roles, listeners, speakers and alarms when a computer is switched off. */
 async function houseWithout(caller: Caller, off: PeerId): Promise<OutageJson> {
   const { core } = caller;
+  const { members } = await core.session();
   const { coordinator, roles } = await core.house.without(off);
   const activities = await activitiesFor(caller);
   const songs = await songsPlayed(core, activities);
-  const online = new Set<string>(activities.keys());
-  // A network speaker falls silent unless another computer sees it and can take over.
-  const isSeenElsewhere = (player: string): boolean =>
-    [...activities].some(([machine, { devices }]) => machine !== off && devices.some(({ id }) => id === player));
-  const stranded = new Set<string>(
-    activities.get(off)?.devices.flatMap(({ id, network }) => (network && !isSeenElsewhere(id) ? [id] : [])),
-  );
-  const listeners = [...activities].flatMap(([machine, { listeners: here }]) => {
-    const isSource = machine === off || activities.get(off)?.sends.some(({ to, isCopy }) => to === machine && !isCopy);
-    if (!isSource) return [];
-    return here.map(({ player, person, song, isHere }) => {
-      const from = (songs.get(song)?.providers ?? []).filter((one) => one !== off && online.has(one));
-      return { player, person, silent: from.length === 0 || (machine === off && isHere) || stranded.has(player), from };
-    });
-  });
-  return { coordinator, roles: [...roles].map(([role, to]) => ({ role, to })), listeners };
+  const stranded = strandedSpeakers(off, activities);
+  const speakers = stranded.length > 0 ? await core.remote.devices() : [];
+  const schedule = await core.people(({ alarms }) => ({ alarms: alarms.all(), now: alarms.now() }));
+  return {
+    coordinator,
+    roles: [...roles].map(([role, to]) => ({ role, to })),
+    listeners: affectedListeners(off, activities, {
+      providersOf: (song) => songs.get(song)?.providers.filter((id) => members.isOnline(id as PeerId)) ?? [],
+      canFailOver: off !== core.id || (await failoverAddresses(caller)).length > 0,
+    }),
+    responded: activities.has(off),
+    speakers: speakers.filter(({ id }) => stranded.includes(id)).map(({ name }) => name ?? core.nameOf(off)),
+    alarms: strandedAlarms(off, activities, schedule).length,
+  };
 }
 
 export const houseHandlers: Handlers<typeof houseRoutes> = {

@@ -6,6 +6,7 @@ import { artworkHandlers } from './artwork.ts';
 import { computerHandlers } from './computer.ts';
 import { copyHandlers } from './copies.ts';
 import { correctionHandlers } from './corrections.ts';
+import { demoHandlers } from './demo.ts';
 import { eventHandlers } from './events.ts';
 import { hiddenHandlers } from './hidden.ts';
 import { houseHandlers } from './house.ts';
@@ -44,6 +45,7 @@ export const handlers: Handlers<Api> = {
   ...computerHandlers,
   ...copyHandlers,
   ...correctionHandlers,
+  ...demoHandlers,
   ...eventHandlers,
   ...hiddenHandlers,
   ...houseHandlers,

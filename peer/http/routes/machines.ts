@@ -1,27 +1,34 @@
 // The machines that can go on when the one that served a page has gone.
+import type { FastifyRequest } from 'fastify';
 import { isLoopback } from '../../../discovery/address.ts';
 import type { machineRoutes } from '../../../lib/api/machines.ts';
-import { locateBrowser } from '../../transport/overlay.ts';
+import { type Browser, locateBrowser } from '../../transport/overlay.ts';
 import { addressOf, hostnameOf, localAddressOf } from '../auth/origins.ts';
 import { isHttps } from '../auth/proxy.ts';
+import type { Caller } from '../auth/viewers.ts';
 import { urlOf } from '../listen.ts';
 import type { Handlers } from '../route.ts';
+
+const browserOf = (request: FastifyRequest): Browser =>
+  locateBrowser({
+    local: localAddressOf(request),
+    client: addressOf(request),
+    host: hostnameOf(request.headers.host ?? '') ?? '',
+  });
+
+/** A page served over HTTPS may not call plain HTTP addresses, so failing over is left to the proxy. */
+export const failoverAddresses = async ({ core, request }: Pick<Caller, 'core' | 'request'>) =>
+  isHttps(request) ? [] : (await core.session()).members.webAddresses(browserOf(request));
 
 export const machineHandlers: Handlers<typeof machineRoutes> = {
   'GET /api/computers': ({ core }) => core.computers(),
 
   'GET /api/machines': async ({ core, access, request }) => {
-    // A page served over HTTPS may not call plain HTTP addresses, so failing over is left to the proxy.
-    const secure = isHttps(request);
     const local = localAddressOf(request);
-    const browser = locateBrowser({
-      local,
-      client: addressOf(request),
-      host: hostnameOf(request.headers.host ?? '') ?? '',
-    });
-    const others = secure ? [] : (await core.session()).members.webAddresses(browser);
+    const browser = browserOf(request);
+    const others = await failoverAddresses({ core, request });
     const visitor = await access.visitorOf(request);
-    const ownUrl = `${secure ? 'https' : 'http'}://${request.headers.host}`;
+    const ownUrl = `${isHttps(request) ? 'https' : 'http'}://${request.headers.host}`;
     return {
       machines: [
         // The address that the browser used works, also where a container's port is forwarded.

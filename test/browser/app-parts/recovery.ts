@@ -26,8 +26,8 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   const button = (name: string) => page.getByRole('button', { name, exact: true });
 
   await visit(page, `${attic.peer.httpUrl}/house`, 'Ben');
-  await page.locator('.what-if').getByText('5 songs can’t be copied').waitFor();
-  await page.locator('.cellar').getByText('On hall, raise the limit for copies').waitFor();
+  await page.locator('.attention').getByText('5 songs can’t be copied').waitFor();
+  await page.getByText('Make space on hall').waitFor();
 
   await logIn(page, hall, '/settings/advanced#copies');
   await page.getByText('5 songs can’t be copied').waitFor();
@@ -115,7 +115,7 @@ appTest("the house page names a folder that another computer can't read", async 
   await logIn(page, hall, '/house');
   await rename(attic.music, `${attic.music}-away`);
   await attic.peer.core.folders.rescan();
-  const warning = `attic can’t read a music folder (${basename(attic.music)}). 1 song isn’t counted there.`;
+  const warning = `attic can’t read a music folder (${basename(attic.music)}).`;
   await page.getByText(warning).waitFor();
   await page.getByText('There’s no readable original for 1 song').waitFor();
 });

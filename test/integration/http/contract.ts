@@ -14,6 +14,7 @@ import { ratingHandlers } from '../../../peer/http/routes/ratings.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { demoPower } from '../../fixtures/demo-power.ts';
 import { lostHouse } from '../../fixtures/lost-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
@@ -24,6 +25,7 @@ import { until } from '../../lab/until.ts';
 import { Caller } from '../../fixtures/private-house.ts';
 
 /** Enough for a daily mix. */
+const SIMULATED = 'd'.repeat(32);
 const SONGS = 12;
 const SNAPSHOT = new URL('../../../../test/fixtures/openapi.json', import.meta.url);
 
@@ -112,7 +114,10 @@ t.test('every JSON route answers, as its schema says', async (t) => {
     writeFileSync(join(folders.music, `${track}.lrc`), '[00:00.10]Hello');
   }
   const jazz = { name: 'Jazz', url: 'http://radio.example/' };
-  const peer = await startPeerOf(t, folders, { internet: (await stationDirectory(t, [jazz])).internet });
+  const peer = await startPeerOf(t, folders, {
+    internet: (await stationDirectory(t, [jazz])).internet,
+    demo: demoPower(SIMULATED).power,
+  });
   const api = clientOf(peer);
   const { value: all } = await until(
     'the songs are scanned',
@@ -302,6 +307,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/leave', { body: { leaving: false } });
   await api('POST /api/network/set', { body: { copies: 2 } });
   await api('POST /api/login-link');
+  await api('POST /api/demo/power', { body: { computer: SIMULATED, isOn: true } });
   await api('GET /api/house/:id/off', { params: { id: peer.core.id } });
 
   // Every GET that needs no input, now that there is something to list.

@@ -134,6 +134,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/safe': ['guest'],
   'GET /api/openapi.json': ['guest'],
   'GET /api/time': ['guest'],
+  'GET /api/demo': ['guest'],
+  'POST /api/demo/power': ['member', { body: { computer: peer.core.id, isOn: false } }],
   'GET /api/house': ['guest'],
   'GET /api/house/:id/off': ['guest', { params: { id: peer.core.id } }],
   'GET /api/events': ['guest'],

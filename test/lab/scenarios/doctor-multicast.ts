@@ -48,7 +48,7 @@ t.test(
       () => status(one),
       ({ network }) => network.finding === null,
     );
-    await page?.locator('.house-trouble').waitFor({ state: 'detached' });
+    await page?.getByText('h1 has a network problem').waitFor({ state: 'detached' });
   },
 );
 

@@ -3,7 +3,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { version } from '../../../bin/program.ts';
 import type { OutageJson } from '../../../lib/api/house.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
@@ -83,9 +82,8 @@ t.test(
     await page.goto(`http://${study.address}:7700/house`);
     const window = (host: Host, state = ''): ReturnType<typeof page.locator> =>
       page.locator(`.window${state}:has(.window-name:text-is("${host.name}"))`);
-    await page.getByRole('heading', { name: '4 computers online. All songs available.' }).waitFor();
-    for (const host of [study, ...others]) await window(host).getByText(`Version ${version}`).waitFor();
-    t.pass('each window shows the version of its computer');
+    await page.getByRole('heading', { name: '4 computers online.' }).waitFor();
+    t.notMatch(await page.locator('.facade').innerText(), 'Version', 'equal versions are not shown');
 
     /** Does something, and waits until the page shows it. */
     const shows = async (
@@ -135,10 +133,8 @@ t.test(
 
     await t.test('what the page says of a machine comes true when it is killed', async (t) => {
       await window(attic).click();
-      const question = page.locator('.what-if');
-      await question.getByText(`${LONELY} songs are only on this computer`).waitFor();
-      await page.getByRole('button', { name: 'Simulate' }).click();
-      await question.getByText('Simulation:').waitFor();
+      const question = page.locator('.switch-off');
+      await question.getByText(`Keep ${attic.name} on: ${LONELY} songs would be unavailable`).waitFor();
       const before = jobsOf(await api.status());
       const predicted = jobsWithout(idOf(attic), before, await api.get<OutageJson>(`/api/house/${idOf(attic)}/off`));
       await shows(
@@ -151,8 +147,8 @@ t.test(
       await page.locator('.house-roles summary').click();
       await page.locator('.work li', { hasText: 'Accounts' }).getByText(kitchen.name, { exact: true }).waitFor();
       t.comment(`its job is seen elsewhere ${Math.round(performance.now() - since)} ms later`);
-      await page.getByRole('heading', { name: `3 online, 1 offline. ${LONELY} songs unavailable.` }).waitFor();
-      await question.getByText(`Unavailable without it: ${LONELY} songs.`).waitFor();
+      await page.getByRole('heading', { name: '3 online, 1 offline.' }).waitFor();
+      await question.getByText(`is offline, so ${LONELY} songs are unavailable.`).waitFor();
       const { value } = await until(
         'each job has somebody again',
         PATIENCE_MS,

@@ -92,7 +92,9 @@ t.test(
         await page.getByRole('heading', { name: '2 online, 1 unreachable.' }).waitFor();
         t.match(await page.locator('.window', { hasText: 'attic' }).innerText(), 'In another location');
         t.match(await page.locator('.window', { hasText: 'kitchen' }).innerText(), 'Unreachable');
-        t.match(await page.locator('.house-trouble').innerText(), /laptop can’t reach kitchen.*WireGuard/s);
+        const item = page.locator('.attention > li', { hasText: 'laptop can’t reach kitchen' });
+        await item.getByText('How to fix it').click();
+        await item.getByText('WireGuard').waitFor();
       },
     );
   },

@@ -14,6 +14,9 @@ type Role = readonly [name: string, about: string];
 
 const listed = (names: readonly string[]): string => (names.length > 0 ? ` (${names.join(', ')})` : '');
 const also = (count: number, state: string): string => (count === 0 ? '' : `, ${number(count)} ${state}`);
+const and = (parts: readonly string[]): string => new Intl.ListFormat('en-GB').format(parts);
+const songsAre = (songs: number): string => `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })}`;
+const songsHave = (songs: number): string => `${common.songs(songs)} ${plural(songs, { one: 'has', other: 'have' })}`;
 
 export const jobs = {
   gateway: ['Gateway', 'Serves the web app at the shared address'],
@@ -24,27 +27,24 @@ export const jobs = {
 } as Readonly<Record<'coordinator' | keyof StatusJson['roles'], Role>>;
 
 export const house = {
+  counting: 'Checking your music…',
+  empty: 'There’s no music in your house yet.',
+  allSafe: 'Your music is safe.',
+  noneSafe: 'Your music isn’t safe yet.',
+  someSafe: (safe: number, songs: number): string =>
+    `${number(safe)} of ${common.songs(songs)} ${plural(safe, { one: 'is', other: 'are' })} safe.`,
+  reliesOn: (name: string, date: string): string => `That counts ${name}, last seen on ${date}.`,
+  invite: 'Invite a person',
+  trash: 'Trash',
+  uploads: 'Uploads',
   on: ({ on, off, unreachable }: Counts): string =>
     off + unreachable === 0
       ? `${common.computers(on)} online.`
       : `${number(on)} online${also(off, 'offline')}${also(unreachable, 'unreachable')}.`,
-  invite: 'Invite a person',
-  trash: 'Trash',
-  uploads: 'Uploads',
-  nothingLost: 'All songs available.',
-  away: (songs: number): string => `${common.songs(songs)} unavailable.`,
-  awayMore: 'They’re only on computers that are offline. Turn those on to play them again.',
-  awayUnreachable: 'They’re only on computers that are offline or can’t be reached from here.',
-  awayElsewhere: 'None of your computers has them at the moment.',
   listen: (people: number): string => plural(people, { one: 'is listening', other: 'are listening' }),
-  explain:
-    'Each window is a computer, and it lights up when someone is listening there. The lines show music moving between computers.',
-  aSong: 'Streaming a song',
-  aCopy: 'Copying a song',
+  hint: 'Choose a computer to see if you can switch it off.',
   more: (count: number): string => `${number(count)} more transfers`,
-  hint: 'Select a window to see what would happen without that computer. Simulating doesn’t turn anything off.',
   rooms: 'Your computers',
-  here: 'You’re here',
   offSince: (time: string): string => `Offline since ${time}`,
   off: 'Offline',
   remote: 'In another location',
@@ -60,45 +60,109 @@ export const house = {
   copiesFrom: (name: string): string => `copying from ${name}`,
   onlyHere: 'only here',
   elsewhereToo: (songs: string): string => `${songs}, all available elsewhere`,
+  keeps: 'Copies',
+  keepsMore: (wanted: number): string =>
+    `A song is safe once it has a copy on another computer or a backup disk. The goal is to keep each one on ${common.computers(wanted)}.`,
+  apart: (name: string): string => `${name} belongs to a separate house with the same name.`,
+  work: 'Technical details',
+  workMore: 'If a computer goes offline, another one takes over its roles.',
+  workHere: 'Each location has its own roles. These are the ones here.',
   whatIf: (name: string): string => `What if ${name} goes offline?`,
-  safe: 'All songs stay available',
-  wait: (songs: number): string =>
-    plural(songs, {
-      one: '1 song is only on this computer',
-      other: `${common.songs(songs)} are only on this computer`,
-    }),
-  copying: 'Songs are being copied to other computers.',
-  noCopies: 'No copies are being made. The other computers may be full or offline.',
-  isOff: 'This computer is offline',
-  isUnreachable: 'This computer is online, but can’t be reached from here',
-  noneMissing: 'All of its songs are still available.',
-  missingWithout: (songs: string): string => `Unavailable without it: ${songs}.`,
-  yourSong: (name: string): string => `Your song keeps playing from ${name}.`,
-  songOf: (person: string, name: string): string => `${person}’s song keeps playing from ${name}.`,
-  another: 'another computer',
   anotherOne: 'Another computer',
-  youSilent: 'Your music stops.',
-  silent: (person: string): string => `${person}’s music stops.`,
   takesOver: (name: string, job: string): string => `${name} takes over: ${job}.`,
   nobody: (job: string): string => `No other computer can take over: ${job}.`,
   nobodyHere: (job: string): string => `No other computer in this location can take over: ${job}.`,
   remoteRoles: 'Its location has its own roles. To see who would take them over, open this page there.',
-  lastOne: 'This is the only computer online, so all music would stop.',
-  nobodyNotices: 'No one would notice.',
-  showMe: 'Simulate',
-  wentOff: (name: string): string => `Simulation: ${name} is offline`,
-  back: 'End simulation',
-  keeps: 'Copies',
-  keepsMore: (songs: string, wanted: number): string =>
-    `${songs} in your library. The goal is to keep each one on ${common.computers(wanted)}.`,
-  unreadableFolders: (computer: string, count: number, names: readonly string[]): string =>
-    `${computer} can’t read ${plural(count, { one: 'a music folder', other: `${count} music folders` })}${listed(names)}.`,
-  damagedFiles: (computer: string): string => `${computer} has damaged or unreadable music files.`,
-  uncounted: (songs: number): string =>
-    `${common.songs(songs)} ${plural(songs, { one: 'isn’t', other: 'aren’t' })} counted there.`,
-  counting: 'Counting songs…',
-  work: 'Technical details',
-  workMore: 'If a computer goes offline, another one takes over its roles.',
-  workHere: 'Each location has its own roles. These are the ones here.',
-  apart: (name: string): string => `${name} is on a separate network with the same name`,
+};
+
+export const attention = {
+  title: 'Needs attention',
+  vanished: (songs: number, date: string): string => `${common.songs(songs)} disappeared from your library on ${date}.`,
+  wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,
+  openTrash: 'Open Trash',
+  copyOnly: (songs: number): string => `There’s no readable original for ${common.songs(songs)}, only copies.`,
+  restoreFiles: 'Restore as files',
+  disk: {
+    full: (name: string): string => `The disk on ${name} is full, so changes can’t be saved.`,
+    failing: (name: string): string => `${name} can’t write to its disk, so changes can’t be saved.`,
+  },
+  diskAdvice: {
+    full: 'Delete files that you don’t need from that disk. Saving resumes by itself.',
+    failing: 'Check that the disk is connected and isn’t read-only. Saving resumes by itself.',
+  },
+  unreadableFolders: (name: string, count: number, folders: readonly string[]): string =>
+    `${name} can’t read ${plural(count, { one: 'a music folder', other: `${count} music folders` })}${listed(folders)}.`,
+  checkFolders: 'Check folders',
+  damaged: (name: string): string => `${name} has damaged or unreadable music files.`,
+  repair: 'Repair files',
+  offWithSongs: (name: string, songs: number): string => `${songsAre(songs)} unavailable until you switch ${name} on.`,
+  unreachableWithSongs: (name: string, songs: number): string =>
+    `${songsAre(songs)} unavailable until ${name} can be reached.`,
+  showSongs: 'Show songs',
+  loading: 'Loading…',
+  noSongList: 'Couldn’t load the songs.',
+  more: (songs: number): string => `And ${number(songs)} more.`,
+  ownDisk: (name: string): string => `The copies on ${name} seem to be on the same disk as its music.`,
+  chooseDisk: 'Choose another disk',
+  unplugged: (name: string): string => `The backup disk of ${name} is unplugged, so it gets no new songs.`,
+  overdue: (name: string): string => `Connect the backup disk to ${name}. It has been away too long to count.`,
+  lastSeen: (date: string): string => `It was last seen on ${date}.`,
+  onlyThere: (songs: number): string => `${songsAre(songs)} only on that disk.`,
+  checkDisk: 'Check backup disk',
+  shortfall: (songs: number, space: string): string =>
+    `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
+  makeSpace: (name: string): string => `Make space on ${name}`,
+  restartOlder: (name: string): string => `Update spotify-peer on ${name}, or restart it with a larger --cache.`,
+  onlyComputer: (name: string): string => `${name} is your only computer, and it has no backup disk.`,
+  sameDisk: (songs: number): string => `${songsHave(songs)} a copy, but it may be on the same disk as the original.`,
+  addDisk: 'Add backup disk',
+  copiesOff: (songs: number): string => `${songsHave(songs)} no copy, because copies are turned off.`,
+  turnOnCopies: 'Turn on copies',
+  copying: (songs: number): string => `${songsHave(songs)} no copy yet. Copies are made in the background.`,
+  noCopy: (songs: number): string => `${songsHave(songs)} no copy yet.`,
+  checkCopies: 'Check copies',
+  stillOpen: (names: readonly string[]): string =>
+    `Your house is private, but ${and(names)} ${plural(names.length, { one: 'is', other: 'are' })} still open to everyone nearby.`,
+  finishPrivate: 'Finish going private',
+  howToFix: 'How to fix it',
+  openThere: (name: string): string => `Open the web app on ${name} itself, and go to Settings > Advanced.`,
+};
+
+export const switchOff = {
+  yes: (name: string): string => `You can switch off ${name}. All songs stay available.`,
+  yesBut: (name: string, speakers: readonly string[]): string =>
+    `You can switch off ${name}. All songs stay available, but you can’t play on the ${plural(speakers.length, { one: 'speaker', other: 'speakers' })} ${and(speakers)} without it.`,
+  keepOn: (name: string, reasons: readonly string[]): string => `Keep ${name} on: ${and(reasons)}.`,
+  isLast: 'it’s the only computer online',
+  songs: (songs: number): string => `${common.songs(songs)} would be unavailable`,
+  alarms: (alarms: number): string =>
+    `${number(alarms)} ${plural(alarms, { one: 'alarm', other: 'alarms' })} wouldn’t ring`,
+  interrupts: (people: readonly string[]): string => `the music would be interrupted for ${and(people)}`,
+  scanning: 'it’s still scanning its music folders',
+  checking: (name: string): string => `Checking ${name}…`,
+  songsOnly: (name: string): string =>
+    `All songs stay available without ${name}, but its speakers and alarms couldn’t be checked.`,
+  unreachable: (name: string): string => `${name} is online, but can’t be checked from here.`,
+  isOff: (name: string): string => `${name} is offline, and no songs are missing because of it.`,
+  isMissed: (name: string, songs: number): string => `${name} is offline, so ${songsAre(songs)} unavailable.`,
+  yourSong: (name: string): string => `Your song keeps playing from ${name}.`,
+  songOf: (person: string, name: string): string => `${person}’s song keeps playing from ${name}.`,
+  another: 'another computer',
+  browserOn: (person: string, name: string): string =>
+    `${person} seems to be listening in a browser on ${name} itself.`,
+};
+
+export const demo = {
+  title: 'Demo',
+  start: 'See what happens when a computer fails in the middle of a song.',
+  play: 'Play a song',
+  comesFrom: (name: string): string => `Your song is coming from ${name}. Stop it without warning, and keep listening.`,
+  waiting: (name: string): string => `Waiting until the songs on ${name} have copies…`,
+  cutPower: (name: string): string => `Cut the power to ${name}`,
+  isOff: (name: string): string => `${name} has lost power. Watch the other computers take over its roles.`,
+  switchOn: (name: string): string => `Switch ${name} back on`,
+  silent: 'not responding',
+  electing: 'Electing…',
+  assigning: 'Assigning…',
+  was: (name: string): string => `was ${name}`,
 };

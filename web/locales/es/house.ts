@@ -4,6 +4,7 @@ import { number, plural } from './intl.ts';
 
 const listed = (names: readonly string[]): string => (names.length > 0 ? ` (${names.join(', ')})` : '');
 const also = (count: number, state: string): string => (count === 0 ? '' : `, ${number(count)} ${state}`);
+const and = (parts: readonly string[]): string => new Intl.ListFormat('es').format(parts);
 
 export const jobs: Texts['jobs'] = {
   gateway: ['Acceso web', 'Sirve la aplicación en la dirección común'],
@@ -14,27 +15,24 @@ export const jobs: Texts['jobs'] = {
 };
 
 export const house: Texts['house'] = {
+  counting: 'Comprobando tu música…',
+  empty: 'Todavía no hay música en tu casa.',
+  allSafe: 'Tu música está a salvo.',
+  noneSafe: 'Tu música aún no está a salvo.',
+  someSafe: (safe, songs) =>
+    `${number(safe)} de ${common.songs(songs)} ${plural(safe, { one: 'está', other: 'están' })} a salvo.`,
+  reliesOn: (name, date) => `Se incluye ${name}, visto por última vez el ${date}.`,
+  invite: 'Invitar a una persona',
+  trash: 'Papelera',
+  uploads: 'Subidas',
   on: ({ on, off, unreachable }) =>
     off + unreachable === 0
       ? `${common.computers(on)} en línea.`
       : `${number(on)} en línea${also(off, 'sin conexión')}${also(unreachable, plural(unreachable, { one: 'inaccesible', other: 'inaccesibles' }))}.`,
-  invite: 'Invitar a una persona',
-  trash: 'Papelera',
-  uploads: 'Subidas',
-  nothingLost: 'Toda la música disponible.',
-  away: (songs) => `${common.songs(songs)} no ${plural(songs, { one: 'disponible', other: 'disponibles' })}.`,
-  awayMore: 'Solo están en ordenadores sin conexión. Enciéndelos para volver a escucharlas.',
-  awayUnreachable: 'Solo están en ordenadores sin conexión o inaccesibles desde aquí.',
-  awayElsewhere: 'Ahora mismo no están en ninguno de tus ordenadores.',
   listen: (people) => plural(people, { one: 'está escuchando', other: 'están escuchando' }),
-  explain:
-    'Cada ventana es un ordenador y se ilumina cuando alguien está escuchando en él. Las líneas muestran la música que viaja entre ordenadores.',
-  aSong: 'Transmitiendo una canción',
-  aCopy: 'Copiando una canción',
+  hint: 'Elige un ordenador para saber si puedes apagarlo.',
   more: (count) => `${number(count)} transferencias más`,
-  hint: 'Elige una ventana para ver qué pasaría sin ese ordenador. La simulación no apaga nada.',
   rooms: 'Tus ordenadores',
-  here: 'Estás aquí',
   offSince: (time) => `Sin conexión (${time})`,
   off: 'Sin conexión',
   remote: 'En otra ubicación',
@@ -50,45 +48,107 @@ export const house: Texts['house'] = {
   copiesFrom: (name) => `copiando desde ${name}`,
   onlyHere: 'solo aquí',
   elsewhereToo: (songs) => `${songs}, con copia en otros ordenadores`,
+  keeps: 'Copias',
+  keepsMore: (wanted) =>
+    `Una canción está a salvo cuando tiene una copia en otro ordenador o en un disco de respaldo. El objetivo es guardar cada una en ${common.computers(wanted)}.`,
+  apart: (name) => `${name} pertenece a otra casa con el mismo nombre.`,
+  work: 'Detalles técnicos',
+  workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',
+  workHere: 'Cada ubicación tiene sus propias funciones. Estas son las de aquí.',
   whatIf: (name) => `¿Y si ${name} se desconecta?`,
-  safe: 'No faltaría ninguna canción',
-  wait: (songs) =>
-    plural(songs, {
-      one: '1 canción solo está en este ordenador',
-      other: `${common.songs(songs)} solo están en este ordenador`,
-    }),
-  copying: 'Se están copiando canciones a otros ordenadores.',
-  noCopies: 'No se están haciendo copias. Puede que los demás ordenadores estén llenos o sin conexión.',
-  isOff: 'Este ordenador está sin conexión',
-  isUnreachable: 'Este ordenador está en línea, pero no es accesible desde aquí',
-  noneMissing: 'Todas sus canciones siguen disponibles.',
-  missingWithout: (songs) => `Sin él, deja de haber acceso a ${songs}.`,
-  yourSong: (name) => `Tu canción sigue sonando desde ${name}.`,
-  songOf: (person, name) => `La canción de ${person} sigue sonando desde ${name}.`,
-  another: 'otro ordenador',
   anotherOne: 'Otro ordenador',
-  youSilent: 'Tu música se detiene.',
-  silent: (person) => `La música de ${person} se detiene.`,
   takesOver: (name, job) => `${name} asume: ${job}.`,
   nobody: (job) => `Ningún otro ordenador puede asumir: ${job}.`,
   nobodyHere: (job) => `Ningún otro ordenador de esta ubicación puede asumir: ${job}.`,
   remoteRoles: 'Su ubicación tiene sus propias funciones. Para ver quién las asumiría, abre esta página allí.',
-  lastOne: 'Es el único ordenador en línea, así que se detendría toda la música.',
-  nobodyNotices: 'Nadie lo notaría.',
-  showMe: 'Simular',
-  wentOff: (name) => `Simulación: ${name} está sin conexión`,
-  back: 'Terminar simulación',
-  keeps: 'Copias',
-  keepsMore: (songs, wanted) =>
-    `${songs} en tu biblioteca. El objetivo es guardar cada una en ${common.computers(wanted)}.`,
-  unreadableFolders: (computer, count, names) =>
-    `${computer} no puede leer ${plural(count, { one: 'una carpeta', other: `${count} carpetas` })} de música${listed(names)}.`,
-  damagedFiles: (computer) => `${computer} tiene archivos de música dañados o ilegibles.`,
-  uncounted: (songs) =>
-    `${common.songs(songs)} no ${plural(songs, { one: 'cuenta', other: 'cuentan' })} en ese ordenador.`,
-  counting: 'Contando canciones…',
-  work: 'Detalles técnicos',
-  workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',
-  workHere: 'Cada ubicación tiene sus propias funciones. Estas son las de aquí.',
-  apart: (name) => `${name} está en otra red con el mismo nombre`,
+};
+
+export const attention: Texts['attention'] = {
+  title: 'Requiere atención',
+  vanished: (songs, date) =>
+    `El ${date} ${plural(songs, { one: 'desapareció', other: 'desaparecieron' })} ${common.songs(songs)} de tu biblioteca.`,
+  wipedTags: (songs) => `Se han borrado las etiquetas de ${common.songs(songs)}.`,
+  openTrash: 'Abrir la papelera',
+  copyOnly: (songs) => `No hay un original legible de ${common.songs(songs)}, solo copias.`,
+  restoreFiles: 'Restaurar como archivos',
+  disk: {
+    full: (name) => `El disco de ${name} está lleno, así que no se pueden guardar cambios.`,
+    failing: (name) => `${name} no puede escribir en su disco, así que no se pueden guardar cambios.`,
+  },
+  diskAdvice: {
+    full: 'Borra de ese disco los archivos que no necesites. Los cambios volverán a guardarse solos.',
+    failing: 'Comprueba que el disco está conectado y no es de solo lectura. Los cambios volverán a guardarse solos.',
+  },
+  unreadableFolders: (name, count, folders) =>
+    `${name} no puede leer ${plural(count, { one: 'una carpeta', other: `${count} carpetas` })} de música${listed(folders)}.`,
+  checkFolders: 'Revisar carpetas',
+  damaged: (name) => `${name} tiene archivos de música dañados o ilegibles.`,
+  repair: 'Reparar archivos',
+  offWithSongs: (name, songs) => `No podrás escuchar ${common.songs(songs)} hasta que enciendas ${name}.`,
+  unreachableWithSongs: (name, songs) => `No podrás escuchar ${common.songs(songs)} hasta que ${name} sea accesible.`,
+  showSongs: 'Ver canciones',
+  loading: 'Cargando…',
+  noSongList: 'No se han podido cargar las canciones.',
+  more: (songs) => `Y ${number(songs)} más.`,
+  ownDisk: (name) => `Las copias de ${name} parecen estar en el mismo disco que su música.`,
+  chooseDisk: 'Elegir otro disco',
+  unplugged: (name) => `El disco de respaldo de ${name} está desconectado y no recibe canciones nuevas.`,
+  overdue: (name) => `Conecta el disco de respaldo a ${name}. Lleva tanto tiempo desconectado que ya no cuenta.`,
+  lastSeen: (date) => `Se vio por última vez el ${date}.`,
+  onlyThere: (songs) => `Tiene la última copia de ${common.songs(songs)}.`,
+  checkDisk: 'Revisar disco de respaldo',
+  shortfall: (songs, space) => `No hay sitio para copiar ${common.songs(songs)}: faltan ${space}.`,
+  makeSpace: (name) => `Hacer sitio en ${name}`,
+  restartOlder: (name) => `Actualiza spotify-peer en ${name} o reinícialo con un valor mayor de --cache.`,
+  onlyComputer: (name) => `${name} es tu único ordenador y no tiene disco de respaldo.`,
+  sameDisk: (songs) => `Hay ${common.songs(songs)} cuya copia podría estar en el mismo disco que el original.`,
+  addDisk: 'Añadir disco de respaldo',
+  copiesOff: (songs) => `Hay ${common.songs(songs)} sin copia porque las copias están desactivadas.`,
+  turnOnCopies: 'Activar copias',
+  copying: (songs) => `Hay ${common.songs(songs)} aún sin copia. Las copias se hacen en segundo plano.`,
+  noCopy: (songs) => `Hay ${common.songs(songs)} aún sin copia.`,
+  checkCopies: 'Revisar copias',
+  stillOpen: (names) =>
+    `Tu casa es privada, pero ${and(names)} ${plural(names.length, { one: 'sigue abierto', other: 'siguen abiertos' })} a cualquiera que esté cerca.`,
+  finishPrivate: 'Terminar de hacerla privada',
+  howToFix: 'Cómo solucionarlo',
+  openThere: (name) => `Abre la aplicación en el propio ${name} y ve a Ajustes > Avanzado.`,
+};
+
+export const switchOff: Texts['switchOff'] = {
+  yes: (name) => `Puedes apagar ${name}. Todas las canciones seguirán disponibles.`,
+  yesBut: (name, speakers) =>
+    `Puedes apagar ${name}. Todas las canciones seguirán disponibles, pero no podrás usar ${plural(speakers.length, { one: 'el altavoz', other: 'los altavoces' })} ${and(speakers)}.`,
+  keepOn: (name, reasons) => `No apagues ${name}: ${and(reasons)}.`,
+  isLast: 'es el único ordenador en línea',
+  songs: (songs) => `${plural(songs, { one: 'faltaría', other: 'faltarían' })} ${common.songs(songs)}`,
+  alarms: (alarms) => plural(alarms, { one: 'no sonaría 1 alarma', other: `no sonarían ${number(alarms)} alarmas` }),
+  interrupts: (people) => `se interrumpiría la música de ${and(people)}`,
+  scanning: 'todavía está leyendo sus carpetas de música',
+  checking: (name) => `Comprobando ${name}…`,
+  songsOnly: (name) =>
+    `Sin ${name} no faltaría ninguna canción, pero no se han podido comprobar sus altavoces ni sus alarmas.`,
+  unreachable: (name) => `${name} está en línea, pero no se puede comprobar desde aquí.`,
+  isOff: (name) => `${name} está sin conexión, y no falta ninguna canción por ello.`,
+  isMissed: (name, songs) =>
+    `${name} está sin conexión, así que ${plural(songs, { one: 'falta', other: 'faltan' })} ${common.songs(songs)}.`,
+  yourSong: (name) => `Tu canción seguirá sonando desde ${name}.`,
+  songOf: (person, name) => `La canción de ${person} seguirá sonando desde ${name}.`,
+  another: 'otro ordenador',
+  browserOn: (person, name) => `Parece que ${person} está escuchando en un navegador del propio ${name}.`,
+};
+
+export const demo: Texts['demo'] = {
+  title: 'Demostración',
+  start: 'Mira qué pasa cuando un ordenador falla en mitad de una canción.',
+  play: 'Reproducir una canción',
+  comesFrom: (name) => `Tu canción llega desde ${name}. Apágalo sin avisar y sigue escuchando.`,
+  waiting: (name) => `Esperando a que las canciones de ${name} tengan copia…`,
+  cutPower: (name) => `Cortar la corriente a ${name}`,
+  isOff: (name) => `${name} se ha quedado sin corriente. Mira cómo los demás asumen sus funciones.`,
+  switchOn: (name) => `Volver a encender ${name}`,
+  silent: 'no responde',
+  electing: 'Eligiendo…',
+  assigning: 'Asignando…',
+  was: (name) => `antes ${name}`,
 };

@@ -3,7 +3,6 @@ import type { Room, Wire } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
-import type { HouseState } from './simulate-outage.ts';
 import { house as words } from '../../locales/later-texts.ts';
 
 /** From so many computers on, the windows are small. */
@@ -17,16 +16,19 @@ const addressOfHouse = (): string | null => {
 const touches = (wire: Wire, id: string): boolean => wire.from === id || wire.to === id;
 
 export function Facade({
-  picture: { rooms, wires },
+  rooms,
+  wires,
   chosen,
   onChoose,
 }: {
-  readonly picture: HouseState;
+  readonly rooms: readonly Room[];
+  readonly wires: readonly Wire[];
   readonly chosen: string;
   readonly onChoose: (id: string) => void;
 }) {
   const isMany = rooms.length >= MANY;
   const most = Math.max(1, ...rooms.map(({ songs = 0 }) => songs));
+  const versionsDiffer = new Set(rooms.flatMap(({ version }) => version ?? [])).size > 1;
   // The wires of the chosen window are seen, whatever else is on its way.
   const inOrder = [...wires].sort((a, b) => Number(touches(b, chosen)) - Number(touches(a, chosen)));
   return (
@@ -43,6 +45,7 @@ export function Facade({
             wires={wires.filter((wire) => touches(wire, room.id))}
             share={(room.songs ?? 0) / most}
             isChosen={room.id === chosen}
+            showsVersion={versionsDiffer}
             isSmall={isMany}
             onChoose={() => onChoose(room.id)}
           />

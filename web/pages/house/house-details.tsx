@@ -1,5 +1,5 @@
 // The details below the house: copies, roles and recent events.
-import type { Room } from '../../api/rooms.ts';
+import type { Job, Room } from '../../api/rooms.ts';
 import { JOBS, rooms } from '../../api/rooms.ts';
 import { nameOf, status } from '../../api/status.ts';
 import { LatestEvents } from '../../widgets/log/latest-events.tsx';
@@ -8,9 +8,7 @@ import { Panes } from '../../components/panes.tsx';
 import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import { jobsAfter } from './simulate-outage.ts';
 import type { OutageJson } from '../../../lib/api/house.ts';
-import { Protection } from '../../widgets/shortfall.tsx';
 import type { VNode } from 'preact';
 
 const JOB_ICONS = {
@@ -21,9 +19,11 @@ const JOB_ICONS = {
   recommendations: 'spark',
 } as const satisfies Readonly<Record<Room['jobs'][number], IconName>>;
 
-function successorsOf(room: Room, off: OutageJson): readonly string[] {
+function successorsOf(room: Room, { roles, coordinator }: OutageJson): readonly string[] {
+  const moves = new Map<Job, string | null>(roles.map(({ role, to }) => [role, to]));
+  if (room.jobs.includes('coordinator')) moves.set('coordinator', coordinator);
   const jobs = new Map<string | null, string[]>();
-  for (const [job, to] of jobsAfter(off, room)) jobs.set(to, [...(jobs.get(to) ?? []), jobNames[job][0]]);
+  for (const [job, to] of moves) jobs.set(to, [...(jobs.get(to) ?? []), jobNames[job][0]]);
   const hasRemote = rooms.value.some(({ isOnline, isRemote }) => isOnline && isRemote);
   const takers = [...jobs].map(([to, names]) => {
     const all = names.join(', ');
@@ -41,11 +41,7 @@ function Keeps({ children }: { readonly children: VNode }) {
   return (
     <section>
       <h2>{words.keeps}</h2>
-      <p class="soft">
-        {copies == null
-          ? words.counting
-          : words.keepsMore(common.songs(status.value?.catalog.songs ?? 0), copies.wanted)}
-      </p>
+      {copies != null && <p class="soft">{words.keepsMore(copies.wanted)}</p>}
       <dl class="keeps">
         {counts.reverse().map(([on, songs]) => (
           <div key={on} class={on === 1 ? 'one' : ''} style={{ '--songs': songs }}>
@@ -56,7 +52,6 @@ function Keeps({ children }: { readonly children: VNode }) {
           </div>
         ))}
       </dl>
-      {copies != null && <Protection copies={copies} />}
       {apart.map(({ id, name }) => (
         <p key={id} class="small" dir="auto">
           {words.apart(name)}
@@ -70,11 +65,11 @@ function Keeps({ children }: { readonly children: VNode }) {
 interface HouseDetailsProps {
   readonly all: readonly Room[];
   readonly chosen: Room;
-  readonly off: OutageJson | undefined;
+  readonly outage: OutageJson | undefined;
 }
 
-export function HouseDetails({ all, chosen, off }: HouseDetailsProps) {
-  const successors = off && chosen.isOnline && !chosen.isUnreachable ? successorsOf(chosen, off) : [];
+export function HouseDetails({ all, chosen, outage }: HouseDetailsProps) {
+  const successors = outage && chosen.isOnline && !chosen.isUnreachable ? successorsOf(chosen, outage) : [];
   const held = JOBS.flatMap((job) => {
     const holder = all.find(({ jobs }) => jobs.includes(job));
     return holder === undefined ? [] : [[job, holder.name] as const];

@@ -14,7 +14,6 @@ import { displayName } from '../../components/names.ts';
 function stateOf(room: Room): string {
   if (room.isUnreachable) return words.unreachable;
   if (!room.isOnline) return room.heardAt > 0 ? words.offSince(timeOrDay(room.heardAt)) : words.off;
-  if (room.isLocal) return words.here;
   const member = status.value?.members.find(({ id }) => id === room.id);
   if (member?.state === 'suspect') return words.noAnswer;
   if (member?.leaving) return words.leaving;
@@ -74,17 +73,18 @@ interface WindowProps {
   readonly share: number;
   readonly isChosen: boolean;
   readonly isSmall: boolean;
+  readonly showsVersion: boolean;
   readonly onChoose: () => void;
 }
 
 /** More do not fit in a window. */
 const PEOPLE_SHOWN = 2;
 
-export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: WindowProps) {
+export function RoomWindow({ room, wires, share, isChosen, isSmall, showsVersion, onChoose }: WindowProps) {
   const listener = room.listeners.find(({ here }) => here);
   const light = !room.isOnline ? 'off' : isPlayingAudio(room) ? 'plays' : 'idle';
   // A small window has no room for both a song and the version.
-  const version = room.version === undefined || (isSmall && listener !== undefined) ? '' : words.version(room.version);
+  const version = showsVersion && room.version && !(isSmall && listener) ? words.version(room.version) : '';
   const state = stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '');
   return (
     <label class={`window ${light}`}>

@@ -38,7 +38,8 @@ function LastingNotice({ name, text }: { readonly name: string; readonly text: s
 
 export function StorageBanner(): VNode | null {
   const { path } = useLocation();
-  if (status.value === undefined || isGuest.value) return null;
+  // Your house lists all of this itself.
+  if (status.value === undefined || isGuest.value || path === '/house') return null;
   const { peer, disk = 'ok', trash, copyOnly, verification } = status.value;
   const risks = {
     'copy-only': copyOnly?.songs ? words.copyOnly(copyOnly.songs) : undefined,

@@ -1,0 +1,89 @@
+// One of the demo's computers: a peer in a process of its own.
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import type { DemoControl } from '../../lib/api/demo.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { Client } from '../client.ts';
+import type { Machine } from './albums.ts';
+import { answerRequests, DEMO_VARIABLE } from './channel.ts';
+import type { Switchable } from './power.ts';
+
+interface DemoComputerOptions {
+  readonly folder: string;
+  readonly network: string;
+  readonly control: () => DemoControl;
+}
+
+export class DemoComputer implements Switchable {
+  readonly name: Machine;
+  readonly music: string;
+  readonly data: string;
+  /** These two are empty until the first start. */
+  id = '';
+  http = '';
+  readonly #options: DemoComputerOptions;
+  #child: ChildProcess | undefined;
+  #hasEnded = false;
+
+  constructor(name: Machine, options: DemoComputerOptions) {
+    this.name = name;
+    this.music = join(options.folder, `${name}-music`);
+    this.data = join(options.folder, name);
+    this.#options = options;
+  }
+
+  get isOn(): boolean {
+    return this.#child?.exitCode === null && this.#child.signalCode === null;
+  }
+
+  async start(): Promise<void> {
+    if (this.#hasEnded) throw new PeerError('CLOSED', 'the demo has ended');
+    const { network, control } = this.#options;
+    // It comes back at the same address, so that the pages it served can be reloaded.
+    const http = this.http ? new URL(this.http).port : '0';
+    const options = Object.entries({ data: this.data, name: this.name, network, port: '0', http });
+    const args = ['start', this.music, ...options.flatMap(([option, value]) => [`--${option}`, value]), '--json'];
+    const child = spawn(process.execPath, [process.argv[1] as string, ...args], {
+      env: { ...process.env, SPOTIFY_PEER_SIMULATED_COMPUTER: '1', [DEMO_VARIABLE]: '1' },
+      stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
+      // Ctrl-C only reaches the demo, which then stops its computers cleanly.
+      detached: true,
+    });
+    this.#child = child;
+    answerRequests(child, control);
+    for await (const line of createInterface({ input: child.stdout as Readable })) {
+      const event = JSON.parse(line) as { readonly event: string; readonly peer: string; readonly http: string };
+      if (event.event !== 'ready') continue;
+      [this.id, this.http] = [event.peer, event.http];
+      child.stdout?.resume();
+      return;
+    }
+    throw new PeerError('NO_PEER', `the demo computer '${this.name}' failed to start`);
+  }
+
+  /** The process gets no chance to say goodbye, or to hand over its roles. */
+  cutPower(): Promise<void> {
+    return this.#kill('SIGKILL');
+  }
+
+  /** Stops it cleanly, and for good. */
+  end(): Promise<void> {
+    this.#hasEnded = true;
+    return this.#kill('SIGTERM');
+  }
+
+  async canSpare(peer: string): Promise<boolean> {
+    const { vanishing } = await (await Client.local(this.data)).api('GET /api/safe', { query: { peer } });
+    return vanishing?.total === 0 && !vanishing.scanning;
+  }
+
+  async #kill(signal: NodeJS.Signals): Promise<void> {
+    if (!this.#child || !this.isOn) return;
+    const exit = once(this.#child, 'exit');
+    this.#child.kill(signal);
+    await exit;
+  }
+}

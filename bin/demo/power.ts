@@ -1,0 +1,48 @@
+// Decides which of the demo's computers may lose power.
+import type { DemoControl, DemoJson } from '../../lib/api/demo.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+
+export interface Switchable {
+  readonly id: string;
+  readonly name: string;
+  readonly isOn: boolean;
+  start(): Promise<void>;
+  cutPower(): Promise<void>;
+  /** Whether this computer knows that every song would still play without the other one. */
+  canSpare(id: string): Promise<boolean>;
+}
+
+export class DemoPower implements DemoControl {
+  readonly #computers: readonly Switchable[];
+  /** Two pages may press their buttons at the same moment. */
+  readonly #changes = new SerialQueue();
+
+  constructor(computers: readonly Switchable[]) {
+    this.#computers = computers;
+  }
+
+  async list(): Promise<DemoJson> {
+    return { computers: this.#computers.map(({ id, name, isOn }) => ({ id, name, isOn })) };
+  }
+
+  /** Repeating a request changes nothing. A page does repeat it when the computer that it asked is the one to go. */
+  setPower(id: string, isOn: boolean): Promise<DemoJson> {
+    return this.#changes.run(async () => {
+      const computer = this.#computers.find((one) => one.id === id);
+      if (!computer) throw new PeerError('NOT_FOUND', 'the demo has no computer with that ID');
+      if (computer.isOn !== isOn) await (isOn ? computer.start() : this.#cutPower(computer));
+      return this.list();
+    });
+  }
+
+  async #cutPower(computer: Switchable): Promise<void> {
+    const others = this.#computers.filter((other) => other !== computer);
+    // The others take a while to notice a power cut, and count the missing computer's copies until then.
+    if (others.some(({ isOn }) => !isOn))
+      throw new PeerError('BAD_USAGE', 'only one computer can be off at a time; switch the other one back on first');
+    if (!(await others[0]?.canSpare(computer.id)))
+      throw new PeerError('BUSY', `some songs on ${computer.name} have no copy yet; try again in a moment`);
+    await computer.cutPower();
+  }
+}

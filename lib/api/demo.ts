@@ -1,0 +1,30 @@
+// The power switch of `spotify-peer demo`. Other computers have nothing behind these routes.
+import { id, peerId, text } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, object } from './schema.ts';
+
+const DemoSchema = object({
+  computers: array(object({ id, name: text, isOn: flag }), { description: 'Empty outside the demo' }),
+});
+export type DemoJson = Infer<typeof DemoSchema>;
+
+/** Does the work of these routes. It lives in the `demo` command, which started the computers' processes. */
+export interface DemoControl {
+  list(): Promise<DemoJson>;
+  /** @throws PeerError NOT_FOUND, BAD_USAGE, BUSY */
+  setPower(id: string, isOn: boolean): Promise<DemoJson>;
+}
+
+export const demoRoutes = {
+  'GET /api/demo': {
+    summary: 'List the simulated computers of `spotify-peer demo`',
+    audience: 'listener',
+    response: DemoSchema,
+  },
+  'POST /api/demo/power': {
+    summary: 'Cut the power to a simulated computer, or start it again. Responds with 404 outside the demo.',
+    audience: 'member',
+    body: input({ computer: peerId, isOn: flag }),
+    response: DemoSchema,
+  },
+} as const satisfies Routes;

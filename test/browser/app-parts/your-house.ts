@@ -1,0 +1,58 @@
+// Finding out from a phone whether the music is safe, and whether a computer may be switched off.
+import { asMachine } from '../../fixtures/closed-house.ts';
+import { computer } from '../../fixtures/computer.ts';
+import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+import { faultsOf } from './accessibility.ts';
+import { appTest } from './app-test.ts';
+import { addAlbums, WINDOW } from './house.ts';
+import { PHONE, visit } from './visitor.ts';
+
+appTest('two taps from Home tell a phone whether the laptop may be switched off', async (t, watch) => {
+  const folders = await home(t);
+  await addAlbums(folders, [WINDOW]);
+  const desk = await computer(t, 'desk', undefined, { cacheBytes: 0 });
+  const laptop = await computer(t, 'laptop', folders);
+  const page = await watch.open({ ...PHONE, viewport: { width: 360, height: 740 } });
+  const verdict = (text: string): Promise<void> => page.locator('.verdict').getByText(text).waitFor();
+
+  await visit(page, desk.peer.httpUrl, 'Anna');
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await page.locator('.window', { hasText: 'laptop' }).tap();
+  await verdict('Keep laptop on: 3 songs would be unavailable.');
+  const box = await page.locator('.verdict').boundingBox();
+  t.ok(box && box.y > 0 && box.y + box.height < 740, 'the answer needs no scrolling');
+  await page.getByRole('heading', { name: 'Your music isn’t safe yet.' }).waitFor();
+  const button = page.getByRole('link', { name: 'Make space on desk' });
+  t.equal(await button.getAttribute('href'), `${desk.peer.httpUrl}/settings/advanced#copies`);
+  t.strictSame(await faultsOf(page), []);
+
+  await desk.run('storage', '--cache', '1GB');
+  await verdict('You can switch off laptop. All songs stay available.');
+  await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
+  await page.locator('.attention').waitFor({ state: 'detached' });
+  t.notMatch(await page.locator('main').innerText(), /Version|Coordinator|Cut the power|Play a song/);
+
+  const bedroom = new ListedSpeaker(laptop.peer, 'Bedroom');
+  await verdict('you can’t play on the speaker Bedroom without it');
+  await laptop.api.post('alarms', { profile: 'Ben', time: '07:00', timeZone: 'UTC', days: [1], device: bedroom.id });
+  await verdict('Keep laptop on: 1 alarm wouldn’t ring.');
+
+  const refusal = await asMachine(desk.peer, '/api/demo/power', { computer: laptop.peer.core.id, isOn: false });
+  t.equal(refusal.status, 404, 'outside the demo, not even its own login lets a computer stop another');
+});
+
+appTest('a computer that is off with the only files is named, with its songs and its version', async (t, watch) => {
+  const folders = await home(t);
+  await addAlbums(folders, [WINDOW]);
+  const desk = await computer(t, 'desk', undefined, { cacheBytes: 0, version: '0.5.0' });
+  const laptop = await computer(t, 'laptop', folders, { version: '0.5.1' });
+  const page = await watch.open();
+  await visit(page, `${desk.peer.httpUrl}/house`, 'Anna');
+  await page.locator('.window', { hasText: 'Version 0.5.1' }).getByText('3 only here').waitFor();
+  await laptop.peer.stop();
+  const item = page.locator('.attention > li', { hasText: '3 songs are unavailable until you switch laptop on.' });
+  await item.getByText('Show songs').click();
+  await item.getByText('Seven Spoons').waitFor();
+  t.equal(await item.locator('li').count(), 3);
+});

@@ -1,0 +1,83 @@
+// Says whether the chosen computer may be switched off, and where its listeners' music would continue.
+import { untracked, useSignal, useSignalEffect } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { OutageJson } from '../../../lib/api/house.ts';
+import { activity } from '../../api/activity.ts';
+import { api } from '../../api/client.ts';
+import { changes } from '../../api/live.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import type { Room } from '../../api/rooms.ts';
+import { computers, nameOf } from '../../api/status.ts';
+import { device } from '../../api/this-device.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { Icon } from '../../components/icon.tsx';
+import { displayName } from '../../components/names.ts';
+import { switchOff as words } from '../../locales/later-texts.ts';
+import { verdictOf } from './verdict.ts';
+
+/** No event announces that another computer's speakers have changed, or that it responds again. */
+const RECHECK_MS = 5_000;
+
+/** Fetches what depends on a computer, and keeps it up to date. It isn't cached, because an old answer may be wrong. */
+export function useOutage(id: string): OutageJson | undefined {
+  const wanted = useSignal(id);
+  const answer = useSignal<{ readonly id: string; readonly outage: OutageJson } | undefined>(undefined);
+  wanted.value = id;
+  const [ask] = useState(() =>
+    oneAtATime(async () => {
+      const asked = wanted.peek();
+      const outage = await api('GET /api/house/:id/off', { params: { id: asked } }).catch(() => undefined);
+      answer.value = outage && { id: asked, outage };
+    }),
+  );
+  useSignalEffect(() => {
+    void [wanted.value, activity.value, changes.members.value, changes.userData.value];
+    untracked(ask);
+    const timer = setInterval(() => document.hidden || ask(), RECHECK_MS);
+    return () => clearInterval(timer);
+  });
+  return answer.value?.id === id ? answer.value.outage : undefined;
+}
+
+interface Props {
+  readonly room: Room;
+  readonly outage: OutageJson | undefined;
+  /** The demo's computers are simulated, so no browser runs on one of them. */
+  readonly isDemo: boolean;
+}
+
+function listenerNotes({ room, outage, isDemo }: Props): readonly string[] {
+  const notes = (outage?.listeners ?? [])
+    .filter(({ silent }) => !silent)
+    .map(({ player, person, local, from }) => {
+      if (local && !isDemo) return words.browserOn(displayName(person), room.name);
+      const source = (from.length === 1 && nameOf(from[0] as string)) || words.another;
+      return player === device ? words.yourSong(source) : words.songOf(displayName(person), source);
+    });
+  return [...new Set(notes)];
+}
+
+export function SwitchOff(props: Props): VNode {
+  const { room, outage } = props;
+  const isLast = computers.value.every(({ id, isOnline }) => !isOnline || id === room.id);
+  const isInQuestion = room.isOnline && !room.isUnreachable && !isLast;
+  // The full check is costly, so it only confirms what the status already suggests.
+  const input = isInQuestion && room.only === 0 ? { query: { peer: room.id } } : null;
+  const { value: safe, error } = useQuery('GET /api/safe', input, ['members', 'catalog', 'scan', 'cache']).value;
+  const { tone, text } = verdictOf({ room, isLast, outage, vanishing: (!error && safe?.vanishing) || undefined });
+  return (
+    <section class="switch-off" aria-live="polite">
+      <p class={`verdict ${tone}`} dir="auto">
+        {tone !== 'neutral' && <Icon name={tone === 'yes' ? 'check' : 'warn'} />}
+        {text}
+      </p>
+      {isInQuestion &&
+        listenerNotes(props).map((note) => (
+          <p key={note} class="small" dir="auto">
+            {note}
+          </p>
+        ))}
+    </section>
+  );
+}

@@ -1,0 +1,44 @@
+// Decides whether a computer may be switched off.
+import type { SafeJson } from '../../../lib/api/copies.ts';
+import type { OutageJson } from '../../../lib/api/house.ts';
+import type { Room } from '../../api/rooms.ts';
+import { switchOff as words } from '../../locales/later-texts.ts';
+
+export interface Facts {
+  readonly room: Pick<Room, 'isOnline' | 'isUnreachable' | 'name' | 'only'>;
+  /** Whether no other computer is online. */
+  readonly isLast: boolean;
+  /** These two are undefined until they have been checked. */
+  readonly outage: OutageJson | undefined;
+  readonly vanishing: Pick<NonNullable<SafeJson['vanishing']>, 'scanning' | 'total'> | undefined;
+}
+
+export interface Verdict {
+  readonly tone: 'yes' | 'no' | 'neutral';
+  readonly text: string;
+}
+
+export function verdictOf({ room, isLast, outage, vanishing }: Facts): Verdict {
+  const { name, only } = room;
+  const keepOn = (reasons: readonly string[]): Verdict => ({ tone: 'no', text: words.keepOn(name, reasons) });
+  // It may be playing music for others, which can't be seen from here.
+  if (room.isUnreachable) return { tone: 'no', text: words.unreachable(name) };
+  if (!room.isOnline)
+    return only > 0 ? { tone: 'no', text: words.isMissed(name, only) } : { tone: 'neutral', text: words.isOff(name) };
+  if (isLast) return keepOn([words.isLast]);
+
+  const songs = only || (vanishing?.total ?? 0);
+  const silenced = new Set(outage?.listeners.filter(({ silent }) => silent).map(({ person }) => person));
+  const reasons = [
+    songs > 0 && words.songs(songs),
+    outage?.alarms && words.alarms(outage.alarms),
+    silenced.size > 0 && words.interrupts([...silenced]),
+    vanishing?.scanning && words.scanning,
+  ].filter((reason) => typeof reason === 'string');
+  if (reasons.length > 0) return keepOn(reasons);
+
+  if (!outage || !vanishing) return { tone: 'neutral', text: words.checking(name) };
+  if (!outage.responded) return { tone: 'neutral', text: words.songsOnly(name) };
+  const { speakers = [] } = outage;
+  return { tone: 'yes', text: speakers.length > 0 ? words.yesBut(name, speakers) : words.yes(name) };
+}

@@ -1,4 +1,4 @@
-// How many songs are protected, and what stands in the way of the others.
+// How many songs are safe, and what stands in the way of the others.
 import type { VNode } from 'preact';
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import { date } from '../locales/format.ts';

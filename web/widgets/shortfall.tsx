@@ -1,4 +1,4 @@
-// How many songs are protected, how much space the others need, and where to grant it.
+// How many songs are safe, how much space the others need, and where to grant it.
 import type { VNode } from 'preact';
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';

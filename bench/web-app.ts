@@ -72,7 +72,8 @@ async function lookAtAll(page: Page): Promise<void> {
   };
   console.log(`heap after searches, MiB: ${await heap()}`);
   for (const path of PAGES) {
-    await page.evaluate(`document.querySelector('.side a[href="${path}"]').click()`);
+    await page.getByRole('link', { name: 'Library', exact: true }).click();
+    await page.locator(`.shelves a[href="${path}"]`).click();
     await page.waitForTimeout(1_500);
     for (let place = 1; place <= 20; place++) {
       await page.evaluate(`for (const box of [document.scrollingElement, ...document.querySelectorAll('main, main *')])
@@ -104,6 +105,7 @@ async function scrollSongs(page: Page): Promise<void> {
 /** Time to go to the albums and back to the house page, at first and after an hour on a clock that runs fast. */
 async function stayOpen(page: Page): Promise<void> {
   await page.clock.install();
+  await page.evaluate("localStorage.removeItem('library-page')");
   await page.goto(new URL('/house', page.url()).href);
   const turn = async (when: string): Promise<void> => {
     const times: number[] = [];

@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { ComponentType, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
+import { Header } from './widgets/layout/header.tsx';
 import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
 import { frame as words } from './locales/texts.ts';
 import { needsLogin, session } from './api/session.ts';
@@ -84,6 +85,7 @@ lazyModule(() => import('./state/player/speaker-problem.ts'));
 lazyModule(() => import('./pages/alarms/ringing.tsx'));
 lazyModule(() => import('./widgets/notices/notices.ts'));
 lazyModule(() => import('./widgets/notices/new-mixes.ts'));
+lazyModule(() => import('./widgets/notices/deleted-playlists.ts'));
 
 const NoPage = () => (
   <section>
@@ -188,7 +190,10 @@ export function App() {
       </a>
       <div class="frame">
         <Sidebar />
-        <Page />
+        <div>
+          <Header />
+          <Page />
+        </div>
         <ErrorBoundary onError={showError}>
           <QueuePanel />
         </ErrorBoundary>

@@ -1,10 +1,15 @@
-// Gives every tile or link that leads to an album or a playlist the menu of that page.
+// Gives every tile or link that leads to an album, a playlist or a mix the menu of that page. A right-click, a long
+// press and the keyboard's menu key open it.
 import { api } from './api/client.ts';
+import { profile } from './api/session.ts';
+import { afterLongPress } from './components/long-press.ts';
 import { type MenuItem, openMenu } from './components/menu.tsx';
 import { showError } from './components/toast.tsx';
 import { albumMenu } from './pages/library/album.tsx';
 import { playlistMenu } from './pages/playlists/playlist-menu.ts';
+import { mixMenu } from './pages/recommendations/mix.tsx';
 import { loadPinItems } from './state/library/pins.ts';
+import { nameOf } from './widgets/recommendations/mixes-shelf.tsx';
 
 type Menu = readonly [label: string, items: readonly MenuItem[]];
 
@@ -18,17 +23,68 @@ async function menuOfPlaylist(id: string): Promise<Menu> {
   return [playlist.name, playlistMenu(playlist, await loadPinItems({ kind: 'playlist', id }))];
 }
 
-/** The event whose menu is loading. Any later press cancels it. */
-let pending: Event | undefined;
-addEventListener('pointerdown', () => (pending = undefined), { capture: true });
+async function menuOfMix(id: string): Promise<Menu> {
+  const page = await api('GET /api/mixes/:id', { params: { id }, query: { profile: profile.peek() } });
+  return [nameOf(page.mix), mixMenu(page)];
+}
+
+const MENUS = { albums: menuOfAlbum, playlists: menuOfPlaylist, mixes: menuOfMix };
+
+/** @returns undefined unless the event is on a link with a menu. Song rows have their own. */
+function loaderFor({ target }: Event): (() => Promise<Menu>) | undefined {
+  const link = target instanceof Element ? target.closest('a:not(dialog a, .song a)') : null;
+  const [, kind, id] =
+    /^\/(albums|playlists|mixes)\/(?!smart$)([\w-]+)(\?|$)/.exec(link?.getAttribute('href') ?? '') ?? [];
+  return id === undefined ? undefined : () => MENUS[kind as keyof typeof MENUS](id);
+}
+
+/** The event that asked for a menu. The next press ends it, and cancels a menu that is still loading. */
+let request: Event | undefined;
+
+function open(event: Event, load: () => Promise<Menu>): void {
+  request = event;
+  load().then((menu) => request === event && openMenu(event, ...menu), showError);
+}
+
+/** A long press or the menu key can also cause these events, which would follow the link or leave the menu. */
+function ignoreEcho(event: MouseEvent): void {
+  // A click that a script or a screen reader makes has no count.
+  if (request === undefined || request.type === 'contextmenu' || (event.type === 'click' && event.detail === 0)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+const FIRST = { capture: true };
+for (const type of ['mousedown', 'click', 'contextmenu'] as const) addEventListener(type, ignoreEcho, FIRST);
+
+addEventListener(
+  'pointerdown',
+  (event) => {
+    request = undefined;
+    const load = event.pointerType === 'touch' && loaderFor(event);
+    // Android may have sent its contextmenu event first.
+    if (load) afterLongPress(() => request ?? open(event, load));
+  },
+  FIRST,
+);
+
+addEventListener(
+  'keydown',
+  (event) => {
+    if (event.repeat) return;
+    request = undefined;
+    const load = (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) && loaderFor(event);
+    if (!load) return;
+    event.preventDefault();
+    open(event, load);
+  },
+  FIRST,
+);
 
 addEventListener('contextmenu', (event) => {
-  const href = (event.target as Element).closest('a:not(dialog a)')?.getAttribute('href') ?? '';
-  const [, kind, id] = /^\/(albums|playlists)\/(?!smart$)([\w-]+)$/.exec(href) ?? [];
+  const load = loaderFor(event);
   // Shift brings up the browser's own menu.
-  if (id === undefined || event.defaultPrevented || event.shiftKey) return;
+  if (!load || event.defaultPrevented || event.shiftKey) return;
   event.preventDefault();
-  pending = event;
-  const loading = kind === 'albums' ? menuOfAlbum(id) : menuOfPlaylist(id);
-  loading.then((menu) => pending === event && openMenu(event, ...menu), showError);
+  open(event, load);
 });

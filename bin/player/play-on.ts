@@ -1,4 +1,5 @@
 // Plays music on another device, or moves the current playback there. The peers run the queue, so the command can exit.
+import { stationSource } from '../../lib/playback/station-id.ts';
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { StationJson } from '../../lib/api/stations.ts';
@@ -83,7 +84,7 @@ export async function playRadioOn(client: Client, seed: Named, destination: Dest
 
 export async function playStationOn(client: Client, { id, name }: StationJson, to: Destination): Promise<void> {
   const device = await claimDevice(client, to);
-  await start(client, to.profile, device, { songs: [id], source: { name, href: '/stations' } });
+  await start(client, to.profile, device, { songs: [id], source: stationSource({ id, name }) });
   announce(name, device);
 }
 

@@ -47,7 +47,7 @@ const limit = integer({ minimum: 1, maximum: HISTORY_ITEMS_MAX, description: 'Le
 
 const RecentSourceSchema = object(
   {
-    kind: oneOf(['playlist', 'album', 'artist', 'mix', 'liked']),
+    kind: oneOf(['playlist', 'album', 'artist', 'mix', 'liked', 'station']),
     href: { ...text, description: 'Its page in the web app' },
     name: text,
     cover: nullable(id),

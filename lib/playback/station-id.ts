@@ -10,3 +10,12 @@ export const stationAsSong = ({ id, name }: { readonly id: string; readonly name
   ...{ id, title: name, isStation: true, artist: '', album: '', albumArtist: '', genre: [], codec: '' },
   ...{ track: 0, disc: 0, year: 0, durationMs: 0, bitrate: 0, sizeBytes: 0, providers: [], files: [] },
 });
+
+/** The source of a queue that plays a station. Its address also opens in the web app of older releases. */
+export const stationSource = ({
+  id,
+  name,
+}: Pick<SongJson, 'id'> & { readonly name: string }): { name: string; href: string } => ({
+  name,
+  href: `/stations?id=${id}`,
+});

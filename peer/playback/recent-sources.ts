@@ -1,7 +1,8 @@
 // A person's recently played sources, under their current names and as far as the viewer may see them.
 import type { RecentSourceJson } from '../../lib/api/plays.ts';
 import type { MixesJson } from '../../lib/api/recommendations.ts';
-import type { PlaylistId } from '../../lib/ids.ts';
+import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import { stationSource } from '../../lib/playback/station-id.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { albumOrOthers } from '../../storage/library/other-songs.ts';
@@ -76,6 +77,10 @@ async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<Recen
     case 'mixes': {
       const mix = (await lookup.mixes()).find((one) => one.key === id);
       return mix && { kind: 'mix', href, name: mix.title, cover: mix.covers[0] ?? null, mix };
+    }
+    case 'stations': {
+      const station = people.stations.get(id as SongId);
+      return station && { kind: 'station', ...stationSource(station), cover: null };
     }
     default:
       return undefined;

@@ -166,7 +166,7 @@ t.test(
         () => left.stars(name),
         ({ length }) => length === (wasLoved ? 0 : 1),
       );
-      await page.locator('.side-nav a[href="/songs"]').click();
+      for (const name of ['Library', 'Songs']) await page.getByRole('link', { name, exact: true }).click();
       await page.locator('.table-row', { hasText: 'Bell' }).waitFor();
       await page.locator('.side input[type=search]').fill('quil');
       await page.locator('.song', { hasText: 'Bell' }).waitFor();
@@ -218,8 +218,7 @@ t.test(
         await playTone();
         await lab.cable(study, 'down');
         const since = performance.now();
-        await page.locator('.side-nav a[href="/albums"]').click();
-        await page.locator('.side-nav a[href="/songs"]').click();
+        for (const name of ['Library', 'Albums', 'Songs']) await page.getByRole('link', { name, exact: true }).click();
         await page.locator('.table-row', { hasText: 'Bell' }).waitFor();
         t.comment(`songs came ${Math.round(performance.now() - since)} ms after the cable was pulled`);
         await movedFrom(study.name);

@@ -12,5 +12,7 @@ import './app-parts/widths.ts';
 import './app-parts/your-library.ts';
 import './app-parts/own-playlists.ts';
 import './app-parts/shortcuts.ts';
+import './app-parts/navigation.ts';
+import './app-parts/playable.ts';
 import './app-parts/stations-page.ts';
 import './app-parts/scrobbling.ts';

@@ -27,12 +27,12 @@ interface OpenMenu {
 const menu = signal<OpenMenu | null>(null);
 
 /** Opens a menu where the event happened: a press on "More", or the right button of the mouse. */
-export function openMenu(event: MouseEvent, label: string, items: readonly MenuItem[]): void {
+export function openMenu(event: Event, label: string, items: readonly MenuItem[]): void {
   event.preventDefault();
   event.stopPropagation();
   // An event has no current target any more if the items had to be loaded first.
   const place = ((event.currentTarget ?? event.target) as Element).getBoundingClientRect();
-  const isPointed = event.type === 'contextmenu' && event.clientX > 0;
+  const isPointed = event instanceof MouseEvent && event.type === 'contextmenu' && event.clientX > 0;
   const at = isPointed ? { x: event.clientX, y: event.clientY } : { x: place.right, y: place.bottom };
   menu.value = { label, items, at, opener: document.activeElement };
 }

@@ -37,3 +37,10 @@ export function containsWords(text: string, filter: string): boolean {
     .split(/\s+/)
     .every((word) => within.includes(word));
 }
+
+/** Whether each searched word begins a word of a name. */
+export function beginsWords(name: string, searched: string): boolean {
+  const split = (text: string): string[] => plain(text).match(/[\p{L}\p{N}]+/gu) ?? [];
+  const [words, wanted] = [split(name), split(searched)];
+  return wanted.length > 0 && wanted.every((one) => words.some((word) => word.startsWith(one)));
+}

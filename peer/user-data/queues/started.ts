@@ -1,5 +1,5 @@
-// The playlists, albums, artists and mixes that a person has started. Only paths are stored, so the current names and
-// privacy always apply. The keys are below `session`, where release 0.3 keeps them out of its log.
+// The playlists, albums, artists, mixes and stations that a person has started. Only paths are stored, so the current
+// names and privacy always apply. The keys are below `session`, where release 0.3 keeps them out of its log.
 //
 // `session/<profile>/started/<path of the page>` -> [wall ms, wall ms at which the history was last cleared, …]
 import { checker } from '../../../lib/check.ts';
@@ -16,14 +16,14 @@ export interface Start {
   readonly clearedAt: WallClock;
 }
 
-const REMEMBERED = /^\/(liked|(playlists|albums|artists|mixes)\/[a-z0-9-]{1,64})(?=\?|$)/;
+const REMEMBERED = /^\/(liked|(playlists|albums|artists|mixes|stations)\/[a-z0-9-]{1,64})(?=\?|$)/;
 const check = checker('BAD_OPERATION');
 
 export const startedPathOf = (key: string): string | undefined => /^session\/[^/]+\/started(\/.+)/.exec(key)?.[1];
 
 /** @returns nothing for a page that isn't remembered, such as a search */
 export function startChanges(profile: Profile, href: string, { atMs, clearedAt }: Start): Change[] {
-  const path = REMEMBERED.exec(href)?.[0];
+  const path = REMEMBERED.exec(href.replace('/stations?id=', '/stations/'))?.[0];
   return path
     ? [{ key: `session/${profilePart(profile)}/started${path}`, value: encode([Math.round(atMs), clearedAt]) }]
     : [];

@@ -3,7 +3,7 @@ import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { logIn, makePrivate } from './login.ts';
-import { visit } from './visitor.ts';
+import { chooseInPersonMenu, visit } from './visitor.ts';
 
 appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   const { peer, client, skipTo, mock } = await alarmHouse(t, 1);
@@ -18,13 +18,13 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   await page.getByText('Next: Monday').waitFor();
   const [alarm] = await client.api('GET /api/alarms', { query: { profile: 'Anna' } });
   t.match(alarm, { time: '07:00', days: [1], musicName: 'Something' });
-  await page.getByRole('link', { name: 'Albums' }).click();
+  await page.getByRole('link', { name: 'Library', exact: true }).click();
   skipTo(alarm?.nextAtMs ?? 0);
   await eventually('it plays', () => mock.state === 'PLAYING');
   t.notMatch(await page.locator('.player').textContent(), 'Sunrise', 'the page keeps its own queue');
   await click('Snooze');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
-  await page.getByRole('link', { name: 'Alarms' }).click();
+  await chooseInPersonMenu(page, 'Alarms');
   await page.getByText('Snoozed until').waitFor();
   await click('Stop');
   await page.getByText('Snoozed until').waitFor({ state: 'detached' });

@@ -80,7 +80,7 @@ appTest('a press that the house did not hear changes nothing later', async (t, w
   await request.abort();
   await phone.locator('.no-answer').waitFor();
   onPause = (route) => void route.continue();
-  await laptop.getByRole('link', { name: 'Albums', exact: true }).click();
+  await laptop.getByRole('link', { name: 'Library', exact: true }).click();
   await laptop.getByRole('button', { name: 'Play Salt Hours' }).click();
   await shows(laptop, 'Low Tide');
   await phone.context().setOffline(false);
@@ -93,7 +93,7 @@ appTest('somebody else listens along, and plays other music without taking that 
   const { attic, laptop } = await annaListens(t, watch);
   await laptop.getByRole('button', { name: 'Next', exact: true }).click();
   await shows(laptop, 'Blue Plates');
-  await laptop.getByRole('link', { name: 'Albums', exact: true }).click();
+  await laptop.getByRole('link', { name: 'Library', exact: true }).click();
   const sofa = await watch.open();
   await visit(sofa, attic.httpUrl, 'Ben');
   await sofa.getByRole('button', { name: 'Listen along' }).first().click();

@@ -6,7 +6,7 @@ import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { makePrivate } from './login.ts';
-import { heardTo, PHONE, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
+import { chooseInPersonMenu, heardTo, PHONE, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).first().click();
 const sees = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
@@ -76,8 +76,7 @@ appTest(
     t.equal(await opensOffline(), false);
     await returnsAs('Nora', 'Downloaded · 3 songs');
     t.equal(...(await eventually(opensOffline, true)));
-    await page.getByRole('link', { name: 'Settings', exact: true }).click();
-    await Promise.all([page.waitForEvent('load'), press(page, 'Log out')]);
+    await Promise.all([page.waitForEvent('load'), chooseInPersonMenu(page, 'Log out')]);
     t.equal(await opensOffline(), false);
     await returnsAs('Nora', 'No downloads yet');
   },

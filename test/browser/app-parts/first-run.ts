@@ -128,7 +128,7 @@ appTest('the setup returns after the library has been indexed, and ends on anoth
   await peer.core.folders.rescan();
   await welcome.waitFor();
 
-  await page.getByRole('link', { name: 'Albums' }).click();
+  await page.getByRole('link', { name: 'Library', exact: true }).click();
   await page.getByRole('link', { name: SALT.name }).first().waitFor();
   await page.getByRole('link', { name: 'Home', exact: true }).click();
   await page.getByText('Recently added').waitFor();

@@ -74,13 +74,4 @@ appTest('Liked Songs and listening history', async (t, watch) => {
     await page.locator('.playlist-head').getByRole('button', { name: 'Play', exact: true }).click();
     await shows(page, 'Kettle');
   });
-
-  await t.test("a phone shows all of the library's tabs, with Playlists first", async (t) => {
-    const size = page.viewportSize();
-    await page.setViewportSize({ width: 360, height: 700 });
-    const tabs = page.locator('.shelves a');
-    t.same((await tabs.allTextContents()).slice(0, 2), ['Playlists', 'Liked Songs']);
-    t.ok(await tabs.evaluateAll((all) => all.every((tab) => tab.getBoundingClientRect().right <= 360)));
-    if (size) await page.setViewportSize(size);
-  });
 });

@@ -67,7 +67,7 @@ appTest('search as one types, and all of it with the keyboard', async (t, watch)
   await keyboard.press('Enter');
   await shows(page, 'Seven Spoons');
   await page.locator('.player .lamp').click();
-  await page.getByRole('link', { name: 'Albums', exact: true }).click();
+  await page.getByRole('link', { name: 'Library', exact: true }).click();
   await keyboard.press('/');
   await keyboard.type('xyzzy');
   await page.getByRole('heading', { name: /xyzzy/ }).waitFor();
@@ -92,7 +92,7 @@ appTest('the queue: play next, move, take out, undo, shuffle and repeat', async 
   const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
   const album = async (name: string): Promise<void> => {
     if (page.url().endsWith('/playing')) await press('Close');
-    await page.getByRole('link', { name: 'Albums', exact: true }).click();
+    await page.getByRole('link', { name: 'Library', exact: true }).click();
     await page.locator('.tile').getByRole('link', { name }).click();
     await page.getByRole('heading', { name, level: 1 }).waitFor();
   };
@@ -261,8 +261,8 @@ appTest('plays and skips are those of the listener, who never hears what they hi
   await visit(page, `${kitchen.httpUrl}/settings`);
   await page.getByRole('textbox', { name: 'Your name' }).fill('Clara');
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Clara: profile and settings' }).waitFor();
-  await page.getByRole('link', { name: 'Albums', exact: true }).click();
+  await page.getByRole('button', { name: 'Clara: settings and more' }).waitFor();
+  await page.getByRole('link', { name: 'Library', exact: true }).click();
   await page.getByRole('link', { name: 'Salt Hours' }).click();
   const answerOf = async (path: string): Promise<any> => (await fetch(kitchen.httpUrl + path)).json();
   const hidden = (): Promise<any> => answerOf('/api/hidden?profile=Clara');
@@ -282,7 +282,7 @@ appTest('plays and skips are those of the listener, who never hears what they hi
   await page.keyboard.press('Shift+ArrowRight');
   await shows(page, 'Driftwood');
   await heardTo(page, 2);
-  await page.getByRole('link', { name: 'Albums', exact: true }).click();
+  await page.getByRole('link', { name: 'Library', exact: true }).click();
   // The first song ends while the page is held up.
   await page.evaluate(`{
     const timer = setInterval(() => {

@@ -64,11 +64,10 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await phone.go('/settings');
   await page.locator('#language').waitFor();
   t.equal(await page.locator('#history').count(), 0, 'only local settings are offered');
-  await phone.tap('Anna: profile and settings');
-  await dialog.getByText(NEEDS_COMPUTER).waitFor();
-  t.equal(await dialog.locator('input').count(), 0, 'a dialog offers nothing to fill in');
-  await dialog.getByRole('button', { name: 'Close' }).tap();
-  await page.getByRole('link', { name: 'Alarms' }).tap();
+  await phone.tap('Anna: settings and more');
+  await page.getByRole('menuitem', { name: 'Switch person', disabled: true }).waitFor();
+  await page.getByRole('menuitem', { name: 'Settings', disabled: false }).tap();
+  await phone.go('/alarms');
   await page.getByRole('heading', { name: 'Not available offline' }).waitFor();
   await comeHome();
   await page.getByRole('heading', { name: 'Alarms', exact: true }).waitFor();
@@ -84,6 +83,7 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
 
   await phone.go('/settings');
   await page.getByLabel('Language').selectOption('es');
+  await page.locator('.tabs').getByRole('link', { name: 'Biblioteca' }).tap();
   await page.locator('.top').getByRole('link', { name: 'Descargas' }).tap();
   await phone.tap(`Eliminar la descarga de ${WINDOW.name}`);
   await phone.tap('Eliminar');

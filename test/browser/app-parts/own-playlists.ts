@@ -43,4 +43,14 @@ appTest('a collaborator is not offered Delete, and the maker is told of a deleti
   await page.goto(peer.httpUrl);
   const notice = await page.locator('.toast', { hasText: 'deleted' }).textContent();
   t.match(notice, /^Ben deleted your playlist Chill\./i);
+
+  await page.goto(`${peer.httpUrl}/playlists`);
+  await page.locator('main .setting').first().waitFor();
+  await asMachine(peer, `/api/playlists/${await make('Newest')}/delete`, { profile: 'Cleo' });
+  await t.resolves(page.getByText('Cleo deleted your playlist Newest').waitFor(), 'an open page is told at once');
+
+  const { id } = (await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Ben’s' })).json;
+  await asMachine(peer, `/api/playlists/${id}/delete`, { profile: 'Ben' });
+  const deleted = () => page.locator('main .setting b').allTextContents();
+  await t.resolves(titlesBecome(deleted, ['Newest', 'Old', 'Chill', 'Ben’s']), 'her deleted playlists come first');
 });

@@ -44,7 +44,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   await page.getByRole('alert').getByText('Incorrect name or password').waitFor();
   t.match(String((await refusal).status()), /40[13]/);
   await logIn(page, 'Gast');
-  await page.getByRole('link', { name: 'Gast: profile and settings' }).waitFor();
+  await page.getByRole('button', { name: 'Gast: settings and more' }).waitFor();
   t.notMatch(page.url(), /boats|Gast/);
   const CHANGES = /\blike\b|playlist|edit info|hide song|rename|delete|remove from|^new$|add songs|smart/i;
   for (const path of ['/', `/albums/${album}`, '/songs', '/playlists', `/playlists/${playlist}`]) {
@@ -60,7 +60,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   await go(page, `/albums/${album}`);
   await page.getByRole('button', { name: 'More options for Kettle' }).click();
   const items = await page.getByRole('menuitem').allTextContents();
-  const PLAYS = ['Play nextN', 'Add to queue', 'Start radio', 'Similar songs'];
+  const PLAYS = ['Play nextN', 'Add to queue', 'Start radio'];
   t.same(items, [...PLAYS, 'Go to album', 'Go to artist', 'Copy link', 'Details', 'Save file']);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Play Kettle' }).click();
@@ -82,7 +82,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   let isRefused = false;
   page.on('response', (answer) => (isRefused ||= /queues/.test(answer.url()) && isChange(answer.request())));
   await logIn(page, 'Nora');
-  await page.getByRole('link', { name: 'Nora: profile and settings' }).waitFor();
+  await page.getByRole('button', { name: 'Nora: settings and more' }).waitFor();
   // The page polls this route once a second, by when it has also fetched the queues.
   const nextPoll = (): Promise<unknown> => page.waitForResponse('**/api/house');
   await nextPoll();

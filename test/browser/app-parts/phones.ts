@@ -6,7 +6,7 @@ import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { shows, visit } from './visitor.ts';
+import { chooseInPersonMenu, shows, visit } from './visitor.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const WINDOWS = 8;
@@ -34,7 +34,7 @@ appTest('a new browser is asked who is listening, and takes only its own things 
   const dialog = phone.getByRole('dialog');
   await visit(phone, `${url}/playlists`);
   await button(banner, 'Anna').waitFor();
-  await button(phone, 'Guest: profile and settings').waitFor();
+  await button(phone, 'Guest: settings and more').waitFor();
   await api('/api/stars', { profile: 'Guest', songs: [song('Driftwood').id], starred: true });
   await button(phone, 'Create playlist').click();
   await dialog.getByRole('textbox').first().fill('Road trip');
@@ -63,9 +63,9 @@ appTest('a new browser is asked who is listening, and takes only its own things 
   );
   t.equal(await banner.count(), 0);
 
-  await button(phone, 'Ben: profile and settings').click();
+  await chooseInPersonMenu(phone, 'Switch person');
   await button(dialog, 'Anna').click();
-  await button(phone, 'Anna: profile and settings').waitFor();
+  await button(phone, 'Anna: settings and more').waitFor();
   t.same(await likesOf('Anna'), ['Low Tide'], 'switching moves nothing');
 });
 
@@ -97,8 +97,7 @@ appTest('Back closes lyrics, menus and dialogs, and otherwise leaves the page in
   await phone.goBack();
   await phone.waitForURL(album);
 
-  await button(phone, /profile and settings/).click();
-  await dialog.getByRole('link', { name: 'Settings' }).click();
+  await chooseInPersonMenu(phone, 'Settings');
   await phone.getByRole('heading', { name: 'Settings', exact: true }).waitFor();
   await phone.goBack();
   await phone.waitForURL(album);
@@ -110,7 +109,7 @@ appTest('“Not now” is remembered, and Guest is translated', async (t, watch)
   await page.goto(url);
   await button(page, 'Ahora no').click();
   await page.goto(album);
-  await button(page, 'Invitado: perfil y ajustes').waitFor();
+  await button(page, 'Invitado: ajustes y más').waitFor();
   t.equal(await page.locator('.whos-listening').count(), 0);
 });
 

@@ -5,7 +5,7 @@ import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { heardTo, secondOf, visit } from './visitor.ts';
+import { chooseInPersonMenu, heardTo, secondOf, visit } from './visitor.ts';
 
 const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
 
@@ -41,7 +41,7 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
   await becomes('level.value.toFixed(1)', '0.5', 'volume levelling is on by default');
   await becomes('element.duration >= 5 && !element.paused', true, 'an element holds the audio focus');
 
-  await page.getByRole('link', { name: 'Settings', exact: true }).click();
+  await chooseInPersonMenu(page, 'Settings');
   const levelling = page.getByRole('switch', { name: 'Normalise volume' });
   await levelling.uncheck();
   await becomes('level.value', 1, 'turning it off changes the song that is playing');

@@ -2,7 +2,7 @@
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
+import { chooseInPersonMenu, visit } from './visitor.ts';
 
 appTest('an owner makes a playlist and her listening private, and is warned about the limits', async (t, watch) => {
   const page = await watch.open();
@@ -41,7 +41,7 @@ appTest('an owner makes a playlist and her listening private, and is warned abou
     { visibility: 'visible', comment: 'For December' },
   ]);
 
-  await page.getByRole('link', { name: /profile and settings/ }).click();
+  await chooseInPersonMenu(page, 'Settings');
   const saved = page.waitForResponse((response) => response.url().endsWith('/api/privacy'));
   await page.getByLabel('Keep my listening private').click();
   await saved;

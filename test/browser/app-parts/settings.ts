@@ -4,7 +4,7 @@ import { encode } from 'uqr';
 import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { REFUSED, visit } from './visitor.ts';
+import { chooseInPersonMenu, REFUSED, visit } from './visitor.ts';
 
 /** Dark modules of the QR code on the page, as 'column row'. */
 const modulesOn = async (page: Page): Promise<string[]> => {
@@ -32,8 +32,7 @@ appTest('an owner closes the house in the settings, and lets a person and a musi
 
   const { url } = (await asMachine(peer, '/api/login-link', {})).json;
   await visit(page, peer.httpUrl + url);
-  await page.getByRole('button', { name: /profile and settings/ }).click();
-  await dialog.getByRole('link', { name: 'Settings' }).click();
+  await chooseInPersonMenu(page, 'Settings');
   await press('Make private');
   await agree('Make private');
   await introduce('Ida');

@@ -4,7 +4,7 @@ import { asMachine } from '../../fixtures/closed-house.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { following, PHONE, shows, titlesBecome, visit } from './visitor.ts';
+import { chooseInPersonMenu, following, PHONE, shows, titlesBecome, visit } from './visitor.ts';
 
 /** Moves a finger from the middle of an element through some offsets. */
 async function swipe(element: Locator, ...offsets: [x: number, y: number][]): Promise<void> {
@@ -48,7 +48,7 @@ appTest('swipes queue a song, skip and close Now playing, and scrolling does non
   await phone.getByRole('heading', { name: SALT.name }).waitFor();
 });
 
-appTest('a phone has a back arrow, tabs that keep their place, and Settings in one tap', async (t, watch) => {
+appTest('a phone has a back arrow, tabs that keep their place, and Settings in its menu', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
   const phone = await watch.open(PHONE);
   const tab = (name: string) => phone.locator('.tabs').getByRole('link', { name }).tap();
@@ -66,7 +66,7 @@ appTest('a phone has a back arrow, tabs that keep their place, and Settings in o
   await tab('Search');
   await phone.locator('.search-results .song', { hasText: 'Seven Spoons' }).waitFor();
 
-  await phone.getByRole('link', { name: 'Settings', exact: true }).tap();
+  await chooseInPersonMenu(phone, 'Settings');
   await phone.getByLabel('Language').waitFor();
 });
 

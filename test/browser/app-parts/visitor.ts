@@ -124,3 +124,9 @@ export const following = (page: Page): Promise<string[]> => page.locator('.queue
 
 export const titlesBecome = (read: () => Promise<string[]>, titles: readonly string[]): Promise<unknown> =>
   until(`the songs are ${titles.join()}`, SOON_MS, read, (now) => now.join() === titles.join());
+
+/** Chooses an item in the menu behind the person's button. */
+export async function chooseInPersonMenu(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: /: settings and more$/ }).click();
+  await page.getByRole('menuitem', { name }).click();
+}

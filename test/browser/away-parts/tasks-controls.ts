@@ -64,7 +64,8 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
     { at: ACTIONS, name: 'Play', outcome: { kind: 'shuffles', songs: ALBUM } },
     { at: ACTIONS, name: 'Radio', outcome: RADIO },
   ],
-  '/songs': [{ at: '.songs-heading button', name: 'Shuffle all', outcome: ANY }, song('Driftwood')],
+  '/songs': [{ at: '.library-bar button', name: 'Shuffle all', outcome: ANY }, song('Driftwood')],
+  '/playlists': menu(PLAYLIST, 'main .playlist-tiles [aria-haspopup=menu]'),
   '/songs/:id': [song('Kettle'), ...menu(['Kettle'], 'main .song [aria-haspopup=menu]')],
   '/downloads': [
     ...playAndShuffle(PLAYLIST, download('/playlists')),

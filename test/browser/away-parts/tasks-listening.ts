@@ -48,9 +48,9 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
   async 'shuffle the songs that match a filter'(scene) {
     const outcome = { kind: 'shuffles', songs: Object.keys(SALT.songs) } as const;
     await scene.screen.go('/songs');
-    await scene.screen.fill('.song-filters input', SALT.artist);
+    await scene.screen.fill('.library-bar input', SALT.artist);
     await scene.screen.becomes(() => scene.screen.names('main .song-title'), outcome.songs.toSorted());
-    await press(scene, '/songs', { at: '.songs-heading button', name: 'Shuffle all', outcome });
+    await press(scene, '/songs', { at: '.library-bar button', name: 'Shuffle all', outcome });
   },
 
   async 'start a song over from Home'({ screen }) {

@@ -25,6 +25,12 @@ async function plays(screen: Screen, selector: string, name: string, title: stri
   await screen.hears(title);
 }
 
+async function hearsStation(screen: Screen): Promise<void> {
+  // A tone that belongs to no song is named by its frequency.
+  const isStation = (heard: string) => Math.abs(Number(heard.replace(' Hz', '')) - STATION.hertz) < 50;
+  await screen.until('the station', () => screen.driver.heard(), isStation);
+}
+
 export const OCCASIONAL: Readonly<Record<string, Occasional>> = {
   'Play here': {
     route: '/',
@@ -89,11 +95,21 @@ export const OCCASIONAL: Readonly<Record<string, Occasional>> = {
     route: '/stations',
     async atHome({ screen }) {
       await screen.tap('.stations button', `Play ${STATION.name}`);
-      // A tone that belongs to no song is named by its frequency.
-      const isStation = (heard: string) => Math.abs(Number(heard.replace(' Hz', '')) - STATION.hertz) < 50;
-      await screen.until('the station', () => screen.driver.heard(), isStation);
+      await hearsStation(screen);
     },
     away: pageNeedsComputer,
+  },
+
+  'Play on a station that Search finds': {
+    route: '/search?q=harbour',
+    async atHome({ screen }) {
+      await screen.tap('.found-stations button', `Play ${STATION.name}`);
+      await hearsStation(screen);
+    },
+    async away({ screen }) {
+      await screen.sees('.search-results .song-play', 'Play Harbour Light');
+      await screen.becomes(() => screen.has('.found-stations'), false);
+    },
   },
 
   'the songs of a radio': {

@@ -20,7 +20,7 @@ export const home = {
   allNew: 'See all',
   chance: 'Random picks',
   chanceMore: 'Updated daily',
-  kinds: { playlist: 'Playlist', liked: 'Playlist', album: 'Album', artist: 'Artist', mix: 'Mix' },
+  kinds: { playlist: 'Playlist', liked: 'Playlist', album: 'Album', artist: 'Artist', mix: 'Mix', station: 'Station' },
 };
 
 export const nameField = { yourName: 'Your name', newName: 'New name', save: 'Save' };

@@ -13,7 +13,7 @@ export const lists = {
     year: 'By year',
     played: 'Most played',
   },
-  all: 'All',
+  likedOnly: 'Show only liked',
   filterAlbums: 'Filter albums',
   filterArtists: 'Filter artists',
   noneWith: (words: string): string => `No results for “${words}”`,

@@ -20,7 +20,7 @@ export const home: Texts['home'] = {
   allNew: 'Ver todo',
   chance: 'Selección aleatoria',
   chanceMore: 'Cambia cada día',
-  kinds: { playlist: 'Lista', liked: 'Lista', album: 'Álbum', artist: 'Artista', mix: 'Mix' },
+  kinds: { playlist: 'Lista', liked: 'Lista', album: 'Álbum', artist: 'Artista', mix: 'Mix', station: 'Emisora' },
 };
 
 export const nameField: Texts['nameField'] = { yourName: 'Tu nombre', newName: 'Nombre nuevo', save: 'Guardar' };

@@ -11,7 +11,7 @@ export const lists: Texts['lists'] = {
     year: 'Por año',
     played: 'Más escuchados',
   },
-  all: 'Todos',
+  likedOnly: 'Mostrar solo lo que te gusta',
   filterAlbums: 'Filtrar álbumes',
   filterArtists: 'Filtrar artistas',
   noneWith: (words) => `No hay resultados para «${words}»`,

@@ -11,11 +11,14 @@ import { DOWNLOAD_QUALITIES, type Downloader, downloadQuality } from '../../stat
 import { downloader, progressOf } from '../../state/downloads/downloads.ts';
 import { hasLaunchFailed } from '../../state/downloads/launch.ts';
 import { playSongs } from '../../state/player/player.ts';
+import { isMine } from '../../state/playlists/your-library.ts';
 import type { Download } from '../../storage/downloads.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import './downloads.css';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
+
+const isOthers = ({ playlist }: Download): boolean => playlist !== undefined && !isMine(playlist);
 
 function Row({ list, active }: { readonly list: Download; readonly active: Downloader }): VNode {
   const { done, failed, total } = progressOf(list);
@@ -80,9 +83,11 @@ function Content(): VNode {
       <p class="soft">{words.used(size([...active.audio.values()].reduce((sum, { blob }) => sum + blob.size, 0)))}</p>
       {lists.length === 0 && <EmptyState title={words.none} text={words.noneMore} />}
       <ul>
-        {lists.map((list) => (
-          <Row key={list.href} list={list} active={active} />
-        ))}
+        {[...lists]
+          .sort((a, b) => Number(isOthers(a)) - Number(isOthers(b)))
+          .map((list) => (
+            <Row key={list.href} list={list} active={active} />
+          ))}
       </ul>
     </>
   );

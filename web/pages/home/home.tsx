@@ -51,9 +51,13 @@ const AlbumShelf = ({ albums }: { readonly albums: readonly AlbumJson[] | undefi
   );
 };
 
-const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => (
-  <AlbumShelf albums={useQuery('GET /api/albums', { query: { ...query, limit: ALBUMS } }).value.value?.albums} />
-);
+type Albums = readonly AlbumJson[] | undefined;
+
+/** A shelf's albums, without those that the shelves above it show. Undefined until all of them have loaded. */
+function useShelf(query: QueryOf<'GET /api/albums'>, above: Albums): Albums {
+  const { value } = useQuery('GET /api/albums', { query }).value;
+  return above && value?.albums.filter(({ id }) => !above.some((one) => one.id === id)).slice(0, ALBUMS);
+}
 
 function RecentlyPlayed({ sources }: { readonly sources: readonly RecentSourceJson[] }) {
   const list = useRef<HTMLUListElement>(null);
@@ -83,9 +87,15 @@ const OPENING_MS = 1_500;
 
 export function Home() {
   // New plays appear on the next visit, so that the page doesn't move while someone is using it.
-  const recent = useQuery('GET /api/history/recent', { query: { profile: profile.value, limit: ALBUMS } }, []).value
-    .value;
+  const history = useQuery('GET /api/history/recent', { query: { profile: profile.value, limit: ALBUMS } }, []).value;
+  const recent = history.value;
   const played = recent ? withAlbums(recent).slice(0, ALBUMS) : [];
+  const playedAlbums = (recent ?? history.error) && played.flatMap(({ album }) => album ?? []);
+  const newest = useShelf({ order: 'newest', limit: 2 * ALBUMS }, playedAlbums);
+  const random = useShelf(
+    { order: 'random', seed: seedOfDay(), limit: 3 * ALBUMS },
+    newest && playedAlbums?.concat(newest),
+  );
   const openedAt = useRef(performance.now());
   /** Music that begins later must not push the page down under a finger, so it shows further below. */
   const soundsOnTop = useRef(false);
@@ -106,22 +116,26 @@ export function Home() {
       {soundsOnTop.current && <ListeningNow />}
       {played.length > 0 && <RecentlyPlayed sources={played} />}
       <MixesShelf />
-      <section>
-        <div class="heading">
-          <h2>{words.newAlbums}</h2>
-          <a href="/albums?order=newest">{words.allNew}</a>
-        </div>
-        <AlbumRow query={{ order: 'newest' }} />
-      </section>
+      {newest?.length !== 0 && (
+        <section>
+          <div class="heading">
+            <h2>{words.newAlbums}</h2>
+            <a href="/albums?order=newest">{words.allNew}</a>
+          </div>
+          <AlbumShelf albums={newest} />
+        </section>
+      )}
       {!soundsOnTop.current && <ListeningNow />}
       <Favourites />
-      <section>
-        <div class="heading">
-          <h2>{words.chance}</h2>
-          <span class="soft small">{words.chanceMore}</span>
-        </div>
-        <AlbumRow query={{ order: 'random', seed: seedOfDay() }} />
-      </section>
+      {random?.length !== 0 && (
+        <section>
+          <div class="heading">
+            <h2>{words.chance}</h2>
+            <span class="soft small">{words.chanceMore}</span>
+          </div>
+          <AlbumShelf albums={random} />
+        </section>
+      )}
       <h1 class="unseen">{common.home}</h1>
     </>
   );

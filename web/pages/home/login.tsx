@@ -25,7 +25,7 @@ const Door = ({
     <b dir="auto">{text}</b>
     <input class="unseen" type="radio" name="door" checked={isChosen} onChange={onChoose} />
     <span class="door-leaf" style={{ '--hue': name === null ? 195 : hueOf(name) }}>
-      {name === null ? <Icon name="plus" /> : [...name][0]?.toUpperCase()}
+      {name === null ? <Icon name="more" /> : [...name][0]?.toUpperCase()}
     </span>
   </label>
 );

@@ -1,10 +1,18 @@
-// The playlists, albums, artists and mixes that the listener has started lately.
+// The playlists, albums, artists, mixes and stations that the listener has started lately.
 import type { VNode } from 'preact';
 import type { RecentJson, RecentSourceJson } from '../../../lib/api/plays.ts';
 import { Tile } from '../../components/lists/tile.tsx';
 import { common, home as words } from '../../locales/texts.ts';
 import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
+import { lazyModule } from '../../components/lazy-module.ts';
+import { PlayButton } from '../../widgets/library/play-button.tsx';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+
+const loadStations = lazyModule(() => import('../../state/player/station.ts'));
+
+async function playStation({ href, name }: RecentSourceJson): Promise<void> {
+  (await loadStations()).playStation({ id: href.slice(href.indexOf('=') + 1), name });
+}
 
 export const nameOfSource = ({ kind, name, mix }: RecentSourceJson): string =>
   mix ? nameOf(mix) : kind === 'liked' ? common.likedPage : name;
@@ -28,12 +36,8 @@ export function SourceTile({ source }: { readonly source: RecentSourceJson }): V
   const { kind, href, cover, album } = source;
   if (album) return <AlbumTile album={album} />;
   return (
-    <Tile
-      href={href}
-      name={nameOfSource(source)}
-      detail={words.kinds[kind]}
-      cover={cover}
-      isPerson={kind === 'artist'}
-    />
+    <Tile href={href} name={nameOfSource(source)} detail={words.kinds[kind]} cover={cover} isPerson={kind === 'artist'}>
+      {kind === 'station' && <PlayButton isOnCover source={source} play={() => playStation(source)} />}
+    </Tile>
   );
 }

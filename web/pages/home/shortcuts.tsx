@@ -1,14 +1,14 @@
 // Liked Songs, pinned playlists and recent choices at the top of Home, on phones, which have no sidebar.
 import type { VNode } from 'preact';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { isGuest, profile } from '../../api/session.ts';
+import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Icon } from '../../components/icon.tsx';
 import { common } from '../../locales/texts.ts';
 import './shortcuts.css';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
 import { Cover } from '../../components/cover.tsx';
-import { arranged } from '../../state/playlists/your-library.ts';
+import { arranged, isMine } from '../../state/playlists/your-library.ts';
 import { nameOfSource } from './recent-sources.tsx';
 import { dimmedClass, PageMark } from '../../components/download-mark.tsx';
 
@@ -27,8 +27,11 @@ export function Shortcuts({ recent }: { readonly recent: readonly RecentSourceJs
   });
   const links = [
     ...pinned.slice(0, PINS_SHOWN).map(link),
-    ...recent.flatMap((source) => (source.kind === 'liked' ? [] : { ...source, name: nameOfSource(source) })),
-    ...[...pinned, ...loose.filter(({ owner }) => owner === profile.value)].map(link),
+    // Albums have shelves of their own.
+    ...recent.flatMap((source) =>
+      source.kind === 'liked' || source.album ? [] : { ...source, name: nameOfSource(source) },
+    ),
+    ...[...pinned, ...loose.filter(isMine)].map(link),
   ];
   const shown = [...new Map(links.map((one) => [one.href, one])).values()].slice(0, SHOWN);
   return (

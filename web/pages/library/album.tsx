@@ -48,7 +48,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
       <LikeButton kind="albums" id={album.id} label={words.love} />
       <DownloadButton source={source} />
       <IconButton
-        icon="plus"
+        icon="addToQueue"
         label={songMenu.addToQueue}
         class="wide"
         onClick={() => addToQueue(withoutHidden(tracks))}

@@ -1,7 +1,6 @@
 // All genres, on shelves. The wider a shelf is, the more songs stand on it.
 import { useSignal } from '@preact/signals';
 import type { GenreJson } from '../../../lib/api/library.ts';
-import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { hueOf } from '../../components/hue.ts';
@@ -83,7 +82,6 @@ export function Genres() {
   const [large, small] = [genres.slice(0, LARGE), genres.slice(LARGE)];
   return (
     <>
-      <LibraryTabs />
       <div class="genres-title">
         <h1>{common.genresPage}</h1>
         {large.length > 0 && <p class="soft">{words.wide}</p>}

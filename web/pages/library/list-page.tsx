@@ -1,14 +1,13 @@
 // The shared layout of the album and artist lists.
 import type { ComponentChildren, VNode } from 'preact';
-import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
-import { Icon } from '../../components/icon.tsx';
+import { IconButton } from '../../components/controls.tsx';
+import { FilterField } from '../../components/filter-field.tsx';
 import { LongTiles } from '../../components/lists/long-tiles.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { type Chosen, useChoice } from './choice.ts';
-import './list-page.css';
+import { LibraryBar } from '../../widgets/library/library-bar.tsx';
 
 interface ListPageProps<T> extends Chosen<T> {
   readonly title: string;
@@ -20,9 +19,9 @@ interface ListPageProps<T> extends Chosen<T> {
   readonly tile: (item: T) => VNode;
   /** Text that replaces an empty list. */
   readonly nothing: VNode;
-  /** A button after the filters, of which phones show only the icon. */
+  /** A button after the filters, which phones have no room for. */
   readonly action?: VNode;
-  /** More controls at the end of the first line. */
+  /** More controls, after the field. */
   readonly children?: ComponentChildren;
 }
 
@@ -42,39 +41,18 @@ export function ListPage<T>({
   const { isWaiting, total } = items;
   return (
     <>
-      <LibraryTabs />
-      <div class="list-title">
-        <h1>{title}</h1>
-        <span class="soft number" role="status">
-          {!isWaiting && number(total.value)}
-        </span>
+      <LibraryBar title={title} amount={isWaiting ? '' : number(total.value)}>
+        <FilterField label={filter} value={q} onInput={(text) => choose({ q: text })} />
         {children}
-      </div>
-      <div class="list-filters">
-        <label class="field">
-          <Icon name="search" />
-          <input
-            type="search"
-            placeholder={filter}
-            aria-label={filter}
-            value={q}
-            onInput={({ currentTarget }) => choose({ q: currentTarget.value })}
-          />
-        </label>
-        <button
-          type="button"
-          class="chip"
-          aria-pressed={only === undefined}
-          onClick={() => choose({ only: undefined })}
-        >
-          {words.all}
-        </button>
-        <button type="button" class="chip" aria-pressed={only === 'loved'} onClick={() => choose({ only: 'loved' })}>
-          <Icon name="heart" />
-          {common.loved}
-        </button>
-        {action}
-      </div>
+        <IconButton
+          icon="heart"
+          class="love"
+          label={words.likedOnly}
+          aria-pressed={only === 'loved'}
+          onClick={() => choose({ only: only === 'loved' ? undefined : 'loved' })}
+        />
+        {action && <span class="wide">{action}</span>}
+      </LibraryBar>
       <h2 class="unseen">{heading}</h2>
       {error !== undefined ? (
         <LoadError error={error} />

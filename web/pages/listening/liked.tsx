@@ -4,7 +4,6 @@ import type { PlaylistSort } from '../../../lib/api/playlists.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { liked as words, playlists } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
@@ -20,7 +19,7 @@ import { DownloadButton } from '../../widgets/library/download-button.tsx';
 
 const source = { name: common.likedPage, href: '/liked' };
 
-function Content() {
+export function Liked() {
   const { value, error } = useLikedSongs();
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<PlaylistSort>('added');
@@ -78,10 +77,3 @@ function Content() {
     </>
   );
 }
-
-export const Liked = () => (
-  <>
-    <LibraryTabs />
-    <Content />
-  </>
-);

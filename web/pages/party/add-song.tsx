@@ -42,7 +42,7 @@ export function AddSong() {
             >
               <Cover id={song.cover} name={song.album || song.title} pixels={96} />
               <SongNames song={song} />
-              <Icon name="plus" />
+              <Icon name="addToQueue" />
             </button>
           </li>
         ))}

@@ -10,6 +10,7 @@ import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import '../../components/forms/forms.css';
 import { restorePlaylist } from '../../state/playlists/edit-playlists.ts';
+import { mineFirst } from '../../state/playlists/your-library.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
 export function DeletedPlaylists(): VNode | null {
@@ -22,7 +23,7 @@ export function DeletedPlaylists(): VNode | null {
         <span class="soft small">{words.recentlyDeletedMore}</span>
       </div>
       <ul>
-        {deleted.map(({ id, name, owner, songs, deletedAtMs, deletedBy, restorable }) => (
+        {mineFirst(deleted).map(({ id, name, owner, songs, deletedAtMs, deletedBy, restorable }) => (
           <li key={id} class="setting">
             <span class="setting-text" dir="auto">
               <b>{name}</b>

@@ -65,13 +65,18 @@ export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem
       ? []
       : ([
           { icon: 'playNext', text: words.playNext, worksOffline: true, act: async () => playNext(await songs()) },
-          { icon: 'plus', text: words.addToQueue, worksOffline: true, act: async () => addToQueue(await songs()) },
+          {
+            icon: 'addToQueue',
+            text: words.addToQueue,
+            worksOffline: true,
+            act: async () => addToQueue(await songs()),
+          },
           {
             icon: 'radio',
             text: radio.fromIt,
             act: () => startRadio({ from: [`pl-${playlist.id}`], name: playlist.name }),
           },
-          { icon: 'download', text: words.saveFile, act: () => saveFile(playlist) },
+          { icon: 'file', text: words.saveFile, act: () => saveFile(playlist) },
         ] satisfies MenuItem[])),
     ...(playlist.visibility === 'private' ? [] : [copyLinkItem(`/playlists/${playlist.id}`)]),
     ...placementItems(playlist),

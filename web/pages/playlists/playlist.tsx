@@ -141,7 +141,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
           />
           <DownloadButton source={sourceOf(about)} />
           {canEdit(about) && !isSmart && (
-            <Button icon="plus" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
+            <Button icon="addSongs" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
               {words.addSongs}
             </Button>
           )}

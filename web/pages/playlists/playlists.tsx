@@ -1,7 +1,6 @@
 // The list of playlists.
 import { useState } from 'preact/hooks';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
-import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isGuest } from '../../api/session.ts';
@@ -24,17 +23,20 @@ import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { arranged, OTHERS, place, placementOf } from '../../state/playlists/your-library.ts';
 import { Folder } from '../../widgets/playlists/folder.tsx';
-import { folderItems, placementItems } from '../../widgets/playlists/placement-menu.tsx';
+import { LibraryBar } from '../../widgets/library/library-bar.tsx';
+import { loadPinItems } from '../../state/library/pins.ts';
+import { playlistMenu } from './playlist-menu.ts';
+import { folderItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
 
-const More = ({ name, items }: { readonly name: string; readonly items: () => MenuItem[] }) =>
+const More = ({ name, items }: { readonly name: string; readonly items: () => MenuItem[] | Promise<MenuItem[]> }) =>
   isGuest.value ? null : (
     <IconButton
       icon="more"
       label={words.moreAbout(name)}
       aria-haspopup="menu"
-      onClick={(event) => openMenu(event, name, items())}
+      onClick={async (event) => openMenu(event, name, await items())}
     />
   );
 
@@ -61,7 +63,10 @@ const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
         </p>
       )}
     </ArchedTile>
-    <More name={playlist.name} items={() => placementItems(playlist)} />
+    <More
+      name={playlist.name}
+      items={async () => playlistMenu(playlist, await loadPinItems({ kind: 'playlist', id: playlist.id }))}
+    />
   </li>
 );
 
@@ -74,15 +79,11 @@ const Tiles = ({ playlists }: { readonly playlists: readonly PlaylistJson[] }) =
     </ul>
   );
 
-function YourLibrary({ all }: { readonly all: readonly PlaylistJson[] }) {
-  const [filter, setFilter] = useState('');
+function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; readonly filter: string }) {
   const { pinned, folders, loose, hidden } = arranged(all, filter);
   return (
     <section>
       <h2 class="unseen">{words.yours}</h2>
-      <div class="playlists-filter">
-        <FilterField label={frame.filterPlaylists} value={filter} onInput={setFilter} />
-      </div>
       {[pinned, folders, loose, hidden].every(({ length }) => length === 0) && <NoMatches text={filter} />}
       <Tiles playlists={pinned} />
       {folders.map(({ name, playlists }) => (
@@ -112,7 +113,7 @@ function pageItems(): MenuItem[] {
       act: () => place([OTHERS], { isHidden: !isHidden }),
     },
     { icon: 'spark', text: words.smart, act: () => navigate('/playlists/smart') },
-    { icon: 'download', text: imports.title, act: () => navigate('/import') },
+    { icon: 'upload', text: imports.title, act: () => navigate('/import') },
   ];
 }
 
@@ -137,34 +138,30 @@ const None = () => (
 );
 
 export function Playlists() {
+  const [filter, setFilter] = useState('');
   const { value: all, error } = useQuery('GET /api/playlists', {}, [...PLAYLIST_TOPICS, 'smartSongs', 'catalog']).value;
   return (
     <>
-      <LibraryTabs />
-      <div class="line playlists-head">
-        <h1>{common.playlistsPage}</h1>
+      <LibraryBar title={common.playlistsPage}>
+        <FilterField label={frame.filterPlaylists} value={filter} onInput={setFilter} />
         {!isGuest.value && (
-          <span class="line push">
+          <>
             <a class="button wide" href="/import">
               {imports.title}
-            </a>
-            <a class="button wide" href="/playlists/smart">
-              <Icon name="spark" />
-              {words.smart}
             </a>
             <Button icon="plus" {...needsComputer(() => openSheet(newSheet()))}>
               {words.new}
             </Button>
             <More name={common.playlistsPage} items={pageItems} />
-          </span>
+          </>
         )}
-      </div>
+      </LibraryBar>
       {all === undefined && error === undefined && <Waiting />}
       {all === undefined && error !== undefined && <LoadError error={error} />}
       {all?.length === 0 && <None />}
       {all !== undefined && (
         <>
-          {all.length > 0 && <YourLibrary all={all} />}
+          {all.length > 0 && <YourLibrary all={all} filter={filter} />}
           <DeletedPlaylists />
         </>
       )}

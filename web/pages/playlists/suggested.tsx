@@ -60,7 +60,7 @@ export function Suggested({ playlist }: { readonly playlist: PlaylistJson }): VN
         source={{ name: words.suggested, href: '' }}
         more={(song) => (
           <IconButton
-            icon="plus"
+            icon="addSongs"
             class="add-suggested"
             label={words.addSuggested(titleOf(song))}
             onClick={() => void add(song).catch(showError)}

@@ -9,7 +9,7 @@ import { PlayButton } from '../../widgets/library/play-button.tsx';
 import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
 import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
-import { openMenu } from '../../components/menu.tsx';
+import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
 import { playSongs } from '../../state/player/player.ts';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
@@ -34,6 +34,14 @@ const Basis = ({ mix, described }: MixJson) => (
   </section>
 );
 
+export function mixMenu({ suggestions }: MixJson): MenuItem[] {
+  const songs = withoutHidden(suggestions.map(({ song }) => song));
+  return [
+    { icon: 'playNext', text: songMenu.playNext, act: () => playNext(songs) },
+    { icon: 'addToQueue', text: songMenu.addToQueue, act: () => addToQueue(songs) },
+  ];
+}
+
 export function Mix() {
   const { id = '' } = useRoute().params;
   // Songs keep their places while somebody listens, so other changes are left for the next visit.
@@ -49,10 +57,6 @@ export function Mix() {
   const name = nameOf(mix);
   const songs = suggestions.map(({ song }) => song);
   const source = { name, href: `/mixes/${mix.key ?? id}?${day}` };
-  const menu = [
-    { icon: 'playNext', text: songMenu.playNext, act: () => playNext(withoutHidden(songs)) },
-    { icon: 'plus', text: songMenu.addToQueue, act: () => addToQueue(withoutHidden(songs)) },
-  ] as const;
   return (
     <>
       <section class="playlist-head">
@@ -85,7 +89,7 @@ export function Mix() {
               icon="more"
               label={songMenu.moreAbout(name)}
               aria-haspopup="menu"
-              onClick={(event) => openMenu(event, name, menu)}
+              onClick={(event) => openMenu(event, name, mixMenu(page))}
             />
           </div>
         </div>

@@ -14,7 +14,7 @@ import { useRowKeys } from '../../components/lists/row-keys.ts';
 import { isPlaying, queue } from '../../state/player/now.ts';
 import { jump, toggle } from '../../state/player/player.ts';
 import type { Entry } from '../../state/player/queue.ts';
-import { common, radio as words, reasons } from '../../locales/texts.ts';
+import { common, near, radio as words, reasons } from '../../locales/texts.ts';
 import { clock } from '../../locales/format.ts';
 import { saveSongsAsPlaylist } from '../../state/playlists/save-as-playlist.ts';
 import { chooseAgain, playLessLike } from '../../state/player/radio.ts';
@@ -24,6 +24,8 @@ import { Why, WhyThis } from '../../widgets/recommendations/why.tsx';
 
 /** Songs to show of those that were played. */
 const HEARD_SHOWN = 3;
+/** The ids of albums, artists, genres and playlists have a prefix. */
+const SONG_ID = /^[0-9a-f]+$/;
 
 type Radio = NonNullable<QueueSourceJson['radio']>;
 
@@ -81,6 +83,7 @@ function On({ radio, name }: { readonly radio: Radio; readonly name: string }) {
   const { entries, index, source } = queue.value;
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list);
+  const seed = radio.from.join();
   const first = Math.max(0, index - HEARD_SHOWN);
   const kept = entries.filter(({ song }) => !radio.skipped.includes(song.id)).map(({ song }) => song.id);
   return (
@@ -98,6 +101,11 @@ function On({ radio, name }: { readonly radio: Radio; readonly name: string }) {
             <Button icon="list" onClick={() => void saveSongsAsPlaylist(source.name || name, kept)}>
               {words.keep}
             </Button>
+          )}
+          {SONG_ID.test(seed) && (
+            <a class="link" href={`/like/${seed}`}>
+              {near.likeIt}
+            </a>
           )}
           <label class="radio-far">
             <span>{words.near}</span>

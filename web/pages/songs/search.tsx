@@ -9,7 +9,6 @@ import { RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Highlighted } from '../../components/highlighted.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { Person } from '../../components/person.tsx';
 import { showError } from '../../components/toast.tsx';
 import { playAlbum } from '../../widgets/library/album-play.ts';
 import { playArtist } from '../../state/library/artist-play.ts';
@@ -23,7 +22,7 @@ import { rememberSearch } from './recent-searches.ts';
 import { withVersion } from '../../components/names.ts';
 import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
-import { mineFirst } from '../../state/playlists/your-library.ts';
+import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
 
 const SONGS = 8;
 const ALBUMS = 6;
@@ -90,9 +89,15 @@ function fieldHere(): HTMLElement | null {
   return (side?.offsetParent == null ? page : side) ?? null;
 }
 
-function Results({ found, query }: { readonly found: Found; readonly query: string }) {
+interface ResultsProps {
+  readonly found: Found;
+  readonly lists: FoundLists;
+  readonly query: string;
+}
+
+function Results({ found, lists, query }: ResultsProps) {
   const best = bestOf(found, query);
-  const { songs, albums = [], artists = [], genres = [], playlists = [], total } = found;
+  const { songs, albums = [], artists = [], genres = [], total } = found;
   const source = { name: words.results(query), href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best === undefined || !('artist' in best) || best.artist.id !== id);
   const results = useRef<HTMLDivElement>(null);
@@ -100,10 +105,11 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
     // The words that stand in the field now may find something else.
     if (!isFirstWanted.value || searched.peek().trim() !== query) return;
     isFirstWanted.value = false;
-    const play = results.current?.querySelector<HTMLElement>('.lamp, .song-play');
+    const first = (selector: string) => results.current?.querySelector<HTMLElement>(selector);
+    const play = first('.lamp, .song-play, .found-stations button') ?? first('a');
     play?.click();
     // Space would type in the field or press the button again. On a row or a link, it pauses.
-    (play?.closest<HTMLElement>('.song') ?? play?.parentElement?.querySelector('a'))?.focus();
+    (play?.closest<HTMLElement>('.song') ?? play?.parentElement?.querySelector('a') ?? play)?.focus();
   }, [found, isFirstWanted.value]);
   return (
     <div class="search-results" ref={results} onKeyDown={step} onClickCapture={() => rememberSearch(query)}>
@@ -179,22 +185,7 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
           </ul>
         </section>
       )}
-      {playlists.length > 0 && (
-        <section class="found-playlists">
-          <h2>{words.playlists}</h2>
-          <div class="line wrap">
-            {mineFirst(playlists).map(({ id, name, owner }) => (
-              <a key={id} class="button" href={`/playlists/${id}`}>
-                <Person name={owner} />
-                <PageMark href={`/playlists/${id}`} />
-                <span dir="auto">
-                  <Highlighted text={name} words={query} />
-                </span>
-              </a>
-            ))}
-          </div>
-        </section>
-      )}
+      <ListResults {...lists} query={query} />
     </div>
   );
 }
@@ -210,6 +201,7 @@ export function Search() {
   if (value !== undefined) last.current = { found: value, of: query };
   else if (query === '' || error !== undefined) last.current = null;
   const { found, of = query } = last.current ?? {};
+  const lists = useFoundLists(of, found?.playlists);
   const { url } = useLocation();
   useEffect(readAddress, [url]);
   // On a phone the keyboard would cover the results that somebody comes back to.
@@ -218,14 +210,16 @@ export function Search() {
   }, []);
   const isEmpty =
     found !== undefined &&
-    [found.songs, found.albums, found.artists, found.genres, found.playlists].every((group = []) => group.length === 0);
+    [found.songs, found.albums, found.artists, found.genres, lists.lists, lists.stations].every(
+      (group = []) => group.length === 0,
+    );
   return (
     <>
       <h1 class="unseen">{common.search}</h1>
       <SearchField class="search-page-field" />
       {query === '' && <EmptySearch />}
       {found === undefined && error !== undefined && <LoadError error={error} />}
-      {query !== '' && isEmpty && (
+      {query !== '' && isEmpty && !lists.isWaiting && (
         <section role="status">
           <h2 dir="auto">{words.none(of)}</h2>
           <p class="soft">{isFromDownloads.value ? common.onlyDownloads : words.noneMore}</p>
@@ -234,7 +228,7 @@ export function Search() {
       {query !== '' && found !== undefined && !isEmpty && (
         <>
           <p class="soft small wide">{words.hint}</p>
-          <Results found={found} query={of} />
+          <Results found={found} lists={lists} query={of} />
         </>
       )}
     </>

@@ -2,10 +2,11 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
-import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { changes } from '../../api/live.ts';
 import { hiddenCount } from '../../state/library/marks.ts';
 import { RoundButton } from '../../components/controls.tsx';
+import { FilterField } from '../../components/filter-field.tsx';
+import { LibraryBar } from '../../widgets/library/library-bar.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
@@ -129,22 +130,17 @@ const Head = () => (
 const Filters = () => {
   const typing = useRef<ReturnType<typeof setTimeout>>(undefined);
   return (
-    <div class="line song-filters">
-      <label class="field">
-        <Icon name="search" />
-        <input
-          type="search"
-          placeholder={words.filter}
-          aria-label={words.filter}
-          value={filter.value}
-          onInput={({ currentTarget }) => {
-            clearTimeout(typing.current);
-            typing.current = setTimeout(() => (filter.value = currentTarget.value), TYPING_PAUSE_MS);
-          }}
-        />
-      </label>
+    <>
+      <FilterField
+        label={words.filter}
+        value={filter.value}
+        onInput={(text) => {
+          clearTimeout(typing.current);
+          typing.current = setTimeout(() => (filter.value = text), TYPING_PAUSE_MS);
+        }}
+      />
       <select
-        class="button slim"
+        class="button"
         aria-label={words.show}
         onChange={({ currentTarget }) => (only.value = FILTERS[currentTarget.selectedIndex]?.[0] ?? null)}
       >
@@ -154,19 +150,7 @@ const Filters = () => {
           </option>
         ))}
       </select>
-      {FILTERS.map(([value, name]) => (
-        <button
-          key={name}
-          type="button"
-          class="chip wide"
-          aria-pressed={only.value === value}
-          onClick={() => (only.value = value)}
-        >
-          {value === 'loved' && <Icon name="heart" />}
-          {name}
-        </button>
-      ))}
-    </div>
+    </>
   );
 };
 
@@ -201,23 +185,15 @@ export function Songs() {
   };
   return (
     <>
-      <LibraryTabs />
-      <div class="line songs-heading">
-        <h1>{common.songsPage}</h1>
-        <span class="soft number">
-          {number(total)}
-          {total > 0 && <span class="wide"> {words.playFor(common.length(lengthMs.value))}</span>}
-        </span>
-        <RoundButton
-          icon="shuffle"
-          class="push"
-          disabled={total === 0}
-          onClick={() => void shuffleAll().catch(showError)}
-        >
+      <LibraryBar
+        title={common.songsPage}
+        amount={total > 0 ? `${number(total)} ${words.playFor(common.length(lengthMs.value))}` : number(total)}
+      >
+        <Filters />
+        <RoundButton icon="shuffle" disabled={total === 0} onClick={() => void shuffleAll().catch(showError)}>
           {words.shuffleAll}
         </RoundButton>
-      </div>
-      <Filters />
+      </LibraryBar>
       <div class="song-table" ref={table}>
         <SongGrid
           list={{ ...ROWS, items, ...(!isPhone && { numberOf: () => 0 }) }}

@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
 import type { StationJson } from '../../../lib/api/stations.ts';
 import { api, base64Of } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
@@ -13,26 +14,18 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { stationsPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { current, isPlaying } from '../../state/player/now.ts';
-import { toggle } from '../../state/player/player.ts';
-import { playStation } from '../../state/player/station.ts';
-import { LibraryTabs } from '../../widgets/layout/sidebar.tsx';
 import { Directory } from './directory.tsx';
+import { StationButton } from './station-button.tsx';
 import { StationSheet } from './station-sheet.tsx';
 import './stations.css';
 
 function Row({ station }: { readonly station: StationJson }): VNode {
   const { name, url, homePage } = station;
-  const isOn = isPlaying.value && current.value?.id === station.id;
   const act = () => api('POST /api/stations/:id/remove', { params: station });
   const removal = { title: words.removeNamed(name), text: words.removeMore, action: words.remove, act };
   return (
     <li class="setting">
-      <IconButton
-        icon={isOn ? 'pause' : 'play'}
-        label={isOn ? `${common.pause} ${name}` : words.play(name)}
-        onClick={() => (isOn ? toggle() : playStation(station))}
-      />
+      <StationButton station={station} />
       <span class="setting-text">
         <b dir="auto">{name}</b>
         <span class="soft small cut">{homePage || url}</span>
@@ -91,22 +84,22 @@ function AddButtons(): VNode {
 
 export function Stations(): VNode {
   const { value: stations, error } = useQuery('GET /api/stations', {}, ['stations']).value;
+  // A link to one station puts it at the top.
+  const linked = useLocation().query['id'];
+  const listed = [...(stations ?? [])].sort((a, b) => Number(b.id === linked) - Number(a.id === linked));
   return (
-    <>
-      <LibraryTabs />
-      <div class="stations setting-form">
-        <h1>{common.stationsPage}</h1>
-        <p class="soft">{words.about}</p>
-        {!isGuest.value && <AddButtons />}
-        {!stations && error && <LoadError error={error} />}
-        {stations?.length === 0 && <p>{words.none}</p>}
-        <ul>
-          {stations?.map((station) => (
-            <Row key={station.id} station={station} />
-          ))}
-        </ul>
-        {!isGuest.value && <Directory stations={stations ?? []} />}
-      </div>
-    </>
+    <div class="stations setting-form">
+      <h1>{common.stationsPage}</h1>
+      <p class="soft">{words.about}</p>
+      {!isGuest.value && <AddButtons />}
+      {!stations && error && <LoadError error={error} />}
+      {stations?.length === 0 && <p>{words.none}</p>}
+      <ul>
+        {listed.map((station) => (
+          <Row key={station.id} station={station} />
+        ))}
+      </ul>
+      {!isGuest.value && <Directory stations={stations ?? []} />}
+    </div>
   );
 }

@@ -1,7 +1,7 @@
 // Starts internet radio stations, and follows the title or the problem of the one that is playing.
 import { computed, effect, signal } from '@preact/signals';
 import type { NowPlayingJson } from '../../../lib/api/station-relay.ts';
-import { stationAsSong } from '../../../lib/playback/station-id.ts';
+import { stationAsSong, stationSource } from '../../../lib/playback/station-id.ts';
 import { urlOf } from '../../api/client.ts';
 import { fetchWithFailover } from '../../api/machines.ts';
 import { onAir } from '../../components/names.ts';
@@ -15,7 +15,7 @@ const TITLE_MS = 3_000;
 
 /** Plays a station on the devices that the listener's music is on. */
 export function playStation(station: { readonly id: string; readonly name: string }): void {
-  playSongs([stationAsSong(station)], { source: { name: station.name, href: '/stations' } });
+  playSongs([stationAsSong(station)], { source: stationSource(station) });
 }
 
 const playing = computed(() => (isPlaying.value && current.value?.isStation ? current.value.id : undefined));

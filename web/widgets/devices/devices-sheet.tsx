@@ -146,7 +146,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
         )}
         {!isEmpty && canAddOrRemove && (
           <IconButton
-            icon={isOn ? 'less' : 'plus'}
+            icon={isOn ? 'less' : 'alsoPlay'}
             label={isOn ? words.takeFrom(name) : words.addTo(name)}
             onClick={addOrRemove}
           />

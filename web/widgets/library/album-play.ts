@@ -28,7 +28,7 @@ export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): Men
   const [artist] = album.artists;
   const everywhere: MenuItem[] = [
     { icon: 'playNext', text: words.playNext, worksOffline: true, act: () => playNext(withoutHidden(tracks)) },
-    { icon: 'plus', text: words.addToQueue, worksOffline: true, act: () => addToQueue(withoutHidden(tracks)) },
+    { icon: 'addToQueue', text: words.addToQueue, worksOffline: true, act: () => addToQueue(withoutHidden(tracks)) },
     { icon: 'radio', text: radio.fromIt, act: () => startRadio({ from: [album.id], name: album.name }) },
     copyLinkItem(`/albums/${album.id}`),
   ];

@@ -7,7 +7,7 @@ import { uploads as words } from '../../locales/later-texts.ts';
 export const UploadLink = (): VNode | null =>
   isGuest.value ? null : (
     <a class="button" href="/upload">
-      <Icon name="plus" />
+      <Icon name="upload" />
       {words.title}
     </a>
   );

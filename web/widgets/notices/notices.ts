@@ -12,7 +12,6 @@ import { store, stored, storedJson } from '../../api/stored.ts';
 import { queueToast } from '../../components/toast.tsx';
 import { uploadersOf } from '../../state/uploads/uploaders.ts';
 import { isWanted } from './choice.ts';
-import { reportDeletedPlaylists } from './deleted-playlists.ts';
 import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
 import { folders as folderWords, notices as words } from '../../locales/later-texts.ts';
 
@@ -86,7 +85,6 @@ function tellLeftOut(): void {
 const look = oneAtATime(async () => {
   if (document.hidden || !hasAccess.value) return;
   const person = profile.value;
-  reportDeletedPlaylists().catch(console.warn);
   const safe = await api('GET /api/safe');
   let albums = await albumsBy(SOME);
   const before = known()[person];

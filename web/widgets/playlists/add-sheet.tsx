@@ -45,7 +45,7 @@ function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; reado
   return (
     <li>
       <button type="button" class="choice" onClick={onChoose}>
-        <Icon name={has ? 'check' : 'plus'} />
+        <Icon name={has ? 'check' : 'list'} />
         <span class="cut">
           <b class="cut" dir="auto">
             {name}

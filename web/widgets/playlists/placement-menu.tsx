@@ -89,7 +89,7 @@ export function placementItems(playlist: PlaylistJson): MenuItem[] {
     { icon: 'folder', text: words.toFolder, act: () => openSheet(<FolderSheet ids={ids} />) },
   ];
   if (folder) items.push({ icon: 'undo', text: words.fromFolder, act: () => place(ids, { folder: '' }) });
-  if (wasHidden) items.push({ icon: 'plus', text: words.show, act: show });
+  if (wasHidden) items.push({ icon: 'check', text: words.show, act: show });
   else if (playlist.owner !== profile.value && !isHidden(playlist))
     items.push({ icon: 'less', text: words.hide, act: hide });
   return items;

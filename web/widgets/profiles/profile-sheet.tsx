@@ -22,11 +22,6 @@ const ProfileSheet = (): VNode => (
       <ProfileChips onChoose={choose} />
     </div>
     <NameField onName={choose} isNew hasFocus={!hasName.value} />
-    <p>
-      <a class="chip" href="/settings" onClick={closeSheet}>
-        {words.settings}
-      </a>
-    </p>
   </Sheet>
 );
 

@@ -43,7 +43,7 @@ export function WhosListening(): VNode | null {
       </button>
       <div class="line wrap">
         <ProfileChips onChoose={setProfile} />
-        <Button icon="plus" onClick={chooseProfile}>
+        <Button icon="pen" onClick={chooseProfile}>
           {words.enterName}
         </Button>
       </div>

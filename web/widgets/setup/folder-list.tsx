@@ -76,7 +76,7 @@ export function FolderList({ children }: { readonly children?: ComponentChildren
       )}
       <LeftOut folders={folders.flatMap(({ leftOut = [] }) => leftOut)} />
       <div class="line wrap">
-        <Button icon="plus" class={folders.length === 0 ? 'main' : ''} onClick={openFolderPicker}>
+        <Button icon="folder" class={folders.length === 0 ? 'main' : ''} onClick={openFolderPicker}>
           {words.add}
         </Button>
         {children}

@@ -6,28 +6,15 @@ import { drag } from './drag.ts';
 import { type List, movesInto, type Picked, songsOf } from './list.ts';
 import { openRowMenu } from './menu.ts';
 import type { Selection } from './selection.ts';
+import { afterLongPress } from '../../components/long-press.ts';
 import { followSwipe } from '../../components/swipe.ts';
 import { addToQueue } from './song-menu.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
-
-/** iOS sends no contextmenu event, so the long press is timed here. */
-const LONG_PRESS_MS = 450;
 
 let press = { isTouch: false, isLong: false };
 
 const isOnControl = ({ target }: Event, controls = 'a, button'): boolean =>
   (target as Element).closest(controls) !== null;
-
-/** Scrolling cancels the pointer, and with it the long press. */
-function afterLongPress(act: () => void): void {
-  const listening = new AbortController();
-  const timer = setTimeout(act, LONG_PRESS_MS);
-  const end = (): void => {
-    clearTimeout(timer);
-    listening.abort();
-  };
-  for (const type of ['pointerup', 'pointercancel']) addEventListener(type, end, { signal: listening.signal });
-}
 
 export function pointerHandlers<T>(
   row: Picked<T>,

@@ -2,7 +2,7 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
-import { common, near, radio, songMenu as words } from '../../locales/texts.ts';
+import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
@@ -41,7 +41,7 @@ function detailItems(song: SongJson): MenuItem[] {
     act: async () => openSheet((await details()).songDetailsSheet(song)),
   };
   if (phone.matches) return [show];
-  return [show, { icon: 'download', text: words.download, act: async () => (await downloading()).download(song) }];
+  return [show, { icon: 'file', text: words.download, act: async () => (await downloading()).download(song) }];
 }
 
 /** Opens the dialog that adds songs to a playlist. */
@@ -82,17 +82,12 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
   const artist = songs.length === 1 ? song.artists?.[0] : undefined;
   const queueing: MenuItem[] = [
     { icon: 'playNext', text: words.playNext, key: 'N', worksOffline: true, act: () => playNext(songs) },
-    { icon: 'plus', text: words.addToQueue, worksOffline: true, act: () => addToQueue(songs) },
+    { icon: 'addToQueue', text: words.addToQueue, worksOffline: true, act: () => addToQueue(songs) },
   ];
   if (songs.some(({ isStation }) => isStation)) return queueing;
   return [
     ...queueing,
-    ...(songs.length === 1
-      ? ([
-          { icon: 'radio', text: radio.fromIt, act: () => startSongRadio(song) },
-          { icon: 'wave', text: near.likeIt, act: () => navigate(`/like/${song.id}`) },
-        ] satisfies MenuItem[])
-      : []),
+    ...(songs.length === 1 ? [{ icon: 'radio', text: radio.fromIt, act: () => startSongRadio(song) } as const] : []),
     ...(isGuest.value
       ? []
       : ([

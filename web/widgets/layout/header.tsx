@@ -1,0 +1,45 @@
+// The row above the page. It holds the library's chips and, on a phone, Back and the person's button.
+import type { VNode } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
+import { IconButton } from '../../components/controls.tsx';
+import { goBack } from '../../components/navigate.ts';
+import { frame as words } from '../../locales/texts.ts';
+import { AccountButton } from '../profiles/account-button.tsx';
+import './header.css';
+import { Logo } from './logo.tsx';
+import { currentIf, isLibraryPage, libraryPages, rememberLibraryPage } from './places.ts';
+
+export const BackButton = (): VNode => <IconButton icon="back" label={words.back} onClick={goBack} />;
+
+function LibraryChips({ path }: { readonly path: string }): VNode {
+  const row = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    rememberLibraryPage(path);
+    const chip = row.current?.querySelector<HTMLElement>('[aria-current]');
+    if (chip) row.current?.scrollTo(chip.offsetLeft - (row.current.clientWidth - chip.offsetWidth) / 2, 0);
+  }, [path]);
+  return (
+    <nav class="shelves" aria-label={words.library} ref={row}>
+      {libraryPages().map(([place, name]) => (
+        <a key={place} class="chip" href={place} aria-current={currentIf(path === place)}>
+          {name}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+export function Header(): VNode {
+  const { path } = useLocation();
+  const hasChips = isLibraryPage(path);
+  return (
+    <header class={`top ${hasChips && path !== '/liked' ? '' : 'slim'}`}>
+      <span class="slim">{path === '/' ? <Logo /> : <BackButton />}</span>
+      {hasChips && <LibraryChips path={path} />}
+      <span class="slim push">
+        <AccountButton />
+      </span>
+    </header>
+  );
+}

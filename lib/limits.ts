@@ -375,6 +375,10 @@ export const LOGIN_LINK_LIFE_MS = 15 * 60_000;
 export const HTTP_SESSION_LIFE_MS = 180 * 86_400_000;
 /** A login of a person on a closed network. */
 export const LOGIN_LIFE_MS = 90 * 86_400_000;
+/** Long enough for someone who only visits at weekends. */
+export const INVITATION_LIFE_MS = 7 * 86_400_000;
+/** Pending invitations. Anyone can make a computer compare a secret with all of them. */
+export const INVITATIONS_MAX = 100;
 /** Passwords checked at a time. Each check takes 32 MiB and a thread that files need too. */
 export const HTTP_PASSWORD_CHECKS_MAX = 2;
 /** A wrong password is answered late. With all connections that a machine takes, guessing two words then takes

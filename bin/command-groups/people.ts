@@ -3,6 +3,7 @@ import { Argument, type Command, Option } from 'commander';
 import { allOptions, examples } from './shared.ts';
 
 const commands = () => import('../commands/user.ts');
+const invitations = () => import('../commands/invitations.ts');
 
 const AS = 'Log in as an owner or as yourself (prompts for the password)';
 const FROM_STDIN = 'Read passwords from stdin, one per line: the --as password first, then the new one';
@@ -14,7 +15,7 @@ export function declarePeople(program: Command): void {
   const user = program
     .command('user')
     .description('Manage accounts on a private network')
-    .addHelpText('after', examples('user add Anna --owner', 'user app-password Anna Phone'));
+    .addHelpText('after', examples('user invite Ben --as Anna', 'user app-password Anna Phone'));
   /** A command that a person may give. */
   const change = (name: string): Command =>
     user
@@ -28,6 +29,27 @@ export function declarePeople(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('user list'))
     .action(async (options) => (await commands()).list(all(options)));
+  change('invite')
+    .description('Print a link with which a person chooses their own password')
+    .argument('<name>', 'Their name')
+    .option('--owner', 'Invite them as an owner, who runs the house')
+    .addOption(new Option('--guest', 'Invite them as a guest, who can only listen').conflicts('owner'))
+    .option('--days <n>', 'Number of days for which a guest can listen')
+    .option('--yes', 'Do not ask if the name already has playlists or likes')
+    .addHelpText('after', '\nThe link works once, for 7 days. It replaces any earlier link for that person.')
+    .addHelpText('after', examples('user invite Ben --as Anna', 'user invite Gil --guest --days 3 --as Anna'))
+    .action(async (name, options) => (await invitations()).invite(name, all(options)));
+  user
+    .command('invitations')
+    .description('List the pending invitations')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('user invitations'))
+    .action(async (options) => (await invitations()).list(all(options)));
+  change('uninvite')
+    .description('Revoke an invitation')
+    .argument('<name>', 'Name of the invited person')
+    .addHelpText('after', examples('user uninvite Ben --as Anna'))
+    .action(async (name, options) => (await invitations()).revoke(name, all(options)));
   change('add')
     .description('Create an account')
     .argument('<name>', 'Username')

@@ -68,22 +68,20 @@ function userTable(users: readonly UserJson[]): string {
   return table(columns, rows, { width, colors }).join('\n');
 }
 
-export async function add(name: string, { json, owner, guest, days, ...options }: AddOptions): Promise<void> {
+/** The rank and the guest's days that the options ask for. */
+export function accountChoicesOf({ owner, guest, days }: AddOptions): { rank: UserJson['rank']; days?: number } {
   if (days !== undefined && !WHOLE.test(days))
     throw new PeerError('BAD_USAGE', `--days must be a whole number from 1 to 9999, not '${days}'`);
-  const rank = owner ? 'owner' : guest ? 'guest' : 'member';
+  return { rank: owner ? 'owner' : guest ? 'guest' : 'member', ...(days !== undefined && { days: Number(days) }) };
+}
+
+export async function add(name: string, options: AddOptions): Promise<void> {
+  const choices = accountChoicesOf(options);
   const made = await asked(options, async (client, passwords) => {
     await warnIfReused(client, name);
-    return client.api('POST /api/users/add', {
-      body: {
-        name,
-        rank,
-        password: await passwords.fresh(name),
-        days: days ? Number(days) : undefined,
-      },
-    });
+    return client.api('POST /api/users/add', { body: { name, ...choices, password: await passwords.fresh(name) } });
   });
-  process.stdout.write(json ? `${JSON.stringify(made)}\n` : madeLine(made));
+  process.stdout.write(options.json ? `${JSON.stringify(made)}\n` : madeLine(made));
 }
 
 /** Runs before the password prompt, where there is still time to cancel. */

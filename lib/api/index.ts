@@ -9,6 +9,7 @@ import { eventRoutes } from './events.ts';
 import { hiddenRoutes } from './hidden.ts';
 import { houseRoutes } from './house.ts';
 import { importRoutes, playlistFileRoutes } from './imports.ts';
+import { invitationRoutes } from './invitations.ts';
 import { libraryRoutes } from './library.ts';
 import { logRoutes } from './log.ts';
 import { machineRoutes } from './machines.ts';
@@ -45,6 +46,7 @@ export const routes = {
   ...hiddenRoutes,
   ...houseRoutes,
   ...importRoutes,
+  ...invitationRoutes,
   ...libraryRoutes,
   ...logRoutes,
   ...machineRoutes,

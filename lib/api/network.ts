@@ -4,6 +4,7 @@ import { wantedCopies } from './copies.ts';
 import { count, id, networkId, OkSchema, peerId, personName, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { password } from './users.ts';
 
 export const ApartSchema = array(object({ id, peer: peerId, name: text }), {
   description:
@@ -209,6 +210,11 @@ export const networkRoutes = {
           maxLength: QUERY_CHARACTERS_MAX,
           description: 'Passphrase for other computers to join with, instead of a random join code',
         }),
+        owner: {
+          ...input({ name: personName, password }),
+          description:
+            'The first owner, who is checked before anything changes. Ignored if there is an owner already, and by a call that makes the network private with `heldBack`.',
+        },
       },
     ),
     response: NetworkSchema,
@@ -250,6 +256,12 @@ export const networkRoutes = {
         ...exposureChoice,
       },
     ),
+    response: NetworkSchema,
+  },
+  'POST /api/network/join-nearby': {
+    summary: "Join the network of a computer in `privateNearby`, by logging in there as an owner to get the join code",
+    audience: 'machine',
+    body: input({ peer: peerId, name: personName, password }),
     response: NetworkSchema,
   },
   'POST /api/network/trust': {

@@ -39,7 +39,8 @@ export const pass = {
   description: 'Login token that all computers accept as `Authorization: Bearer` until it expires or is revoked',
 };
 
-const LoginSchema = extend(SessionSchema, { pass });
+export const LoginSchema = extend(SessionSchema, { pass });
+export type LoginJson = Infer<typeof LoginSchema>;
 
 /** The limits leave room for names that get shorter when they are tidied, and for letters of several bytes. */
 const LoginBodySchema = input({

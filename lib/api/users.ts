@@ -43,7 +43,13 @@ export type AppPasswordJson = Infer<typeof AppPasswordSchema>;
 
 const user = { ...personName, description: 'Name or ID' };
 const label = string({ minLength: 1, maxLength: 4 * LABEL_CHARACTERS_MAX, description: 'Name of the app or device' });
-const password = string({ maxLength: 1_000 });
+export const password = string({ maxLength: 1_000 });
+
+/** What an owner decides about a new account. */
+export const accountChoices = {
+  rank: { ...choice(RANKS), description: `${RANKS.join(', ')}. Default: member.` },
+  days: integer({ minimum: 1, maximum: DAYS_MAX, description: 'Days until a guest account expires. Default: never.' }),
+};
 
 const ProfilesSchema = array(
   object(
@@ -88,17 +94,7 @@ export const userRoutes = {
   'POST /api/users/add': {
     summary: 'Create an account',
     audience: 'member',
-    body: input(
-      { name: personName, password },
-      {
-        rank: { ...choice(RANKS), description: `${RANKS.join(', ')}. Default: member.` },
-        days: integer({
-          minimum: 1,
-          maximum: DAYS_MAX,
-          description: 'Days until a guest account expires. Default: never.',
-        }),
-      },
-    ),
+    body: input({ name: personName, password }, accountChoices),
     response: UserSchema,
   },
   'POST /api/users/password': {

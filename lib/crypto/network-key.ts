@@ -41,7 +41,7 @@ export const openNetwork = (name: string): Network => ({
 export const closeNetwork = (name: string): Network => ({ name, key: randomBytes(KEY_BYTES), open: false });
 
 /** Keys for one purpose each; none of them says anything about another, nor about the network's key. */
-export type Purpose = 'app-passwords' | 'apps' | 'datagram' | 'hash' | 'sessions' | 'stream';
+export type Purpose = 'app-passwords' | 'apps' | 'datagram' | 'hash' | 'invitations' | 'sessions' | 'stream';
 
 export const deriveFrom = (network: Network, purpose: Purpose, length: number, context: Uint8Array = new Uint8Array()): Buffer =>
   derive(network.key, { salt: `spotify-peer/${purpose}/${network.name}`, info: context, length });

@@ -1,5 +1,7 @@
-// Computers on the LAN that use a different network key. Nothing here is authenticated: it only serves to show hints.
+// Computers on the LAN that use a different network key. Nothing here is authenticated: it serves to show hints, and to
+// find the private computer that someone has chosen to join.
 import { LRUCache } from 'lru-cache';
+import type { Candidate } from '../../discovery/instance.ts';
 import type { Elsewhere } from '../../lib/crypto/seal.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
@@ -13,14 +15,16 @@ interface Sighting {
   readonly expiry: NodeJS.Timeout;
 }
 
+type Announcement = Pick<Candidate, 'name' | 'host' | 'httpPort'>;
+
 export class NearbyNetworks {
   readonly #onChange: () => void;
   readonly #sightings = new LRUCache<PeerId, Sighting>({
     max: PEERS_REMEMBERED_MAX,
     dispose: ({ expiry }) => clearTimeout(expiry),
   });
-  /** The names of computers whose network has the same name as ours. */
-  readonly #names = new LRUCache<PeerId, string>({ max: PEERS_REMEMBERED_MAX });
+  /** The announcements of computers whose network has the same name as ours. */
+  readonly #names = new LRUCache<PeerId, Announcement>({ max: PEERS_REMEMBERED_MAX });
 
   constructor(onChange: () => void) {
     this.#onChange = onChange;
@@ -38,9 +42,9 @@ export class NearbyNetworks {
   }
 
   /** Notes an mDNS announcement for our network's name. */
-  named(peer: PeerId, name: string): void {
+  named(peer: PeerId, announcement: Announcement): void {
     const isNew = !this.#names.has(peer);
-    this.#names.set(peer, name);
+    this.#names.set(peer, announcement);
     if (isNew && this.#sightings.has(peer)) this.#onChange();
   }
 
@@ -54,7 +58,13 @@ export class NearbyNetworks {
 
   /** Computers whose network has our name but not our key. */
   get namesakes(): readonly { readonly peer: PeerId; readonly name: string }[] {
-    return [...this.#names].flatMap(([peer, name]) => (this.#sightings.has(peer) ? [{ peer, name }] : []));
+    return [...this.#names].flatMap(([peer, { name }]) => (this.#sightings.has(peer) ? [{ peer, name }] : []));
+  }
+
+  /** One of the `namesakes`, with the address from which it announced itself. */
+  find(peer: PeerId): (Announcement & Pick<Sighting, 'networkHash'>) | undefined {
+    const [announcement, networkHash] = [this.#names.peek(peer), this.networkOf(peer)];
+    return announcement && networkHash !== undefined ? { ...announcement, networkHash } : undefined;
   }
 
   stop(): void {

@@ -468,7 +468,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     if (this.#isWaiting || !this.#perimeter.mayDial(host, peer)) return;
     if (isBeacon(candidate)) return this.#foundAway(candidate);
     if (network !== this.#options.networkName) return;
-    this.nearby.named(peer, name);
+    this.nearby.named(peer, { name, host, httpPort: candidate.httpPort });
     if (version > 0 && version !== PROTOCOL_VERSION) this.#seeOtherVersion({ peer, name, address: { host, port }, version });
     this.presence.feed({ kind: 'named' });
     for (const address of addresses) this.links.candidate(peer, { host: address, port }, 'names');

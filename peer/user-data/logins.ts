@@ -19,6 +19,7 @@ import type { WallClock } from '../../lib/time.ts';
 import { wordsOf } from '../../lib/crypto/proquint.ts';
 import type { Account } from './accounts/account.ts';
 import type { AccountId, AppId, LoginId } from './accounts/account-records.ts';
+import type { Invitations } from './accounts/invitations.ts';
 import type { People } from './user-data.ts';
 
 /** Six words: nobody types them twice. */
@@ -34,6 +35,12 @@ export interface AppLogin {
 export interface LoginsOptions {
   readonly network: () => Network;
   readonly wall: () => WallClock;
+}
+
+export interface NewLogin {
+  /** Every computer of the network accepts it. */
+  readonly token: string;
+  readonly account: Account;
 }
 
 const placeOf = (account: AccountId, app: AppId): string => `${account}/${app}`;
@@ -53,13 +60,13 @@ export class Logins {
     return `spotify-peer-login-${hex(deriveFrom(this.#options.network(), 'sessions', 4, Buffer.from('cookie')))}`;
   }
 
-  /** @returns a token that every machine of the network takes. Throws FORBIDDEN. */
-  async logIn(
-    { accounts }: People,
-    name: string,
-    password: string,
-  ): Promise<{ readonly token: string; readonly account: Account }> {
-    const account = await accounts.logIn(name, password);
+  /** Throws FORBIDDEN. */
+  async logIn(people: People, name: string, password: string): Promise<NewLogin> {
+    return this.start(people, await people.accounts.logIn(name, password));
+  }
+
+  /** Logs in someone who has proved who they are. Throws FORBIDDEN without an account. */
+  start({ accounts }: People, account: Account | undefined): NewLogin {
     const known = account && accounts.passwordOf(account.id);
     if (!account || !known) throw new PeerError('FORBIDDEN', 'wrong name or password');
     const endsAt = Math.min(this.#options.wall() + LOGIN_LIFE_MS, account.endsAt || Infinity);
@@ -73,6 +80,10 @@ export class Logins {
         trace: passwordFingerprint(known),
       }),
     };
+  }
+
+  invitations({ accounts }: People): Invitations {
+    return accounts.invitations(this.#options.network());
   }
 
   /** Whose login this is, as long as it counts. */

@@ -17,6 +17,7 @@ import { Summaries } from '../../user-data/summaries.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
 import { recordDeletedPlaylists, recordDeletions } from '../compat/missing-deletion-records.ts';
 import { fromKnownComputers } from './own-clearings.ts';
+import type { NameRequest } from '../../user-data/base/writer.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
 
@@ -81,9 +82,9 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       settled: () => playlistDeletions.settled(),
     },
     open,
-    takeName: async (name, account) => {
+    takeName: async (name, account, { isStrict = false }) => {
       if (open) throw new PeerError('BAD_USAGE', 'nobody logs in to an open house; make the house private first');
-      return takeName(later().roles, name, account);
+      return takeName(later().roles, [name, account], { isStrict: isStrict && [...members.online()].length > 0 });
     },
     onError: trouble('cannot read playlists and likes'),
     onChange: (kinds, changes) => {
@@ -140,9 +141,17 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
 }
 
 /** Two computers may be asked for the same name at once, so the holder of the `users` role decides. If it doesn't
- *  answer, the account gets the name anyway. @returns the account that has the name */
-async function takeName(roles: Duties, name: string, account: string): Promise<string> {
-  if (roles.holder('users') === undefined) return account;
-  const answer = await roles.call('users', 'take-name', [name, account]).catch(() => account);
-  return typeof answer === 'string' ? answer : account;
+ *  answer, the account gets the name anyway, unless the request is strict. @returns the account that has the name */
+async function takeName(
+  roles: Duties,
+  [name, account]: readonly [name: string, account: string],
+  { isStrict }: NameRequest,
+): Promise<string> {
+  const answer =
+    isStrict || roles.holder('users') !== undefined
+      ? await roles.call('users', 'take-name', [name, account]).catch(() => undefined)
+      : undefined;
+  if (typeof answer === 'string') return answer;
+  if (!isStrict) return account;
+  throw new PeerError('ROLE_UNAVAILABLE', 'the computer with the users role is not responding; try again in a moment');
 }

@@ -11,6 +11,7 @@ import { eventHandlers } from './events.ts';
 import { hiddenHandlers } from './hidden.ts';
 import { houseHandlers } from './house.ts';
 import { importHandlers } from './imports.ts';
+import { invitationHandlers } from './invitations.ts';
 import { libraryHandlers } from './library.ts';
 import { logHandlers } from './log.ts';
 import { machineHandlers } from './machines.ts';
@@ -50,6 +51,7 @@ export const handlers: Handlers<Api> = {
   ...hiddenHandlers,
   ...houseHandlers,
   ...importHandlers,
+  ...invitationHandlers,
   ...libraryHandlers,
   ...logHandlers,
   ...machineHandlers,

@@ -1,10 +1,15 @@
 // Routes for closing, opening and joining networks.
 import type { networkRoutes } from '../../../lib/api/network.ts';
+import { checkPassword } from '../../../lib/crypto/passwords.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
+import { joinNearby } from '../../core/networks/join-nearby.ts';
 import type { SameRequest } from '../../core/networks/people/choices.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
+import type { People } from '../../user-data/user-data.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
 import type { Handlers, RouteCall } from '../route.ts';
+import { forbidden, manages } from './users.ts';
 
 type Call = Pick<RouteCall<unknown>, 'access' | 'persons' | 'request'>;
 
@@ -35,11 +40,31 @@ const consentBy =
     }
   };
 
+const hasOwner = ({ accounts }: People): boolean => accounts.all().some(({ rank }) => rank === 'owner');
+
 export const networkHandlers: Handlers<typeof networkRoutes> = {
   'GET /api/network': ({ core }) => core.network.show(),
 
-  'POST /api/network/close': ({ body: { newKey = false, passphrase, restorePrivate }, core }) =>
-    core.network.close({ newKey, passphrase, restorePrivate }),
+  // Calling this again finishes what an interrupted call began.
+  'POST /api/network/close': async ({ body: { newKey = false, owner, ...options }, core, access, request }) => {
+    if (owner === undefined) return core.network.close({ newKey, ...options });
+    const visitor = await access.visitorOf(request);
+    checkPassword(owner.password);
+    await core.people((people) => {
+      if (hasOwner(people)) return;
+      if (!manages(visitor, people)) throw forbidden(visitor, people);
+      people.accounts.checkFree(profileNamed(owner.name));
+    });
+    const wasOpen = core.open;
+    const network = await core.network.close({ newKey, ...options });
+    // An earlier account that returned later would take this name, and the profile with it.
+    if (wasOpen && network.heldBack) return network;
+    await core.people(async (people) => {
+      await people.settled();
+      if (!hasOwner(people)) await people.accounts.add({ ...owner, rank: 'owner' });
+    });
+    return network;
+  },
 
   'GET /api/network/preview': async (call) => {
     const { network } = call.core;
@@ -61,6 +86,8 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     if (!bring && (profile ?? same) !== undefined) throw new PeerError('BAD_USAGE', 'profile and same require bring');
     return call.core.network.join(code, { ...call.body, same });
   },
+
+  'POST /api/network/join-nearby': ({ body: { peer, ...owner }, core }) => joinNearby(core, peer, owner),
 
   'POST /api/network/trust': async ({ body, core }) => {
     await core.lans.decide('confirmed', body.interface);

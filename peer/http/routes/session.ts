@@ -1,9 +1,9 @@
 // Routes for logging in and out.
 import { hostName } from '../../../discovery/instance.ts';
 import { isLanName } from '../../../discovery/lan-name.ts';
-import type { sessionRoutes } from '../../../lib/api/session.ts';
+import type { LoginJson, sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import type { Handlers } from '../route.ts';
+import type { Handlers, RouteCall } from '../route.ts';
 import { command, DEFAULT_COMMAND } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { EXPIRED_LINK } from '../../../lib/http-address.ts';
@@ -11,6 +11,17 @@ import { hostnameOf } from '../auth/origins.ts';
 import { networkTagsOf } from '../network-tags.ts';
 
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
+
+/** Gives the browser the cookies of a new login. */
+export function startSession(
+  { access, persons, request, reply }: Pick<RouteCall<unknown>, 'access' | 'persons' | 'request' | 'reply'>,
+  { login, account }: { readonly login: string; readonly account: Account },
+): LoginJson {
+  reply.header('set-cookie', [persons.cookieOf(login), access.computer.passTo(request, account)]);
+  const machine = access.computer.passesTo(request, account);
+  const owner = machine || account.rank === 'owner';
+  return { open: false, owner, user: userOf(account), pass: login, ...(machine && { machine }) };
+}
 
 export const sessionHandlers: Handlers<typeof sessionRoutes> = {
   'GET /login': async ({ query, core, access, request, reply }) => {
@@ -30,13 +41,8 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     }
   },
 
-  'POST /api/login': async ({ body, access, persons, request, reply }) => {
-    const { login, account } = await persons.logIn(request, body.name, body.password);
-    reply.header('set-cookie', [persons.cookieOf(login), access.computer.passTo(request, account)]);
-    const machine = access.computer.passesTo(request, account);
-    const owner = machine || account.rank === 'owner';
-    return { open: false, owner, user: userOf(account), pass: login, ...(machine && { machine }) };
-  },
+  'POST /api/login': async (call) =>
+    startSession(call, await call.persons.logIn(call.request, call.body.name, call.body.password)),
 
   'POST /api/logout': async ({ query, access, persons, request, reply }) => {
     reply.header('set-cookie', access.computer.forget());

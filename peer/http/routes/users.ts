@@ -22,11 +22,11 @@ const DAY_MS = 86_400_000;
 const isOwner = (visitor: Visitor): boolean => visitor.kind === 'person' && visitor.account.rank === 'owner';
 
 /** Owners manage people. Until there is one, every machine's own login does. */
-const manages = (visitor: Visitor, { accounts }: People): boolean =>
+export const manages = (visitor: Visitor, { accounts }: People): boolean =>
   isOwner(visitor) || (visitor.kind === 'machine' && !accounts.all().some(({ rank }) => rank === 'owner'));
 
 /** @param account of whoever may do it too */
-function forbidden(visitor: Visitor, { accounts }: People, account?: Account): PeerError {
+export function forbidden(visitor: Visitor, { accounts }: People, account?: Account): PeerError {
   const who = account ?? accounts.all().find(({ rank }) => rank === 'owner');
   const help = visitor.kind === 'machine' && who ? `; add: --as '${who.name}'` : '';
   return new PeerError('FORBIDDEN', `only ${account ? `${account.name} and ` : ''}owners can do this${help}`);
@@ -64,12 +64,16 @@ function toJson(
 }
 
 /** Accounts exist only on closed networks. */
-function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Promise<T> {
+export function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Promise<T> {
   if (!core.open) return core.people(work);
   throw new PeerError(
     'BAD_USAGE',
     `accounts require a private network; make this one private with: ${command()} network close`,
   );
+}
+
+export function checkDays(rank: Account['rank'], days: number | undefined): void {
+  if (days !== undefined && rank !== 'guest') throw new PeerError('BAD_USAGE', 'only guest accounts can expire');
 }
 
 /** Whether a visitor may change the password and the apps of an account. */
@@ -164,7 +168,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     request,
   }) => {
     const visitor = await access.visitorOf(request);
-    if (days !== undefined && rank !== 'guest') throw new PeerError('BAD_USAGE', 'only guest accounts can expire');
+    checkDays(rank, days);
     return inClosed(core, async (people) => {
       const { accounts, profiles } = people;
       const named = profiles.named(wanted);

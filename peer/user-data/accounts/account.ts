@@ -4,6 +4,7 @@
 // After a partition, a removed account stays out, whatever the other side changed. The latest password counts. Of two
 // accounts with one name the first keeps it, and the other one is shown with a number.
 import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
+import type { Network } from '../../../lib/crypto/network-key.ts';
 import { hashPassword, verifyPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
@@ -51,6 +52,14 @@ import {
   resetKey,
   type ResetsOn,
 } from './account-records.ts';
+import {
+  decodeInvitation,
+  INVITATION_PART,
+  type InvitationId,
+  type InvitationRecord,
+  parseInvitationKey,
+} from './invitation-records.ts';
+import { Invitations } from './invitations.ts';
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;
@@ -94,11 +103,15 @@ interface Shown {
   readonly apps: Map<AccountId, Map<AppId, AppRecord>>;
   readonly days: Map<AccountId, Map<AppId, number>>;
   readonly logouts: Map<AccountId, Map<LoginId, true>>;
+  readonly invitations: Map<InvitationId, InvitationRecord>;
   /** Logical time of each removal. */
   readonly removed: Map<AccountId, Lamport>;
 }
 
-class Accounts {
+const nameTaken = (name: string): PeerError =>
+  new PeerError('EXISTS', `there is already a person named ${name}; choose another name, or remove them first`);
+
+export class Accounts {
   readonly #writer: Writer;
   readonly #shown: () => Shown;
 
@@ -116,6 +129,15 @@ class Accounts {
   /** Has anybody of this profile an account, or had one that ended or was removed? */
   hadAccount({ profile }: Pick<NamedProfile, 'profile'>): boolean {
     return firstAccountName(this.#shown(), profile) !== undefined;
+  }
+
+  /** How many accounts a profile has ever had. */
+  countOf(profile: Profile): number {
+    return [...accountNames(this.#shown()).values()].filter((name) => comparable(name) === profile).length;
+  }
+
+  invitations(network: Network): Invitations {
+    return new Invitations({ writer: this.#writer, accounts: this, stored: () => this.#shown().invitations, network });
   }
 
   /** Accounts that have ended too. */
@@ -176,29 +198,39 @@ class Accounts {
     return this.#shown().logouts.get(id)?.has(login) ?? false;
   }
 
-  /** @throws PeerError BAD_USAGE, EXISTS */
-  async add({ name: typed, rank, password, endsAt = 0 }: NewAccount): Promise<Account> {
+  /** @param admit may refuse the account just before it is written, and returns changes to write with it
+   *  @throws PeerError BAD_USAGE, EXISTS */
+  async add(
+    { name: typed, rank, password, endsAt = 0 }: NewAccount,
+    admit?: (id: AccountId) => Promise<readonly Change[]>,
+  ): Promise<Account> {
     const wanted = profileNamed(typed);
     const hash = await hashPassword(password);
     const id = randomHalfId<AccountId>();
     await this.#writer.inTurn('accounts', async () => {
+      const more = (await admit?.(id)) ?? [];
+      this.checkFree(wanted);
       const name = this.#nameToStore(wanted);
-      const isTaken = this.named(name) || !this.#knows(await this.#writer.takeName(name, id), { new: id });
-      if (isTaken)
-        throw new PeerError(
-          'EXISTS',
-          `an account named ${wanted.name} already exists; choose another name, or remove it first`,
-        );
+      if (!this.#knows(await this.#writer.takeName(name, id), { new: id })) throw nameTaken(wanted.name);
+      // Another computer's account may have arrived while the role was being asked.
+      await this.#writer.settled();
+      this.checkFree(wanted);
       const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt };
       return this.#writer.write([
         ...this.#writer.introduce(profileNamed(name)),
         ...this.#endedOf(name).map((ended) => this.#removal(ended, name)),
         { key: accountKey(id), value: encodeAccount(record) },
         { key: passwordKey(id), value: encodePassword({ hash, name }) },
+        ...more,
       ]);
     });
     await this.#writer.inTurn('accounts', async () => undefined);
     return this.account(id) as Account;
+  }
+
+  /** @throws PeerError EXISTS if a new account can't have this name */
+  checkFree(wanted: NamedProfile): void {
+    if (this.named(this.#nameToStore(wanted))) throw nameTaken(wanted.name);
   }
 
   /** The stored name determines an account's profile in every release, so a renamed person's is their first name.
@@ -375,11 +407,14 @@ export const accounts = defineKind({
       },
     }),
     'app-day': register({
-      parts: (key) => parserOf('app-day', 2)(key) ?? parseResetKey(key),
-      put: ({ days, successors }, { account, part }, winners) =>
-        part === RESET_PART
-          ? setOrDelete(successors, account, newest(winners, decodeResetsOn)?.record)
-          : setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record),
+      parts: (key) => parserOf('app-day', 2)(key) ?? parseResetKey(key) ?? parseInvitationKey(key),
+      put: ({ days, successors, invitations }, { account, part }, winners) => {
+        if (part === RESET_PART) setOrDelete(successors, account, newest(winners, decodeResetsOn)?.record);
+        else if (part === INVITATION_PART) {
+          const record = isDeleted(winners) ? undefined : newest(winners, decodeInvitation)?.record;
+          setOrDelete(invitations, account as string as InvitationId, record);
+        } else setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record);
+      },
     }),
     logout: register({
       parts: parserOf('logout', 2),
@@ -393,6 +428,7 @@ export const accounts = defineKind({
     apps: new Map(),
     days: new Map(),
     logouts: new Map(),
+    invitations: new Map(),
     removed: new Map(),
   }),
   actions: (writer, shown) => new Accounts(writer, shown),

@@ -21,6 +21,11 @@ export interface DeletionTimes {
   settled(): Promise<void>;
 }
 
+export interface NameRequest {
+  /** Whether to throw ROLE_UNAVAILABLE, instead of granting the name, if the other computers can't be asked. */
+  readonly isStrict?: boolean;
+}
+
 export interface WriterOptions {
   readonly self: PeerId;
   /** Whether any computer of the network reads only the released format of queues. Default: yes. */
@@ -53,7 +58,7 @@ export interface WriterOptions {
   readonly isListeningPrivate: (profile: Profile) => boolean;
   /** Asks for the name of a new account. Throws where there are none.
    *  @returns the account that has the name since lately, which may be unknown here. Default: the new one */
-  readonly takeName?: (name: string, account: string) => Promise<string>;
+  readonly takeName?: (name: string, account: string, options: NameRequest) => Promise<string>;
 }
 
 export class Writer {
@@ -146,8 +151,8 @@ export class Writer {
     });
   }
 
-  async takeName(name: string, account: string): Promise<string> {
-    return (await this.#options.takeName?.(name, account)) ?? account;
+  async takeName(name: string, account: string, options: NameRequest = {}): Promise<string> {
+    return (await this.#options.takeName?.(name, account, options)) ?? account;
   }
 
   get directory(): Directory {

@@ -1,0 +1,140 @@
+// Invitations: links with which people create their own accounts. Every computer stores them and can accept them.
+// `pending` decides whether one still counts. docs/internals/SECURITY.md has the rules and their limits.
+import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { deriveFrom, type Network, networkHash } from '../../../lib/crypto/network-key.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { hex, randomHalfId } from '../../../lib/ids.ts';
+import { INVITATION_LIFE_MS, INVITATIONS_MAX } from '../../../lib/limits.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { profileNamed } from '../base/profile.ts';
+import type { Writer } from '../base/writer.ts';
+import { encodeResetsOn, type Rank, resetKey } from './account-records.ts';
+import type { Account, Accounts } from './account.ts';
+import {
+  encodeInvitation,
+  INVITATION_HASH_BYTES,
+  type InvitationId,
+  invitationKey,
+  type InvitationRecord,
+} from './invitation-records.ts';
+
+export interface Invitation extends InvitationRecord {
+  readonly id: InvitationId;
+  /** The account of the owner who created it. */
+  readonly owner: Account;
+}
+
+export interface NewInvitation {
+  readonly name: string;
+  readonly rank: Rank;
+  readonly days?: number | undefined;
+  readonly owner: Account;
+}
+
+export interface InvitationsOptions {
+  readonly writer: Writer;
+  readonly accounts: Accounts;
+  readonly stored: () => ReadonlyMap<InvitationId, InvitationRecord>;
+  readonly network: Network;
+}
+
+const SECRET_BYTES = 16;
+const DAY_MS = 86_400_000;
+
+const deletion = ({ id }: Pick<Invitation, 'id'>): Change => ({ key: invitationKey(id), value: null });
+
+/** The same for every reason, so that a stranger learns nothing from it. */
+const notValid = (): PeerError =>
+  new PeerError('NOT_FOUND', 'this invitation was used, has expired or was revoked; ask an owner for a new one');
+
+export class Invitations {
+  readonly #options: InvitationsOptions;
+
+  constructor(options: InvitationsOptions) {
+    this.#options = options;
+  }
+
+  /** The invitations that can be accepted now, oldest first. */
+  pending(): readonly Invitation[] {
+    const { writer, accounts, stored, network } = this.#options;
+    const ownNetwork = networkHash(network);
+    const invitations = [...stored()].flatMap(([id, record]) => {
+      if (record.expiresAt <= writer.wall() || !ownNetwork.equals(record.network)) return [];
+      const owner = accounts.account(record.by);
+      if (owner?.rank !== 'owner') return [];
+      // The name must still mean the same person, who must not have had an account since, not even a removed one.
+      const { profile, name } = writer.directory.named(record.name);
+      if (profile !== record.profile || accounts.countOf(profile) !== record.earlierAccounts) return [];
+      return { ...record, id, name, owner };
+    });
+    return invitations.sort((a, b) => a.expiresAt - b.expiresAt || (a.id < b.id ? -1 : 1));
+  }
+
+  /** Replaces any earlier invitation of the same person. @throws PeerError BAD_USAGE, EXISTS, TOO_LARGE */
+  create({ name: typed, rank, days = 0, owner }: NewInvitation): Promise<{ invitation: Invitation; secret: string }> {
+    const { writer, accounts, network } = this.#options;
+    return writer.inTurn('accounts', async () => {
+      accounts.checkFree(profileNamed(typed));
+      const { profile, name } = writer.directory.named(typed);
+      const pending = this.pending();
+      const replaced = pending.filter((one) => one.profile === profile);
+      if (pending.length - replaced.length >= INVITATIONS_MAX)
+        throw new PeerError('TOO_LARGE', `at most ${INVITATIONS_MAX} invitations can be pending; revoke one first`);
+      const [id, secret] = [randomHalfId<InvitationId>(), hex(randomBytes(SECRET_BYTES))];
+      const record: InvitationRecord = {
+        hash: this.#hashOf(secret),
+        network: networkHash(network),
+        name,
+        profile,
+        earlierAccounts: accounts.countOf(profile),
+        rank,
+        days,
+        by: owner.id,
+        expiresAt: Math.floor(writer.wall() + INVITATION_LIFE_MS),
+      };
+      await writer.write([...replaced.map(deletion), { key: invitationKey(id), value: encodeInvitation(record) }]);
+      await writer.settled();
+      return { invitation: { ...record, id, owner }, secret };
+    });
+  }
+
+  /** @throws PeerError BAD_USAGE, NOT_FOUND */
+  revoke(nameOrId: string): Promise<Acknowledgement> {
+    const { writer } = this.#options;
+    return writer.inTurn('accounts', async () => {
+      const pending = this.pending();
+      const profile = pending.find(({ id }) => id === nameOrId)?.profile ?? writer.directory.named(nameOrId).profile;
+      // Two computers may each have invited this person.
+      const revoked = pending.filter((one) => one.profile === profile);
+      if (revoked.length === 0) throw new PeerError('NOT_FOUND', `there is no pending invitation for ${nameOrId}`);
+      return writer.write(revoked.map(deletion));
+    });
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  find(secret: string): Invitation {
+    const hash = this.#hashOf(secret);
+    const invitation = this.pending().find((one) => timingSafeEqual(one.hash, hash));
+    if (invitation === undefined) throw notValid();
+    return invitation;
+  }
+
+  /** Creates the account. @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND, ROLE_UNAVAILABLE */
+  async accept(secret: string, password: string): Promise<Account> {
+    const { writer, accounts } = this.#options;
+    const { id, name, rank, days, owner } = this.find(secret);
+    const endsAt = days === 0 ? 0 : Math.floor(writer.wall() + days * DAY_MS);
+    return accounts.add({ name, rank, password, endsAt }, async (account) => {
+      if ((await writer.takeName(`invitation ${id}`, account, { isStrict: true })) !== account) throw notValid();
+      await writer.settled();
+      this.find(secret);
+      // Otherwise the computer on which the link happened to be opened could reset the password.
+      return [deletion({ id }), { key: resetKey(account), value: encodeResetsOn(owner.resetsOn) }];
+    });
+  }
+
+  #hashOf(secret: string): Uint8Array {
+    return deriveFrom(this.#options.network, 'invitations', INVITATION_HASH_BYTES, Buffer.from(secret));
+  }
+}

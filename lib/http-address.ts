@@ -11,3 +11,6 @@ export interface HttpAddress {
 
 /** The fragment with which the web app opens after a login link has failed. */
 export const EXPIRED_LINK = '#expired-link';
+
+/** The page of the web app that accepts an invitation. The secret follows in the fragment, which browsers never send. */
+export const INVITATION_PAGE = '/invitation';

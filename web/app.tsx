@@ -4,6 +4,7 @@ import type { ComponentType, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
 import { Header } from './widgets/layout/header.tsx';
+import { INVITATION_PAGE } from '../lib/http-address.ts';
 import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
 import { frame as words } from './locales/texts.ts';
 import { needsLogin, session } from './api/session.ts';
@@ -40,6 +41,7 @@ const Home = lazy(() => import('./pages/home/home.tsx').then((module) => module.
 const Login = lazy(() => import('./pages/home/login.tsx').then((module) => module.Login));
 
 const Refused = page(() => import('./pages/home/refused.tsx'), 'Refused', WORKS_OFFLINE);
+const Invitation = page(() => import('./pages/home/invitation.tsx'), 'InvitationPage', WORKS_OFFLINE);
 const Albums = page(() => import('./pages/library/albums.tsx'), 'Albums', WORKS_OFFLINE);
 const Album = page(() => import('./pages/library/album.tsx'), 'Album', WORKS_OFFLINE);
 const Artists = page(() => import('./pages/library/artists.tsx'), 'Artists', WORKS_OFFLINE);
@@ -160,10 +162,10 @@ function Page() {
 
 export function App() {
   if (session.value === undefined) return <IndexingBanner />;
-  if (session.value.refused) {
+  if (session.value.refused || location.pathname === INVITATION_PAGE) {
     return (
       <ErrorBoundary onError={showError}>
-        <Refused />
+        {session.value.refused ? <Refused /> : <Invitation />}
       </ErrorBoundary>
     );
   }

@@ -5,9 +5,6 @@ import { array, extend, type Infer, input, object, oneOf, orNull, string } from 
 import { LoginSchema } from './session.ts';
 import { accountChoices, password, RANKS } from './users.ts';
 
-/** The page of the web app that accepts an invitation. The secret follows in the fragment, which browsers never send. */
-export const INVITATION_PAGE = '/invitation';
-
 const InvitationSchema = object({
   id: text,
   name: text,

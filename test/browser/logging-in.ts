@@ -6,3 +6,4 @@ import './app-parts/settings-pages.ts';
 import './app-parts/both-logins.ts';
 import './app-parts/privacy.ts';
 import './app-parts/renaming.ts';
+import './app-parts/inviting.ts';

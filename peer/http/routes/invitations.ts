@@ -1,7 +1,8 @@
 // Routes for inviting people, and for accepting an invitation.
-import { INVITATION_PAGE, type InvitationJson, type invitationRoutes } from '../../../lib/api/invitations.ts';
+import type { InvitationJson, invitationRoutes } from '../../../lib/api/invitations.ts';
 import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { INVITATION_PAGE } from '../../../lib/http-address.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Invitation } from '../../user-data/accounts/invitations.ts';
 import type { People } from '../../user-data/user-data.ts';

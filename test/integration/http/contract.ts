@@ -16,6 +16,7 @@ import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { demoPower } from '../../fixtures/demo-power.ts';
 import { lostHouse } from '../../fixtures/lost-house.ts';
+import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
 import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
@@ -104,6 +105,18 @@ async function useBackupDisk(t: Test): Promise<void> {
   await fresh.api.post('backup-disk/restore', { from, backup: onDisk.path });
   await fresh.api.post('backup-disk/setup', { from, to: fresh.music });
   await fresh.peer.stop();
+}
+
+async function joinNearby(t: Test): Promise<void> {
+  const kitchen = await closedPeer(t, { Anna: 'owner' }, undefined, { http: { port: 0 } });
+  const api = clientOf(await startPeerOf(t, await home(t)));
+  await until(
+    'the private computer is found',
+    SOON_MS,
+    () => api('GET /api/network'),
+    ({ privateNearby = [] }) => privateNearby.some(({ peer }) => peer === kitchen.core.id),
+  );
+  await api('POST /api/network/join-nearby', { body: { peer: kitchen.core.id, name: 'Anna', password: PASSWORD } });
 }
 
 t.test('every JSON route answers, as its schema says', async (t) => {
@@ -351,6 +364,12 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/users/add', { body: { name: profile, password, rank: 'owner' } });
   const asAnna = clientOf(peer, (await api('POST /api/login', { body: { name: profile, password } })).pass);
   await asAnna('POST /api/users/add', { body: { name: 'Ben', password } });
+  const [, secret = ''] = (await asAnna('POST /api/invitations', { body: { name: 'Cleo' } })).path.split('#');
+  await asAnna('POST /api/invitations', { body: { name: 'Dora', rank: 'guest', days: 2 } });
+  await asAnna('GET /api/invitations');
+  await asAnna('POST /api/invitations/revoke', { body: { invitation: 'Dora' } });
+  await api('POST /api/invitations/check', { body: { secret } });
+  await api('POST /api/invitations/accept', { body: { secret, password } });
   await asAnna('POST /api/users/app-password', { body: { user: 'Ben', label: 'Phone' } });
   await asAnna('POST /api/login-link/own');
   await asAnna('GET /api/users');
@@ -379,6 +398,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
 
   await peer.stop();
   await useBackupDisk(t);
+  await joinNearby(t);
 
   const untried = Object.entries(routes).filter(([name, route]) => 'response' in route && !validatedRoutes.has(name));
   t.same(

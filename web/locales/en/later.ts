@@ -4,6 +4,7 @@ export * from './diagnostics.ts';
 export * from './downloads.ts';
 export * from './house.ts';
 export * from './imports.ts';
+export * from './invitations.ts';
 export * from './library.ts';
 export * from './listening.ts';
 export * from './log.ts';

@@ -70,42 +70,6 @@ export const storageBanner: Texts['storageBanner'] = {
   diskMore: 'La música sigue sonando, pero no se guardarán cambios hasta que se solucione.',
 };
 
-export const access: Texts['access'] = {
-  away: 'Este ordenador no confía en la red local en la que está.',
-  awayMore: 'Tu biblioteca funciona aquí, pero los demás dispositivos de esta red no pueden usarla.',
-  ifHome: 'Si estás en casa, ejecuta esto en el ordenador:',
-  exposed: 'Tu biblioteca está abierta a internet.',
-  exposedMore: (host) => `Cualquiera que acceda a ${host} puede escuchar y editar listas.`,
-  indexing: (percent) => `Indexando tu biblioteca (${percent} %).`,
-  syncing: 'Sincronizando tu biblioteca.',
-  indexingMore: 'Toda tu música aparecerá cuando termine.',
-  stillOpen: 'Aún no son privados todos tus ordenadores.',
-  stillOpenMore: (names) => `Cualquiera que se conecte a tu wifi puede seguir usando ${names}.`,
-  nearby: (names) => `Hay una red privada en ${names}.`,
-  nearbyMore: 'Si es tuya, introduce su código de acceso para añadir este ordenador.',
-  settings: 'Ajustes de red',
-  unavailable: 'Esta biblioteca no está disponible aquí',
-  untrusted: 'El ordenador que la aloja no confía en esta red. También ocurre al cambiar de router.',
-  internet: 'Solo se puede usar en casa. Para usarla por internet, su propietario tiene que hacerla privada:',
-  tunnel:
-    'Solo se puede usar en casa, y te estás conectando por una VPN. Para usarla desde cualquier lugar, su propietario tiene que hacerla privada:',
-  localNetworks: 'Redes locales',
-  localNetworksMore: 'Tu biblioteca solo está abierta a los dispositivos de las redes en las que confías.',
-  trusted: 'De confianza',
-  notTrusted: 'No es de confianza',
-  trust: 'Confiar',
-  untrust: 'Dejar de confiar',
-  trustTitle: '¿Confiar en esta red?',
-  trustMore:
-    'Cualquiera que se conecte a ella podrá escuchar, editar listas y copiar tu biblioteca. Tus otros ordenadores también confiarán en ella. Hazlo solo en casa.',
-  states: {
-    joined: 'Ya se ha unido',
-    open: 'Sigue abierto a cualquiera',
-    unseen: 'Sin conexión. Seguirá abierto hasta que se una.',
-  },
-  joinEach: 'En cada uno, ve a Ajustes, selecciona «Unirse a otra red» e introduce el código de acceso.',
-};
-
 export const profiles: Texts['profiles'] = {
   title: '¿Quién está escuchando?',
   why: 'Guarda tus «Me gusta», tus listas y tu historial con tu nombre.',

@@ -1,24 +1,65 @@
-// People of a closed network. Owners see and manage everybody, and all others themselves.
-import { useSignal } from '@preact/signals';
+// The people of the house, with the ways to invite more and to make an open house private.
+import type { ComponentChildren, VNode } from 'preact';
+import type { InvitationJson } from '../../../lib/api/invitations.ts';
 import type { UserJson } from '../../../lib/api/users.ts';
+import { comparable } from '../../../lib/typed-names.ts';
 import { api } from '../../api/client.ts';
 import { NOBODY, profiles, session } from '../../api/session.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { Person } from '../../components/person.tsx';
-import { showToast } from '../../components/toast.tsx';
-import { network, people as words } from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
-import { AppList } from './app-list.tsx';
-import { AccountExplicit } from './explicit.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
-import { DownloadOwnData } from '../../widgets/accounts/download-own-data.tsx';
 import { Section } from '../../components/forms/section.tsx';
-import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
+import { type MenuItem, openMenu } from '../../components/menu.tsx';
+import { Person } from '../../components/person.tsx';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { showToast } from '../../components/toast.tsx';
+import { date } from '../../locales/format.ts';
+import { goPrivate, invitations, people as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { useUsers } from '../../state/users.ts';
+import { openAddress, openInvite } from '../../widgets/accounts/invite-sheet.tsx';
+import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
+import { JoiningComputers, openMakePrivate } from '../../widgets/accounts/make-private.tsx';
+import { NewApp } from '../../widgets/accounts/new-app.tsx';
+import { openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
-import { openMakePrivate } from '../../widgets/accounts/network-sheets.tsx';
-import { Me, rankOf } from './me.tsx';
+import { AppList } from './app-list.tsx';
+import { rankOf } from './me.tsx';
+
+interface RowProps {
+  readonly name: string;
+  readonly menu: readonly MenuItem[];
+  readonly children: ComponentChildren;
+}
+
+const Row = ({ name, menu, children }: RowProps): VNode => (
+  <li class="setting">
+    <Person name={name} isBig />
+    <span class="setting-text">
+      <b dir="auto">{name}</b>
+      <span class="soft small">{children}</span>
+    </span>
+    {menu.length > 0 && (
+      <IconButton
+        icon="more"
+        label={`${common.more}: ${name}`}
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(event, name, menu)}
+      />
+    )}
+  </li>
+);
+
+function AppsSheet({ id, name }: Pick<UserJson, 'id' | 'name'>): VNode {
+  const user = useUsers().all?.find((one) => one.id === id);
+  return (
+    <Sheet title={`${words.apps}: ${name}`} isWide onClose={closeSheet}>
+      <ul>{user && <AppList user={user} isChangeable />}</ul>
+      <NewApp user={id} />
+    </Sheet>
+  );
+}
 
 const askToRemove = ({ id, name }: UserJson): void =>
   askToConfirm({
@@ -31,142 +72,121 @@ const askToRemove = ({ id, name }: UserJson): void =>
     },
   });
 
-/** Somebody else, with what can be changed behind "More". */
-function Other({ user, isManager }: { readonly user: UserJson; readonly isManager: boolean }) {
-  const isOpen = useSignal(false);
-  const { name, apps = [], changeable = false, wanted } = user;
-  return (
-    <li>
-      <div class="setting">
-        <Person name={name} isBig />
-        <span class="setting-text">
-          <span>
-            <b dir="auto">{name}</b> <span class="soft">· {rankOf(user)}</span>
-          </span>
-          <span class="soft small">{words.apps(apps.length)}</span>
-          {wanted !== undefined && <span class="soft small">{words.wanted(wanted)}</span>}
-        </span>
-        {changeable && (
-          <IconButton
-            icon="more"
-            label={`${common.more}: ${name}`}
-            aria-expanded={isOpen.value}
-            onClick={() => (isOpen.value = !isOpen.value)}
-          />
-        )}
-      </div>
-      {isOpen.value && changeable && (
-        <ul class="setting-more">
-          <AppList user={user} isChangeable />
-          {isManager && user.rank !== 'owner' && <AccountExplicit user={user} />}
-          <li class="setting line wrap">
-            <Button icon="key" onClick={() => openPassword(user, false)}>
-              {words.newPassword}
-            </Button>
-            <Button onClick={() => openRename({ from: name })}>{words.rename}</Button>
-            <Button onClick={() => openNewApp(user)}>{words.appPassword}</Button>
-            {isManager && (
-              <Button class="bad" onClick={() => askToRemove(user)}>
-                {words.remove(name)}
-              </Button>
-            )}
-          </li>
-        </ul>
-      )}
-    </li>
-  );
+async function toggleExplicit({ id, name, explicitLocked: allowed = false }: UserJson): Promise<void> {
+  await api('POST /api/users/explicit', { body: { user: id, allowed } });
+  showToast(allowed ? words.explicitAllowed(name) : words.explicitBlocked(name));
 }
 
-const comparable = (name: string): string => name.normalize('NFKC').toLowerCase();
+function menuOf(user: UserJson, { isManager }: { readonly isManager: boolean }): MenuItem[] {
+  if (!user.changeable) return [];
+  const items: MenuItem[] = [
+    { icon: 'key', text: words.newPassword, act: () => openPassword(user, false) },
+    { icon: 'pen', text: words.rename, act: () => openRename({ from: user.name }) },
+    { icon: 'phone', text: words.apps, act: () => openSheet(<AppsSheet id={user.id} name={user.name} />) },
+  ];
+  if (!isManager) return items;
+  const text = user.explicitLocked ? words.allowExplicit : words.blockExplicit;
+  if (user.rank !== 'owner') items.push({ icon: 'warn', text, act: () => toggleExplicit(user) });
+  return [...items, { icon: 'close', text: words.remove(user.name), act: () => askToRemove(user) }];
+}
 
-/** Names without an account: from before the network became private, or of people who were removed. */
-function Former({ all }: { readonly all: readonly UserJson[] }) {
-  const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));
-  const others = profiles.value.filter(({ name }) => !known.has(comparable(name)));
-  if (others.length === 0) return null;
-  return (
+async function revoke({ id, name }: InvitationJson): Promise<void> {
+  await api('POST /api/invitations/revoke', { body: { invitation: id } });
+  showToast(invitations.revoked(name));
+}
+
+const Invited = ({ invitation }: { readonly invitation: InvitationJson }): VNode => (
+  <Row name={invitation.name} menu={[{ icon: 'close', text: invitations.revoke, act: () => revoke(invitation) }]}>
+    {words.ranks[invitation.rank]} · {invitations.pending(date(invitation.expiresAtMs))}
+  </Row>
+);
+
+/** The names of everyone who has listened here, apart from these. */
+function namesBesides(known: readonly { readonly name: string }[]): string[] {
+  const taken = new Set([NOBODY, ...known.map(({ name }) => name)].map(comparable));
+  return profiles.value.map(({ name }) => name).filter((name) => !taken.has(comparable(name)));
+}
+
+/** People from before the house became private, and those who were removed. */
+const WithoutPassword = ({ names }: { readonly names: readonly string[] }): VNode | null =>
+  names.length === 0 ? null : (
     <details>
-      <summary>{words.former(others.length)}</summary>
+      <summary>{words.former(names.length)}</summary>
       <ul>
-        {others.map(({ id, name }) => (
-          <li key={id} class="setting">
-            <Person name={name} isBig />
-            <span class="setting-text">
-              <b dir="auto">{name}</b>
-              <span class="soft small">{words.formerMore}</span>
-            </span>
-            <Button aria-label={`${words.givePassword}: ${name}`} onClick={() => openAdd({ name })}>
-              {words.givePassword}
-            </Button>
-          </li>
+        {names.map((name) => (
+          <Row key={name} name={name} menu={[{ icon: 'link', text: invitations.create, act: () => openInvite(name) }]}>
+            {words.formerMore}
+          </Row>
         ))}
       </ul>
     </details>
   );
-}
 
-/** Buttons that let people in. The first person has to be an owner. */
-const Enter = ({ isEmpty, isManager }: { readonly isEmpty: boolean; readonly isManager: boolean }) => {
-  if (isEmpty)
-    return (
-      <>
-        <p>{words.first}</p>
-        <Button class="main" icon="key" onClick={openFirstOwner}>
-          {words.firstTitle}
-        </Button>
-      </>
-    );
-  if (!isManager) return <p>{words.notOwner}</p>;
-  return (
-    <div class="line wrap">
-      <Button icon="plus" onClick={() => openAdd()}>
-        {words.add}
-      </Button>
-      <Button icon="door" onClick={() => openAdd({ rank: 'guest' })}>
-        {words.letGuestIn}
-      </Button>
-    </div>
-  );
-};
+const InviteButton = ({ onClick }: { readonly onClick: () => void }): VNode => (
+  <Button class="main" icon="plus" onClick={onClick}>
+    {invitations.invite}
+  </Button>
+);
 
-export function People() {
-  const { all, me, isManager, error } = useUsers();
-  // With both logins, the account decides who is shown.
-  const isOwner = session.value?.user ? isManager : session.value?.owner === true;
-  if (session.value?.open)
-    return (
-      <Section id="people" title={words.title} about={network.open}>
-        {isOwner && (
-          <Button icon="key" onClick={openMakePrivate}>
-            {network.close}
-          </Button>
-        )}
-      </Section>
-    );
-  if (all === undefined) return error === undefined ? null : <LoadError error={error} />;
+const MakePrivateButton = ({ text }: { readonly text: string }): VNode => (
+  <Button icon="key" onClick={openMakePrivate}>
+    {text}
+  </Button>
+);
+
+function OpenHouse(): VNode {
+  const names = namesBesides([]);
   return (
-    <Section id="people" title={isOwner ? words.title : words.you} about={isOwner ? words.more : words.youMore}>
-      <Me />
-      <ul>
-        {isOwner &&
-          all.filter((user) => user !== me).map((user) => <Other key={user.id} user={user} isManager={isManager} />)}
-      </ul>
-      {isOwner && <Enter isEmpty={all.length === 0} isManager={isManager} />}
-      {isManager && all.length > 0 && <Former all={all} />}
-      {isManager && all.length > 0 && (
-        <details>
-          <summary>{words.may}</summary>
-          <dl class="setting-ranks">
-            <dt>{words.ranks.owner}</dt>
-            <dd>{words.mayOwner}</dd>
-            <dt>{words.ranks.member}</dt>
-            <dd>{words.mayMember}</dd>
-            <dt>{words.ranks.guest}</dt>
-            <dd>{words.mayGuest}</dd>
-          </dl>
-        </details>
+    <>
+      {names.length > 0 && <p dir="auto">{names.join(', ')}</p>}
+      <div class="line wrap">
+        <InviteButton onClick={openAddress} />
+        {session.value?.owner && <MakePrivateButton text={goPrivate.makePrivate} />}
+      </div>
+      {!session.value?.owner && (
+        <div class="line wrap soft">
+          {goPrivate.wantPrivate}
+          <LoginGate needs="owner" to="network" />
+        </div>
       )}
-      <DownloadOwnData />
-    </Section>
+    </>
   );
 }
+
+function PrivateHouse(): VNode | null {
+  const { all, me, isManager, error } = useUsers();
+  const isOwner = me?.rank === 'owner';
+  const pending = useQuery('GET /api/invitations', isOwner ? {} : null, ['accounts', 'profiles']).value.value ?? [];
+  if (all === undefined) return error === undefined ? null : <LoadError error={error} />;
+  const needsOwner = isManager && !isOwner;
+  return (
+    <>
+      {needsOwner && (
+        <div class="setting-note">
+          <p>{goPrivate.noOwner}</p>
+          <MakePrivateButton text={goPrivate.resume} />
+        </div>
+      )}
+      {isOwner && <InviteButton onClick={() => openInvite()} />}
+      {!isOwner && !needsOwner && <p>{words.notOwner}</p>}
+      {session.value?.owner && <JoiningComputers />}
+      <ul>
+        {all.map((user) => (
+          <Row key={user.id} name={user.name} menu={user === me ? [] : menuOf(user, { isManager })}>
+            {rankOf(user)} {user === me && words.thatsYou} {user.wanted !== undefined && words.wanted(user.wanted)}
+          </Row>
+        ))}
+        {pending.map((invitation) => (
+          <Invited key={invitation.id} invitation={invitation} />
+        ))}
+      </ul>
+      {isOwner && <WithoutPassword names={namesBesides([...all, ...pending])} />}
+    </>
+  );
+}
+
+export const People = (): VNode => (
+  <Section id="people" title={words.title} about={session.value?.open ? words.openHouse : words.privateHouse}>
+    {session.value?.open ? <OpenHouse /> : <PrivateHouse />}
+  </Section>
+);

@@ -1,10 +1,10 @@
 // Dialogs that change the network of this computer. Each says first what it means.
 import { signal } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import type { NetworkJson } from '../../../lib/api/network.ts';
 import type { InputArguments } from '../../../lib/api/request.ts';
 import { handOver } from '../../../lib/hand-over.ts';
-import { api, type RequestOptions } from '../../api/client.ts';
+import { api, apiHere } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { setProfile, openSession, session } from '../../api/session.ts';
 import { computers, status } from '../../api/status.ts';
@@ -12,13 +12,13 @@ import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { openFirstOwner } from './person-sheets.tsx';
-import { network as words, settings as page } from '../../locales/later-texts.ts';
+import { enter, loginIn } from './person-sheets.tsx';
+import { goPrivate, network as words, people, settings as page } from '../../locales/later-texts.ts';
+import { access } from '../../locales/texts.ts';
 
-const PASSPHRASE_CHARACTERS_MIN = 12;
 const CODE_CHARACTERS_MAX = 512;
 
-type How = 'back' | 'close' | 'join' | 'open';
+type How = 'back' | 'close' | 'join' | 'join-nearby' | 'open';
 
 /** The latest change, with its answer, which says what stayed behind. */
 export interface Change {
@@ -30,7 +30,7 @@ export const changed = signal<Change | null>(null);
 /** Changes the network, and asks what this browser may do in the new one. */
 export async function change<H extends How>(
   how: H,
-  ...input: InputArguments<`POST /api/network/${H}`, RequestOptions>
+  ...input: InputArguments<`POST /api/network/${H}`>
 ): Promise<void> {
   const { user } = session.value ?? {};
   if (how !== 'close' && !(how === 'open' && status.value?.network.open)) {
@@ -40,7 +40,7 @@ export async function change<H extends How>(
       onStart: (songs) => showToast(words.handingOver(songs)),
     });
   }
-  const network = await api(`POST /api/network/${how}` as const, ...input);
+  const network = await apiHere(`POST /api/network/${how}` as const, ...input);
   changed.value = { how, network };
   // A login ends with its network. The name goes on.
   if (user != null && network.open) setProfile(user.name);
@@ -91,35 +91,6 @@ export function ChangeSheet({
   );
 }
 
-async function close(passphrase: string): Promise<void> {
-  await change('close', { body: { passphrase: passphrase || undefined } });
-  const users = await api('GET /api/users');
-  if (users.length === 0) openFirstOwner();
-  else closeSheet();
-}
-
-const CloseSheet = () => (
-  <ChangeSheet title={words.closeTitle} action={words.close} onSend={close}>
-    <p>
-      {words.closeMore} {others() > 0 && words.outside(others())}
-    </p>
-    <label class="setting-field">
-      {words.passphrase}
-      <span class="field">
-        <input
-          name="code"
-          minLength={PASSPHRASE_CHARACTERS_MIN}
-          maxLength={CODE_CHARACTERS_MAX}
-          autocomplete="off"
-          autocapitalize="none"
-          spellcheck={false}
-        />
-      </span>
-    </label>
-    <p class="soft small">{words.passphraseMore}</p>
-  </ChangeSheet>
-);
-
 const JoinSheet = () => (
   <ChangeSheet
     title={words.join}
@@ -146,5 +117,60 @@ const JoinSheet = () => (
   </ChangeSheet>
 );
 
-export const openMakePrivate = (): void => openSheet(<CloseSheet />);
-export const openJoin = (): void => openSheet(<JoinSheet />);
+export const openJoinByCode = (): void => openSheet(<JoinSheet />);
+
+type Nearby = NonNullable<NetworkJson['privateNearby']>;
+
+/** Joins a private house on this network with the login of one of its owners. */
+function JoinNearbySheet({ nearby }: { readonly nearby: Nearby }): VNode {
+  const own = status.value?.peer.name ?? location.hostname;
+  const join = async (_: string, form: FormData): Promise<void> => {
+    const { name, password } = loginIn(form);
+    await change('join-nearby', { body: { peer: String(form.get('peer')), name, password } });
+    const toast = await enter(name, password).then(
+      () => goPrivate.added(own),
+      () => goPrivate.addedSyncing(own),
+    );
+    closeSheet();
+    showToast(toast);
+  };
+  const reasons = { FORBIDDEN: goPrivate.notOwner, NOT_FOUND: goPrivate.notFound, UNSUPPORTED: goPrivate.needsCode };
+  return (
+    <ChangeSheet title={goPrivate.addTitle(own)} action={access.add(own)} onSend={join} reasons={reasons}>
+      <p>{goPrivate.addAbout(own)}</p>
+      <label class="setting-field">
+        {goPrivate.computer}
+        <select class="button" name="peer" required>
+{nearby.length > 1 && <option value="" />}
+          {nearby.map(({ peer, name }) => (
+            <option key={peer} value={peer}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label class="setting-field">
+        {goPrivate.ownerName}
+        <span class="field">
+          <input name="name" required autofocus autocomplete="username" autocapitalize="none" spellcheck={false} />
+        </span>
+      </label>
+      <label class="setting-field">
+        {people.password}
+        <span class="field">
+          <input name="password" type="password" required autocomplete="current-password" />
+        </span>
+      </label>
+      <Button onClick={openJoinByCode}>{goPrivate.useCode}</Button>
+    </ChangeSheet>
+  );
+}
+
+/** The list is fixed when the dialog opens, so that the chosen computer can't change while someone is typing. */
+export const openJoinNearby = (nearby: Nearby): void => openSheet(<JoinNearbySheet nearby={nearby} />);
+
+export function openJoin(): void {
+  const nearby = status.value?.network.privateNearby ?? [];
+  if (nearby.length > 0) openJoinNearby(nearby);
+  else openJoinByCode();
+}

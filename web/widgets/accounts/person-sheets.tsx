@@ -1,33 +1,37 @@
 // Dialogs that give people names and passwords.
 import { useSignal } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import type { UserJson } from '../../../lib/api/users.ts';
-import { comparable, folded } from '../../../lib/typed-names.ts';
+import { findProfile } from '../../../lib/profile-names.ts';
 import { api } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { rememberName } from '../../api/recent-names.ts';
-import { hasName, logIn, openSession, profile, profiles, session } from '../../api/session.ts';
+import { logIn, openSession, profiles, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { NewApp } from './new-app.tsx';
+import { useUsers } from '../../state/users.ts';
 import { Warning } from './privacy.tsx';
-import { people as words, privacy } from '../../locales/later-texts.ts';
-
-type Rank = UserJson['rank'];
+import { people as words } from '../../locales/later-texts.ts';
 
 const NAME_CHARACTERS_MAX = 32;
 const PASSWORD_CHARACTERS_MIN = 8;
-const GUEST_DAYS = [1, 2, 7, 30];
-const RANKS = [
-  ['member', words.mayMember],
-  ['guest', words.mayGuest],
-  ['owner', words.mayOwner],
-] as const satisfies readonly (readonly [Rank, string])[];
+/** Unlike `maxLength`, a pattern doesn't silently shorten a pasted password. */
+const PASSWORD_PATTERN = '.{0,200}';
+
+interface Login {
+  readonly name: string;
+  readonly password: string;
+}
+
+export const loginIn = (form: FormData): Login => ({
+  name: String(form.get('name') ?? '').trim(),
+  password: String(form.get('password')),
+});
 
 /** Logs in with a new password. What was asked for with the old login is asked for again. */
-async function enter(name: string, password: string): Promise<void> {
+export async function enter(name: string, password: string): Promise<void> {
   await logIn(name, password);
   rememberName(name);
   reconnections.value += 1;
@@ -51,11 +55,19 @@ async function renew({ id, name }: UserJson, password: string): Promise<void> {
   }
 }
 
-function NameInput({ value }: { readonly value: string }) {
+interface NameInputProps {
+  readonly value: string;
+  /** The name whose data belongs to whoever is typing. */
+  readonly own?: string;
+  /** Shown for a name whose playlists and likes the new account would get. */
+  readonly warning: (name: string) => string;
+}
+
+export function NameInput({ value, own, warning }: NameInputProps): VNode {
   const typed = useSignal(value);
-  const former = profiles.value.find(
-    ({ name, formerAccount }) => formerAccount && comparable(name) === comparable(folded(typed.value)),
-  );
+  const { all: accounts = [] } = useUsers();
+  const known = findProfile(profiles.value, typed.value);
+  const hasData = known !== undefined && known.name !== own && !accounts.some(({ name }) => name === known.name);
   return (
     <>
       <label class="setting-field">
@@ -75,162 +87,80 @@ function NameInput({ value }: { readonly value: string }) {
           />
         </span>
       </label>
-      {former && <Warning text={privacy.reusedName(former.name)} />}
+      {hasData && <Warning text={warning(known.name)} />}
     </>
   );
 }
 
 /** @param isOwn whether it is the password of the person who types it. Others have to be told theirs, so it is seen. */
-const PasswordInput = ({ isOwn, isFirst }: { readonly isOwn: boolean; readonly isFirst: boolean }) => {
+export const PasswordInput = ({ isOwn, isFirst }: { readonly isOwn: boolean; readonly isFirst: boolean }): VNode => {
   const same = {
     name: 'password',
     required: true,
     minLength: PASSWORD_CHARACTERS_MIN,
+    pattern: PASSWORD_PATTERN,
     autocapitalize: 'none',
     spellcheck: false,
     autofocus: isFirst,
   } as const;
   return (
-    <label class="setting-field">
-      {words.password}
-      <span class="field">
-        {isOwn ? (
-          <input type="password" autocomplete="new-password" {...same} />
-        ) : (
-          <input type="text" autocomplete="off" {...same} />
-        )}
-      </span>
-    </label>
+    <>
+      <label class="setting-field">
+        {words.password}
+        <span class="field">
+          {isOwn ? (
+            <input type="password" autocomplete="new-password" {...same} />
+          ) : (
+            <input type="text" autocomplete="off" {...same} />
+          )}
+        </span>
+      </label>
+      <p class="soft small">{isOwn ? words.yours : words.tell}</p>
+    </>
   );
 };
 
-/** A dialog with a form that is refused or done. */
-function FormSheet({
-  title,
-  action,
-  onSend,
-  children,
-}: {
-  readonly title: string;
+interface PersonFormProps {
   readonly action: string;
-  readonly onSend: (typed: { readonly name: string; readonly password: string }) => Promise<unknown>;
+  readonly onSend: (typed: Login) => Promise<unknown>;
+  /** More specific error messages, by code. */
+  readonly reasons?: Readonly<Record<string, string>>;
   readonly children: ComponentChildren;
-}) {
+}
+
+/** A form with a name, a password or both. */
+export function PersonForm({ action, onSend, reasons, children }: PersonFormProps): VNode {
   const { isBusy, attempt, fault } = useAttempt();
-  const send = async (form: FormData): Promise<void> => {
-    const name = String(form.get('name') ?? '').trim();
-    const work = (): Promise<unknown> => onSend({ name, password: String(form.get('password')) });
-    if (await attempt(work, { EXISTS: words.taken(name) })) closeSheet();
-  };
   return (
-    <Sheet title={title} onClose={closeSheet}>
-      <form
-        class="setting-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void send(new FormData(event.currentTarget));
-        }}
-      >
-        {children}
-        {fault}
-        <Button type="submit" class="main" aria-disabled={isBusy}>
-          {action}
-        </Button>
-      </form>
-    </Sheet>
+    <form
+      class="setting-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const typed = loginIn(new FormData(event.currentTarget));
+        void attempt(() => onSend(typed), { EXISTS: words.taken(typed.name), ...reasons });
+      }}
+    >
+      {children}
+      {fault}
+      <Button type="submit" class="main" aria-disabled={isBusy}>
+        {action}
+      </Button>
+    </form>
   );
 }
 
-function AddSheet({ name, rank: suggested }: { readonly name: string; readonly rank: Rank }) {
-  const rank = useSignal<Rank>(suggested);
-  const days = useSignal(2);
-  const add = async (typed: { readonly name: string; readonly password: string }): Promise<void> => {
-    const end = rank.value === 'guest' && days.value > 0 ? { days: days.value } : {};
-    await api('POST /api/users/add', { body: { ...typed, rank: rank.value, ...end } });
-    showToast(words.added(typed.name));
+export function openPassword(user: UserJson, isMe: boolean): void {
+  const send = async ({ password }: Login): Promise<void> => {
+    await (isMe ? renew(user, password) : api('POST /api/users/password', { body: { user: user.id, password } }));
+    showToast(words.changed(user.name));
+    closeSheet();
   };
-  return (
-    <FormSheet title={suggested === 'guest' ? words.letGuestIn : words.add} action={words.add} onSend={add}>
-      <NameInput value={name} />
-      <PasswordInput isOwn={false} isFirst={name !== ''} />
-      <p class="soft small">{words.tell}</p>
-      <label class="setting-field">
-        {words.rank}
-        <select
-          class="button"
-          value={rank.value}
-          onChange={(event) => (rank.value = event.currentTarget.value as Rank)}
-        >
-          {RANKS.map(([one, may]) => (
-            <option key={one} value={one}>
-              {words.ranks[one]}: {may}
-            </option>
-          ))}
-        </select>
-      </label>
-      {rank.value === 'guest' && (
-        <label class="setting-field">
-          {words.days}
-          <select
-            class="button"
-            value={days.value}
-            onChange={(event) => (days.value = Number(event.currentTarget.value))}
-          >
-            {GUEST_DAYS.map((count) => (
-              <option key={count} value={count}>
-                {words.forDays(count)}
-              </option>
-            ))}
-            <option value={0}>{words.always}</option>
-          </select>
-        </label>
-      )}
-    </FormSheet>
-  );
-}
-
-/** @param about.name of someone who had a profile before the network became private */
-export const openAdd = ({ name = '', rank = 'member' }: { readonly name?: string; readonly rank?: Rank } = {}): void =>
-  openSheet(<AddSheet name={name} rank={rank} />);
-
-/** Makes the person at this browser the first owner, and logs in. */
-const FirstOwner = () => (
-  <FormSheet
-    title={words.firstTitle}
-    action={words.comeIn}
-    onSend={async ({ name, password }) => {
-      await api('POST /api/users/add', { body: { name, password, rank: 'owner' } });
-      await enter(name, password);
-    }}
-  >
-    <p class="soft">{words.firstMore}</p>
-    <NameInput value={hasName.value ? profile.value : ''} />
-    <PasswordInput isOwn isFirst={hasName.value} />
-    <p class="soft small">{words.yours}</p>
-  </FormSheet>
-);
-export const openFirstOwner = (): void => openSheet(<FirstOwner />);
-
-const PasswordSheet = ({ user, isMe }: { readonly user: UserJson; readonly isMe: boolean }) => (
-  <FormSheet
-    title={isMe ? words.newPassword : words.newPasswordOf(user.name)}
-    action={words.newPassword}
-    onSend={async ({ password }) => {
-      await (isMe ? renew(user, password) : api('POST /api/users/password', { body: { user: user.id, password } }));
-      showToast(words.changed(user.name));
-    }}
-  >
-    <p class="soft">{isMe ? words.endsYours : words.endsLogins}</p>
-    <PasswordInput isOwn={isMe} isFirst />
-    <p class="soft small">{isMe ? words.yours : words.tell}</p>
-  </FormSheet>
-);
-export const openPassword = (user: UserJson, isMe: boolean): void =>
-  openSheet(<PasswordSheet user={user} isMe={isMe} />);
-
-export const openNewApp = (user: UserJson): void =>
   openSheet(
-    <Sheet title={`${words.appPassword}: ${user.name}`} isWide onClose={closeSheet}>
-      <NewApp user={user.id} />
+    <Sheet title={isMe ? words.newPassword : words.newPasswordOf(user.name)} onClose={closeSheet}>
+      <PersonForm action={words.newPassword} onSend={send}>
+        <p class="soft">{isMe ? words.endsYours : words.endsLogins}</p>
+        <PasswordInput isOwn={isMe} isFirst />
+      </PersonForm>
     </Sheet>,
   );
+}

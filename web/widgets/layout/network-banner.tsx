@@ -1,41 +1,66 @@
 // A notice above every page when the network is more open, or less open, than its people would expect.
 import type { ComponentChildren, VNode } from 'preact';
 import { command } from '../../../lib/command.ts';
-import { isGuest } from '../../api/session.ts';
+import { isGuest, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
+import { showError } from '../../components/toast.tsx';
 import { access as words } from '../../locales/texts.ts';
 import { useLocation } from 'preact-iso';
 import { isFirstRun } from '../../state/first-run.ts';
 import { SettingsLink } from './settings-link.tsx';
+
+const sheets = lazyModule(() => import('../accounts/network-sheets.tsx'));
 
 const namesOf = (computers: readonly { readonly name: string }[]): string =>
   computers.map(({ name }) => name).join(', ');
 
 const Banner = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }): VNode => (
   <div class="network-banner" role="status">
-    <strong>{title}</strong> {children} <SettingsLink section="network" text={words.settings} />
+    <strong>{title}</strong> {children}
   </div>
 );
 
 export function NetworkBanner(): VNode | null {
   const { path } = useLocation();
   if (status.value === undefined || isGuest.value) return null;
-  const { network, members } = status.value;
+  const { network, members, peer: own } = status.value;
   const stillOpen = network.joining?.filter(({ state }) => state === 'open') ?? [];
   // A visitor's private laptop is no reason to nag a whole household.
   const isAlone = members.length === 0;
   const nearby = network.privateNearby?.filter(({ peer }) => isAlone || members.some(({ id }) => id === peer)) ?? [];
   const hasOwnNotice = isAlone && isFirstRun.value && path === '/';
+  const join = (): void => void sheets().then(({ openJoinNearby }) => openJoinNearby(nearby), showError);
   return (
     <>
-      {network.publicHost && <Banner title={words.exposed}>{words.exposedMore(network.publicHost)}</Banner>}
-      {network.away && (
-        <Banner title={words.away}>
-          {words.awayMore} {words.ifHome} <code>{command()} network trust</code>
+      {network.publicHost && (
+        <Banner title={words.exposed}>
+          {words.exposedMore(network.publicHost)} <SettingsLink section="people" text={words.makePrivate} />
         </Banner>
       )}
-      {stillOpen.length > 0 && <Banner title={words.stillOpen}>{words.stillOpenMore(namesOf(stillOpen))}</Banner>}
-      {nearby.length > 0 && !hasOwnNotice && <Banner title={words.nearby(namesOf(nearby))}>{words.nearbyMore}</Banner>}
+      {network.away && (
+        <Banner title={words.away(own.name)}>
+          {words.awayMore} {words.ifHome} <code>{command()} network trust</code>{' '}
+          <SettingsLink section="network" text={words.changeOn(own.name)} />
+        </Banner>
+      )}
+      {stillOpen.length > 0 && path !== '/settings/house' && (
+        <Banner title={words.stillOpen}>
+          {words.stillOpenMore(namesOf(stillOpen))}{' '}
+          {session.value?.owner && <SettingsLink section="people" text={words.whatToDo} />}
+        </Banner>
+      )}
+      {nearby.length > 0 && !hasOwnNotice && (
+        <Banner title={words.nearby(namesOf(nearby), nearby.length)}>
+          {session.value?.machine ? (
+            <button type="button" onClick={join}>
+              {words.add(own.name)}
+            </button>
+          ) : (
+            <SettingsLink section="network" text={words.add(own.name)} />
+          )}
+        </Banner>
+      )}
     </>
   );
 }

@@ -73,7 +73,7 @@ function withoutReplaced(actions: readonly GuestAction[]): GuestAction[] {
 const isFinal = (error: unknown): error is ApiError =>
   error instanceof ApiError && error.status < 500 && error.code !== 'BUSY';
 
-async function moveAll(owner: string): Promise<void> {
+export async function moveGuestActivity(owner: string): Promise<void> {
   const actions = withoutReplaced(guestActivity().actions);
   const plays = actions.filter(({ route }) => route === 'POST /api/plays').length;
   let isComplete = true;
@@ -97,5 +97,5 @@ effect(() => {
   if (owner === undefined || !session.value?.open) return;
   movingTo.value = undefined;
   if (comparable(owner) === comparable(NOBODY)) saveGuestActivity({ actions: [] });
-  else moveAll(owner).catch(() => showToast(words.moveFailed));
+  else moveGuestActivity(owner).catch(() => showToast(words.moveFailed));
 });

@@ -7,7 +7,7 @@ import { BreachError } from '../../rules.ts';
 import { actAs, peopleWho, profileOf, subject } from '../actors.ts';
 import { addProfile, answersTo, hasAccounts, type Profile } from '../model.ts';
 import { SONGS, writeShelf } from '../shelf.ts';
-import { passwordOf, unlessRefused, visit } from '../visitor.ts';
+import { passwordOf, unlessRefused, visit, Visitor } from '../visitor.ts';
 import { listen, makePlaylist, PLAYLISTS } from './own-data.ts';
 
 /** The Annas are namesakes, and Ben is at home in both households. */
@@ -60,7 +60,19 @@ async function install(world: World, computer: string, network: number): Promise
 async function addAccount(world: World, computer: string, profile: Profile, wanted: 'member' | 'guest'): Promise<void> {
   const owner = world.model.householdOf(computer).profiles.find(({ account }) => account === 'owner');
   const body = { name: profile.name, password: passwordOf(profile), rank: owner ? wanted : ('owner' as const) };
-  await (await visit(world, computer, owner)).api('POST /api/users/add', { body });
+  const visitor = await visit(world, computer, owner);
+  // Households use both ways, without a random choice that would change the stories.
+  if (owner && profile.name.length % 2 === 1) {
+    const { path } = await visitor.api('POST /api/invitations', { body: { name: body.name, rank: body.rank } });
+    const invited = new Visitor(world.house.peer(computer).httpUrl);
+    const accept = (): Promise<unknown> =>
+      invited.api('POST /api/invitations/accept', {
+        body: { secret: path.split('#')[1] as string, password: body.password },
+      });
+    await accept();
+    if (await unlessRefused(accept(), 'NOT_FOUND'))
+      throw new BreachError({ rule: 'privacy', text: `The invitation for ${body.name} works twice.` });
+  } else await visitor.api('POST /api/users/add', { body });
   profile.account = body.rank;
 }
 

@@ -1,0 +1,115 @@
+// Making a house private, adding its other computer, and inviting a person from a phone.
+import type { Locator, Page } from 'playwright-core';
+import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
+import { logIn } from './login.ts';
+import { PHONE, REFUSED, visit } from './visitor.ts';
+
+const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
+
+const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true });
+const userOf = (page: Page): Promise<unknown> =>
+  page.evaluate("fetch('/api/session').then((response) => response.json()).then(({ user }) => user)");
+
+appTest('going private ends with an owner, and the laptop joins without the join code', async (t, watch) => {
+  // A computer that only listens on loopback announces no web port.
+  const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http: { port: 0 } });
+  const laptop = await startPeerOf(t, await home(t), { name: 'laptop' });
+  await asMachine(kitchen, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
+  await until(
+    'the laptop has the playlist',
+    SOON_MS,
+    () => asMachine(laptop, '/api/playlists'),
+    ({ json }) => json.length === 1,
+  );
+  const [page, other] = [await watch.open(), await watch.open()];
+  const [dialog, otherDialog] = [page.getByRole('dialog'), other.getByRole('dialog')];
+  await visit(page, kitchen.loginLink(), 'Ana');
+  await page.goto(`${kitchen.httpUrl}/settings/house`);
+  await button(page, 'Invite a person').click();
+  await dialog.getByText(/^http:\/\/[\d.]+:\d+$/).waitFor();
+  await page.keyboard.press('Escape');
+
+  await button(page, 'Make private').click();
+  t.equal(await dialog.getByLabel('Name').inputValue(), 'Ana');
+  await dialog.getByLabel('Password').fill(PASSWORD);
+  await button(dialog, 'Make private').click();
+  await dialog.getByText('Still open to everyone. Open spotify-peer on it and select “Add laptop”.').waitFor();
+  t.strictSame(await userOf(page), { name: 'Ana', rank: 'owner' });
+
+  await visit(other, laptop.loginLink(), 'Ana');
+  await other.goto(`${laptop.httpUrl}/playlists`);
+  await other.getByText('kitchen is now private.').waitFor();
+  await button(other, 'Add laptop').click();
+  watch.expect(REFUSED);
+  await logIn(other, 'Ana', 'not her password');
+  await otherDialog.getByText('That isn’t an owner’s name and password.').waitFor();
+  await logIn(other, 'Ana');
+  await other.getByText('laptop has joined your private house').waitFor();
+  t.strictSame(await userOf(other), { name: 'Ana', rank: 'owner' });
+  await other.locator('main').getByRole('link', { name: 'Road trip' }).waitFor();
+  await dialog.getByText('Your house is now private.').waitFor();
+});
+
+appTest('what an unnamed browser saved belongs to the owner afterwards', async (t, watch) => {
+  const peer = await startPeerOf(t, await home(t));
+  const { id } = (await asMachine(peer, '/api/playlists', { profile: 'Guest', name: 'Road trip' })).json;
+  const page = await watch.open();
+  await visit(page, peer.loginLink());
+  const activity = JSON.stringify({ actions: [{ route: 'POST /api/playlists', id }] });
+  await page.evaluate(`localStorage.setItem('guest-activity', '${activity}')`);
+  await page.goto(`${peer.httpUrl}/settings/house`);
+  await button(page, 'Make private').click();
+  await page.getByRole('dialog').getByLabel('Name').fill('Ida');
+  await page.getByRole('dialog').getByLabel('Password').fill(PASSWORD);
+  await page.keyboard.press('Enter');
+  await page.getByText('You’re logged in as Ida.').waitFor();
+  t.match(await peer.core.people(({ playlists }) => playlists.all()), [{ profile: 'ida', name: 'Road trip' }]);
+});
+
+appTest('an owner invites a person in four taps on a phone, and the link works once', async (t, watch) => {
+  const peer = await closedPeer(t, { Nora: 'owner' });
+  await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' });
+  const [page, ben] = [await watch.open(SMALL_PHONE), await watch.open(SMALL_PHONE)];
+  const dialog = page.getByRole('dialog');
+  // The fixture has no address on a LAN.
+  const lan = 'http://192.0.2.7:7700';
+  await page.route('**/api/addresses', (route) => route.fulfill({ json: [{ url: lan }] }));
+  await page.goto(peer.httpUrl);
+  await logIn(page, 'Nora');
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await page.getByRole('link', { name: 'Invite a person' }).tap();
+  await button(page, 'Invite a person').tap();
+  await dialog.locator('[name=name]:focus').waitFor();
+  await page.keyboard.type('Ben');
+  await dialog.getByText('gets the playlists, likes and listening history of Ben').waitFor();
+  await button(dialog, 'Create invitation').tap();
+  await dialog.getByRole('img', { name: 'QR code of the invitation' }).waitFor();
+  const link = (await dialog.locator('code').textContent()) as string;
+  t.match(link.replace(lan, ''), /^\/invitation#\w{32}$/);
+  await button(dialog, 'Close').tap();
+  await page.getByText('Invitation expires').waitFor();
+
+  await ben.goto(link.replace(lan, peer.httpUrl));
+  await ben.getByRole('heading', { name: 'Welcome, Ben' }).waitFor();
+  await ben.getByLabel('Password').fill('my own password');
+  await button(ben, 'Accept invitation').tap();
+  await ben.waitForURL(`${peer.httpUrl}/`);
+  t.strictSame(await userOf(ben), { name: 'Ben', rank: 'member' });
+  await page.getByText('Invitation expires').waitFor({ state: 'detached' });
+  watch.expect(/status of 404 .*\/invitations\/check$/);
+  await ben.goto(link.replace(lan, peer.httpUrl));
+  await ben.getByText('This invitation was already used').waitFor();
+
+  await button(page, 'Invite a person').tap();
+  await dialog.getByLabel('Name').fill('Cleo');
+  await button(dialog, 'Create invitation').tap();
+  await dialog.locator('code').waitFor();
+  await button(dialog, 'Close').tap();
+  await button(page, 'More options: Cleo').tap();
+  await page.getByRole('menuitem', { name: 'Revoke invitation' }).tap();
+  await button(page, 'More options: Cleo').waitFor({ state: 'detached' });
+  t.strictSame((await asMachine(peer, '/api/invitations')).json, []);
+});

@@ -1,0 +1,181 @@
+// Invitations: who may create one, whom it lets in, and everything that ends it.
+import t from 'tap';
+import { INVITATION_LIFE_MS } from '../../../lib/limits.ts';
+import type { Peer } from '../../../peer/peer.ts';
+import { type Asked, Browser } from '../../fixtures/browser.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
+import { addPeople, asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { carryOut, type Ended } from '../../fixtures/command.ts';
+import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+const CHOSEN = 'my own password';
+const DAY_MS = 86_400_000;
+
+/** @returns the secret of the link */
+async function invite(owner: Browser, name: string, more: object = {}): Promise<string> {
+  const { json } = await owner.ask('/api/invitations', { name, ...more });
+  return json.path.replace('/invitation#', '');
+}
+
+const check = async (peer: Peer, secret: string): Promise<number> =>
+  (await new Browser(peer.httpUrl).ask('/api/invitations/check', { secret })).status;
+
+const accept = (peer: Peer, secret: string, password = CHOSEN): Promise<Asked> =>
+  new Browser(peer.httpUrl).ask('/api/invitations/accept', { secret, password });
+
+const arrives = (peer: Peer, secret: string): Promise<unknown> =>
+  until(
+    'the invitation arrives',
+    SOON_MS,
+    () => check(peer, secret),
+    (status) => status === 200,
+  );
+
+const namesAt = async (peer: Peer, path: string): Promise<string[]> =>
+  (await asMachine(peer, path)).json.map(({ name }: { name: string }) => name);
+
+t.test('an invitation logs in one person, with their own password and their earlier playlists', async (t) => {
+  const peer = await closedPeer(t, { Anna: 'owner' });
+  await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' });
+  const secret = await invite(await browserOf(peer, 'Anna'), 'Ben');
+  t.match(secret, /^[0-9a-f]{32}$/);
+  t.strictSame(await namesAt(peer, '/api/invitations'), ['Ben']);
+
+  const ben = new Browser(peer.httpUrl);
+  t.equal((await ben.ask(`/api/invitations/accept?secret=${secret}&password=12345678`)).status, 404, 'GET does nothing');
+  t.match((await ben.ask('/api/invitations/check', { secret })).json, { name: 'Ben', invitedBy: 'Anna' });
+  t.equal((await accept(peer, secret, 'short')).status, 400);
+  for (const wrong of ['', '0'.repeat(32)]) t.equal((await accept(peer, wrong)).status, 404);
+
+  t.equal((await ben.ask('/api/invitations/accept', { secret, password: CHOSEN })).status, 200);
+  t.hasStrict((await ben.ask('/api/session')).json, { owner: false, user: { name: 'Ben', rank: 'member' } });
+  t.match((await ben.ask('/api/playlists?profile=Ben')).json, [{ name: 'His' }]);
+  t.equal((await accept(peer, secret, 'somebody else')).status, 404);
+  t.equal(await new Browser(peer.httpUrl).logIn('Ben', CHOSEN), 200);
+  t.strictSame(await namesAt(peer, '/api/invitations'), []);
+});
+
+t.test('only owners create, see and revoke invitations, and only a hash is stored', async (t) => {
+  const peer = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
+  const [anna, ben] = [await browserOf(peer, 'Anna'), await browserOf(peer, 'Ben')];
+  const [replaced, secret, other] = [
+    await invite(anna, 'Cleopatra'),
+    await invite(anna, 'cleopatra'),
+    await invite(anna, 'Dora'),
+  ];
+  await ben.ask((await asMachine(peer, '/api/login-link', {})).json.url);
+  t.equal((await ben.ask('/api/invitations')).status, 403, "not even with the computer's login");
+  for (const [path, body] of [
+    ['/api/invitations', { name: 'Eve' }],
+    ['/api/invitations/revoke', { invitation: 'Dora' }],
+  ] as const)
+    t.strictSame([(await ben.ask(path, body)).status, (await asMachine(peer, path, body)).status], [403, 403], path);
+  t.equal((await anna.ask('/api/invitations', { name: 'Eve', days: 2 })).status, 400);
+
+  for (const path of ['/api/log?limit=1000', '/api/backup', '/api/users', '/api/profiles']) {
+    const text = await (await ben.send(path)).text();
+    t.match(text, /Anna/, path);
+    t.notMatch(text, /cleopatra|invit/i, path);
+  }
+  const stored: Buffer[] = [];
+  for await (const operations of (await peer.core.session()).store.registers('app-day/'))
+    stored.push(...operations.map(({ value }) => Buffer.from(value ?? [])));
+  const bytes = Buffer.concat(stored);
+  t.strictSame(
+    [bytes.includes('Dora'), bytes.includes(other), bytes.includes(Buffer.from(other, 'hex'))],
+    [true, false, false],
+  );
+
+  t.strictSame([await check(peer, replaced), await check(peer, secret)], [404, 200]);
+  t.equal((await anna.ask('/api/invitations/revoke', { invitation: 'Cleopatra' })).status, 200);
+  t.strictSame([(await accept(peer, secret)).status, await check(peer, other)], [404, 200]);
+  t.equal((await anna.ask('/api/invitations/revoke', { invitation: 'Cleopatra' })).status, 404);
+});
+
+t.test('an invitation never opens an account that got its name later', async (t) => {
+  const peer = await closedPeer(t, { Anna: 'owner', Cleo: 'member' });
+  const anna = await browserOf(peer, 'Anna');
+  t.equal((await anna.ask('/api/invitations', { name: 'cleo' })).status, 409);
+  const [ben, dora] = [await invite(anna, 'Ben'), await invite(anna, 'Dora')];
+  await addPeople(peer, { Ben: 'member' });
+  await anna.ask('/api/profiles/rename', { from: 'Cleo', to: 'Dora' });
+  t.equal((await anna.ask('/api/invitations', { name: 'Cleo' })).status, 409, 'a former name is refused too');
+  t.strictSame([(await accept(peer, ben)).status, (await accept(peer, dora)).status], [404, 404]);
+  for (const name of ['Ben', 'Dora']) {
+    t.equal(await new Browser(peer.httpUrl).logIn(name, PASSWORD), 200, `${name} keeps their password`);
+    await anna.ask('/api/users/remove', { user: name });
+  }
+  t.strictSame([(await accept(peer, ben)).status, (await accept(peer, dora)).status], [404, 404], 'nor their data');
+  t.equal((await accept(peer, await invite(anna, 'Dora'))).json.user.name, 'Dora', 'a new invitation does');
+});
+
+t.test("an invitation ends after a week, and with its owner; a guest's days start when they accept", async (t) => {
+  const clock = new SkippingClock();
+  const peer = await closedPeer(t, { Anna: 'owner', Nora: 'owner' }, undefined, { clock });
+  const anna = await browserOf(peer, 'Anna');
+  const [late, guest] = [await invite(anna, 'Ben'), await invite(anna, 'Gil', { rank: 'guest', days: 2 })];
+  const noras = await invite(await browserOf(peer, 'Nora'), 'Eve', { rank: 'owner' });
+  await anna.ask('/api/users/remove', { user: 'Nora' });
+  await addPeople(peer, { Nora: 'owner' });
+  t.equal((await accept(peer, noras)).status, 404);
+
+  await clock.skip(INVITATION_LIFE_MS - DAY_MS / 2);
+  t.equal((await accept(peer, guest)).json.user.rank, 'guest');
+  await clock.skip(DAY_MS);
+  t.equal((await accept(peer, late)).status, 404);
+  t.strictSame(await namesAt(peer, '/api/invitations'), []);
+  t.strictSame(await namesAt(peer, '/api/users'), ['Anna', 'Nora', 'Gil']);
+  await clock.skip(2 * DAY_MS);
+  t.strictSame(await namesAt(peer, '/api/users'), ['Anna', 'Nora']);
+});
+
+t.test('an invitation works once among all computers, also while its own is off', async (t) => {
+  const here = await closedPeer(t, { Anna: 'owner' });
+  const there = await joined(t, here);
+  const anna = await browserOf(here, 'Anna');
+  const [contested, later] = [await invite(anna, 'Ben'), await invite(anna, 'Cleo')];
+  await arrives(there, later);
+  const answers = await Promise.all([here, there, there].map((peer) => accept(peer, contested)));
+  t.strictSame(answers.map(({ status }) => status).sort(), [200, 404, 404]);
+
+  await here.stop();
+  t.equal((await accept(there, later)).status, 200);
+  t.strictSame(await namesAt(there, '/api/users'), ['Anna', 'Ben', 'Cleo']);
+  const reset = await asMachine(there, '/api/users/password', { user: 'Cleo', password: PASSWORD });
+  t.equal(reset.status, 403, 'opening the link on a computer gives it no right to reset the password');
+});
+
+t.test('an invitation survives a restart, and stays out of an open house and of a new key', async (t) => {
+  const where = await home(t);
+  const before = await closedPeer(t, { Anna: 'owner' }, where);
+  const secret = await invite(await browserOf(before, 'Anna'), 'Ben');
+  await before.stop();
+  const peer = await startPeerOf(t, where);
+  t.equal(await check(peer, secret), 200);
+  await peer.core.network.open();
+  t.equal(await check(peer, secret), 404);
+  for await (const operations of (await peer.core.session()).store.registers('app-day/')) t.strictSame(operations, []);
+  await peer.core.network.back();
+  t.equal(await check(peer, secret), 200);
+  await peer.core.network.close({ newKey: true });
+  t.strictSame(await namesAt(peer, '/api/users'), ['Anna']);
+  t.strictSame([(await accept(peer, secret)).status, await namesAt(peer, '/api/invitations')], [404, []]);
+});
+
+t.test('the commands print a link, warn about existing data, list and revoke', async (t) => {
+  const where = await home(t);
+  const peer = await closedPeer(t, { Anna: 'owner' }, where);
+  await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' });
+  const user = (...args: string[]): Promise<Ended> =>
+    carryOut({ args: ['user', ...args, '--data', where.data], input: `${PASSWORD}\n` });
+  const asAnna = ['--as', 'Anna', '--password-stdin'];
+  t.match(await user('invite', 'Cleo'), { code: 1, stderr: /only owners.*--as 'Anna'/ });
+  const invited = await user('invite', 'ben', ...asAnna);
+  t.match(invited, { code: 0, stderr: /^Warning: .* playlists, .* of Ben/ });
+  const [, secret = ''] = /http:\S+\/invitation#(\w+)$/m.exec(invited.stdout) ?? [];
+  t.equal(await check(peer, secret), 200);
+  t.match((await user('invitations')).stdout, /ben +member +Anna/i);
+  t.match(await user('uninvite', 'Ben', ...asAnna), { code: 0 });
+  t.equal(await check(peer, secret), 404);
+});

@@ -1,0 +1,35 @@
+// Texts about who can reach the house.
+import { plural } from './intl.ts';
+
+export const access = {
+  away: (computer: string): string => `${computer} doesn’t trust the network it’s on.`,
+  awayMore: 'Your library works here, but other devices on this network can’t use it.',
+  ifHome: 'If this is your home, run this on it:',
+  exposed: 'Your library is open to the internet.',
+  exposedMore: (host: string): string => `Anyone who can reach ${host} can listen and edit playlists.`,
+  indexing: (percent: number): string => `Indexing your library (${percent}%).`,
+  syncing: 'Syncing your library.',
+  indexingMore: 'All your music will appear when this has finished.',
+  stillOpen: 'Not all of your computers are private yet.',
+  stillOpenMore: (names: string): string => `Anyone on your Wi-Fi can still use ${names}.`,
+  whatToDo: 'See what to do',
+  nearby: (names: string, count: number): string =>
+    plural(count, { one: `${names} is now private.`, other: `${names} are now private.` }),
+  add: (computer: string): string => `Add ${computer}`,
+  makePrivate: 'Make private',
+  changeOn: (computer: string): string => `Change on ${computer}`,
+  unavailable: 'This library isn’t available here',
+  untrusted: 'The computer that hosts it doesn’t trust this network. That also happens when you get a new router.',
+  internet: 'It can only be used at home. To use it over the internet, its owner needs to make it private:',
+  tunnel:
+    'It can only be used at home, and you’re connecting over a VPN. To use it from anywhere, its owner needs to make it private:',
+  localNetworks: 'Local networks',
+  localNetworksMore: 'Your library is only open to devices on networks that you trust.',
+  trusted: 'Trusted',
+  notTrusted: 'Not trusted',
+  trust: 'Trust',
+  untrust: 'Stop trusting',
+  trustTitle: 'Trust this network?',
+  trustMore:
+    'Anyone on it will be able to listen, edit playlists and copy your library. Your other computers on it will trust it too. Only do this at home.',
+};

@@ -1,0 +1,35 @@
+import type { Texts } from '../en/types.ts';
+import { plural } from './intl.ts';
+
+export const access: Texts['access'] = {
+  away: (computer) => `${computer} no confía en la red en la que está.`,
+  awayMore: 'Tu biblioteca funciona aquí, pero los demás dispositivos de esta red no pueden usarla.',
+  ifHome: 'Si estás en casa, ejecuta esto en él:',
+  exposed: 'Tu biblioteca está abierta a internet.',
+  exposedMore: (host) => `Cualquiera que acceda a ${host} puede escuchar y editar listas.`,
+  indexing: (percent) => `Indexando tu biblioteca (${percent} %).`,
+  syncing: 'Sincronizando tu biblioteca.',
+  indexingMore: 'Toda tu música aparecerá cuando termine.',
+  stillOpen: 'Aún no son privados todos tus ordenadores.',
+  stillOpenMore: (names) => `Cualquiera que se conecte a tu wifi puede seguir usando ${names}.`,
+  whatToDo: 'Ver qué hacer',
+  nearby: (names, count) =>
+    plural(count, { one: `${names} ahora es privado.`, other: `${names} ahora son privados.` }),
+  add: (computer) => `Añadir ${computer}`,
+  makePrivate: 'Hacer privada',
+  changeOn: (computer) => `Cambiar en ${computer}`,
+  unavailable: 'Esta biblioteca no está disponible aquí',
+  untrusted: 'El ordenador que la aloja no confía en esta red. También ocurre al cambiar de router.',
+  internet: 'Solo se puede usar en casa. Para usarla por internet, su propietario tiene que hacerla privada:',
+  tunnel:
+    'Solo se puede usar en casa, y te estás conectando por una VPN. Para usarla desde cualquier lugar, su propietario tiene que hacerla privada:',
+  localNetworks: 'Redes locales',
+  localNetworksMore: 'Tu biblioteca solo está abierta a los dispositivos de las redes en las que confías.',
+  trusted: 'De confianza',
+  notTrusted: 'No es de confianza',
+  trust: 'Confiar',
+  untrust: 'Dejar de confiar',
+  trustTitle: '¿Confiar en esta red?',
+  trustMore:
+    'Cualquiera que se conecte a ella podrá escuchar, editar listas y copiar tu biblioteca. Tus otros ordenadores también confiarán en ella. Hazlo solo en casa.',
+};

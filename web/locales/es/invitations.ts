@@ -1,0 +1,73 @@
+import type { Texts } from '../en/types.ts';
+import { number, plural } from './intl.ts';
+
+export const invitations: Texts['invitations'] = {
+  invite: 'Invitar a una persona',
+  create: 'Crear invitación',
+  hasData: (name) =>
+    `Quien abra esta invitación recibirá las listas, los «Me gusta» y el historial de ${name}, incluido lo privado. Si es otra persona, elige otro nombre.`,
+  rank: 'Invitar como',
+  may: {
+    guest: 'Solo puede escuchar, en su propio dispositivo.',
+    member: 'Puede escuchar, dar «Me gusta», editar listas y usar los altavoces.',
+    owner: 'También puede gestionar personas y ordenadores.',
+  },
+  days: 'El acceso caduca en',
+  forDays: (days) => plural(days, { one: '1 día', other: `${number(days)} días` }),
+  always: 'Nunca',
+  titleFor: (name) => `Invitación para ${name}`,
+  send: (name, day) =>
+    `Pide a ${name} que escanee este código o envíale el enlace. Sirve una sola vez, hasta el ${day}, y no se volverá a mostrar.`,
+  openHouse: 'Cualquiera que esté en tu wifi puede escanear este código o abrir la dirección, y elegir un nombre.',
+  qrCode: 'Código QR de la invitación',
+  link: 'Enlace',
+  copy: 'Copiar enlace',
+  otherLink: 'Un enlace para cuando ese ordenador esté apagado',
+  unreachable: (computer) => `Los demás dispositivos no llegan a ${computer}, así que este enlace solo se abre allí.`,
+  pending: (day) => `La invitación caduca el ${day}`,
+  revoke: 'Revocar invitación',
+  revoked: (name) => `Se ha revocado la invitación de ${name}`,
+  welcome: (name) => `Hola, ${name}`,
+  invitedBy: (owner, name) =>
+    `${owner} te ha invitado a escuchar su música. Elige una contraseña para iniciar sesión como ${name} en cualquier dispositivo.`,
+  replacesLogin: (name) => `${name} tiene la sesión iniciada en este dispositivo. Si aceptas, se sustituirá esa sesión.`,
+  accept: 'Aceptar invitación',
+  invalid: 'No se puede abrir esta invitación',
+  invalidMore: 'Esta invitación ya se ha usado, ha caducado o se ha revocado. Pide otra a un propietario.',
+  openApp: 'Abrir spotify-peer',
+};
+
+export const goPrivate: Texts['goPrivate'] = {
+  makePrivate: 'Hacer privada',
+  wantPrivate: '¿Quieres hacerla privada?',
+  title: 'Haz privada tu casa',
+  about: 'Solo podrán escuchar las personas que invites. Tú serás el propietario, así que elige tu contraseña.',
+  keepName: (name) => `Mantén el nombre ${name} para conservar tus listas y tus «Me gusta». Podrás cambiarlo después.`,
+  otherData: (name) => `Recibirás las listas, los «Me gusta» y el historial de ${name}.`,
+  hasOwner: 'Tu casa ya fue privada y sus personas han vuelto. Escribe el nombre y la contraseña que tenías entonces.',
+  noOwner: 'Tu casa aún no tiene propietario, así que no se puede invitar a nadie.',
+  resume: 'Ser el propietario',
+  lastTitle: 'Tus ordenadores',
+  youAreOwner: (name) => `Has iniciado sesión como ${name}.`,
+  allPrivate: 'Tu casa ya es privada.',
+  states: {
+    joined: () => 'Ya se ha unido.',
+    open: (name) => `Sigue abierto a cualquiera. Abre spotify-peer en él y selecciona «Añadir ${name}».`,
+    unseen: (name) =>
+      `No se encuentra ahora, y seguirá abierto hasta que se una. Enciéndelo, abre spotify-peer en él y selecciona «Añadir ${name}».`,
+  },
+  fallback: 'Si un ordenador no ofrece esa opción, usa el código de acceso de Ajustes > Avanzado.',
+  done: 'Hecho',
+  addTitle: (computer) => `Añadir ${computer} a tu casa privada`,
+  addAbout: (computer) =>
+    `${computer} compartirá su música con esa casa. Tu contraseña se envía al ordenador de abajo, así que continúa solo si es tuyo.`,
+  computer: 'Ordenador privado',
+  ownerName: 'Nombre del propietario',
+  useCode: 'Usar un código de acceso',
+  notOwner: 'Ese nombre y esa contraseña no son de un propietario.',
+  notFound:
+    'No se encuentra ese ordenador en una red de confianza. Comprueba que está encendido o usa un código de acceso.',
+  needsCode: 'No ha sido posible unirse a través de ese ordenador. Vuelve a intentarlo o usa un código de acceso.',
+  added: (computer) => `${computer} se ha unido a tu casa privada`,
+  addedSyncing: (computer) => `${computer} aún se está sincronizando. Podrás iniciar sesión cuando termine.`,
+};

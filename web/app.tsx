@@ -163,11 +163,7 @@ function Page() {
 export function App() {
   if (session.value === undefined) return <IndexingBanner />;
   if (session.value.refused || location.pathname === INVITATION_PAGE) {
-    return (
-      <ErrorBoundary onError={showError}>
-        {session.value.refused ? <Refused /> : <Invitation />}
-      </ErrorBoundary>
-    );
+    return <ErrorBoundary onError={showError}>{session.value.refused ? <Refused /> : <Invitation />}</ErrorBoundary>;
   }
   if (needsLogin.value || isInvited) {
     const pageWithoutLogin = { '/music-app': <MusicApp />, '/party': <GuestParty /> }[location.pathname];

@@ -28,7 +28,10 @@ export const invitationRoutes = {
     audience: 'owner',
     body: input({ name: personName }, accountChoices),
     response: extend(InvitationSchema, {
-      path: { ...text, description: 'The link without its origin. It works on every computer, and is shown only once.' },
+      path: {
+        ...text,
+        description: 'The link without its origin. It works on every computer, and is shown only once.',
+      },
     }),
   },
   'POST /api/invitations/revoke': {

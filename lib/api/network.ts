@@ -259,7 +259,7 @@ export const networkRoutes = {
     response: NetworkSchema,
   },
   'POST /api/network/join-nearby': {
-    summary: "Join the network of a computer in `privateNearby`, by logging in there as an owner to get the join code",
+    summary: 'Join the network of a computer in `privateNearby`, by logging in there as an owner to get the join code',
     audience: 'machine',
     body: input({ peer: peerId, name: personName, password }),
     response: NetworkSchema,

@@ -43,7 +43,11 @@ t.test('an invitation logs in one person, with their own password and their earl
   t.strictSame(await namesAt(peer, '/api/invitations'), ['Ben']);
 
   const ben = new Browser(peer.httpUrl);
-  t.equal((await ben.ask(`/api/invitations/accept?secret=${secret}&password=12345678`)).status, 404, 'GET does nothing');
+  t.equal(
+    (await ben.ask(`/api/invitations/accept?secret=${secret}&password=12345678`)).status,
+    404,
+    'GET does nothing',
+  );
   t.match((await ben.ask('/api/invitations/check', { secret })).json, { name: 'Ben', invitedBy: 'Anna' });
   t.equal((await accept(peer, secret, 'short')).status, 400);
   for (const wrong of ['', '0'.repeat(32)]) t.equal((await accept(peer, wrong)).status, 404);

@@ -42,7 +42,8 @@ export const goPrivate = {
   wantPrivate: 'Want to make it private?',
   title: 'Make your house private',
   about: 'Only people you invite will be able to listen. You’ll be the owner, so choose a password for yourself.',
-  keepName: (name: string): string => `Keep the name ${name} to keep your playlists and likes. You can change it later.`,
+  keepName: (name: string): string =>
+    `Keep the name ${name} to keep your playlists and likes. You can change it later.`,
   otherData: (name: string): string => `You’ll get the playlists, likes and listening history of ${name}.`,
   hasOwner: 'Your house was private before, and its people are back. Enter the name and password that you had then.',
   noOwner: 'Your house has no owner yet, so nobody can be invited.',

@@ -13,8 +13,7 @@ export const access: Texts['access'] = {
   stillOpen: 'Aún no son privados todos tus ordenadores.',
   stillOpenMore: (names) => `Cualquiera que se conecte a tu wifi puede seguir usando ${names}.`,
   whatToDo: 'Ver qué hacer',
-  nearby: (names, count) =>
-    plural(count, { one: `${names} ahora es privado.`, other: `${names} ahora son privados.` }),
+  nearby: (names, count) => plural(count, { one: `${names} ahora es privado.`, other: `${names} ahora son privados.` }),
   add: (computer) => `Añadir ${computer}`,
   makePrivate: 'Hacer privada',
   changeOn: (computer) => `Cambiar en ${computer}`,

@@ -30,7 +30,8 @@ export const invitations: Texts['invitations'] = {
   welcome: (name) => `Hola, ${name}`,
   invitedBy: (owner, name) =>
     `${owner} te ha invitado a escuchar su música. Elige una contraseña para iniciar sesión como ${name} en cualquier dispositivo.`,
-  replacesLogin: (name) => `${name} tiene la sesión iniciada en este dispositivo. Si aceptas, se sustituirá esa sesión.`,
+  replacesLogin: (name) =>
+    `${name} tiene la sesión iniciada en este dispositivo. Si aceptas, se sustituirá esa sesión.`,
   accept: 'Aceptar invitación',
   invalid: 'No se puede abrir esta invitación',
   invalidMore: 'Esta invitación ya se ha usado, ha caducado o se ha revocado. Pide otra a un propietario.',

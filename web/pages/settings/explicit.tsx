@@ -20,15 +20,3 @@ export function OwnExplicit(): VNode {
     />
   );
 }
-
-export const AccountExplicit = ({ user }: { readonly user: UserJson }): VNode => (
-  <li>
-    <Switch
-      label={words.explicit}
-      name={`${words.explicit}: ${user.name}`}
-      hint={words.explicitMore}
-      isOn={!user.explicitLocked}
-      save={(allowed) => api('POST /api/users/explicit', { body: { user: user.id, allowed } })}
-    />
-  </li>
-);

@@ -46,21 +46,3 @@ export function LocalNetworks(): VNode | null {
     </>
   );
 }
-
-export function JoinChecklist(): VNode | null {
-  const joining = status.value?.network.joining ?? [];
-  if (joining.length === 0) return null;
-  return (
-    <div class="setting-note" role="status">
-      <b>{words.stillOpen}</b>
-      <ul>
-        {joining.map(({ peer, name, state }) => (
-          <li key={peer}>
-            <b dir="auto">{name}</b>: {words.states[state]}
-          </li>
-        ))}
-      </ul>
-      <p>{words.joinEach}</p>
-    </div>
-  );
-}

@@ -4,16 +4,16 @@ import type { NetworkJson } from '../../../lib/api/network.ts';
 import { apiHere } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { computerName, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { network as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
-import { changed, openJoin, others } from '../../widgets/accounts/network-sheets.tsx';
+import { changed, openJoinByCode, others } from '../../widgets/accounts/network-sheets.tsx';
 import { goBack, openBring, openMakeOpen, openMerge } from '../../widgets/accounts/move-sheets.tsx';
-import { JoinChecklist, LocalNetworks } from './network-access.tsx';
+import { LocalNetworks } from './network-access.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 
 function PreviousNetworkButtons({ canCopy }: { readonly canCopy: boolean }) {
@@ -105,7 +105,6 @@ function Manage() {
           </Button>
         </div>
       )}
-      <JoinChecklist />
       {network.open && <LocalNetworks />}
       <PreviousNetwork {...network} />
       {network.apart.map(({ id, name }) => (
@@ -118,14 +117,14 @@ function Manage() {
             {words.openIt}
           </Button>
         )}
-        <Button onClick={openJoin}>{words.join}</Button>
+        <Button onClick={openJoinByCode}>{words.join}</Button>
       </div>
     </>
   );
 }
 
 export function Network(): VNode {
-  const about = status.value?.network.away ? `${access.away} ${access.awayMore}` : undefined;
+  const about = status.value?.network.away ? `${access.away(computerName())} ${access.awayMore}` : undefined;
   return (
     <CollapsedSection id="network" title={words.title} about={about} isExpanded={changed.value != null}>
       <Manage />

@@ -50,7 +50,13 @@ function Link({ path, about }: { readonly path: string; readonly about: string }
   );
 }
 
-function InviteForm({ name, onCreated }: { readonly name: string; readonly onCreated: (made: Created) => void }): VNode {
+function InviteForm({
+  name,
+  onCreated,
+}: {
+  readonly name: string;
+  readonly onCreated: (made: Created) => void;
+}): VNode {
   const rank = useSignal<Rank>('member');
   const days = useSignal(2);
   const create = async (typed: { readonly name: string }): Promise<void> => {

@@ -66,12 +66,7 @@ function OwnerStep(): VNode {
   };
   const own = hasName.value ? profile.value : '';
   return (
-    <ChangeSheet
-      title={words.title}
-      action={words.makePrivate}
-      onSend={send}
-      reasons={{ FORBIDDEN: words.hasOwner }}
-    >
+    <ChangeSheet title={words.title} action={words.makePrivate} onSend={send} reasons={{ FORBIDDEN: words.hasOwner }}>
       <p>{words.about}</p>
       <NameInput value={own} own={own} warning={words.otherData} />
       {own !== '' && <p class="soft small">{words.keepName(own)}</p>}

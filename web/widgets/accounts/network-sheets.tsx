@@ -28,10 +28,7 @@ export interface Change {
 export const changed = signal<Change | null>(null);
 
 /** Changes the network, and asks what this browser may do in the new one. */
-export async function change<H extends How>(
-  how: H,
-  ...input: InputArguments<`POST /api/network/${H}`>
-): Promise<void> {
+export async function change<H extends How>(how: H, ...input: InputArguments<`POST /api/network/${H}`>): Promise<void> {
   const { user } = session.value ?? {};
   if (how !== 'close' && !(how === 'open' && status.value?.network.open)) {
     await handOver({
@@ -141,7 +138,7 @@ function JoinNearbySheet({ nearby }: { readonly nearby: Nearby }): VNode {
       <label class="setting-field">
         {goPrivate.computer}
         <select class="button" name="peer" required>
-{nearby.length > 1 && <option value="" />}
+          {nearby.length > 1 && <option value="" />}
           {nearby.map(({ peer, name }) => (
             <option key={peer} value={peer}>
               {name}

@@ -8,8 +8,8 @@ export const welcome = {
   titleReady: ['Welcome home.', 'Your music is here.'],
   intro: 'The computers in your house find each other automatically and share one library.',
   privateFound: (names: string): string => `We found a private house (${names}).`,
-  privateMore: 'If it’s yours, enter its join code. An owner can find it in Settings, under Advanced.',
-  enterCode: 'Enter join code',
+  privateMore: 'If it’s yours, join it with an owner’s name and password.',
+  join: 'Join this house',
   folder: 'Where is your music?',
   folderMore: 'Your files are never modified, and your other computers keep copies of them.',
   isOpen: 'Anyone on your Wi-Fi can listen until you make your house private in Settings.',
@@ -40,7 +40,7 @@ export const addDevices = {
   qrCode: 'QR code with the address of your library',
   computer: 'Add another computer',
   computerMore: 'Install spotify-peer on it and start it on the same network. It joins by itself.',
-  computerPrivate: 'Install spotify-peer on it and start it on the same network. It will ask for the join code.',
+  computerPrivate: 'Install spotify-peer on it and start it on the same network. It will ask for an owner’s password.',
 };
 
 export const picker = {

@@ -8,8 +8,8 @@ export const welcome: Texts['welcome'] = {
   titleReady: ['Estás en casa.', 'Aquí está tu música.'],
   intro: 'Los ordenadores de tu casa se encuentran automáticamente y comparten una sola biblioteca.',
   privateFound: (names) => `Hemos encontrado una casa privada (${names}).`,
-  privateMore: 'Si es tuya, introduce su código de acceso. Un propietario puede verlo en Ajustes, en Avanzado.',
-  enterCode: 'Introducir código',
+  privateMore: 'Si es tuya, únete con el nombre y la contraseña de un propietario.',
+  join: 'Unirse a esta casa',
   folder: '¿Dónde está tu música?',
   folderMore: 'Tus archivos nunca se modifican, y tus otros ordenadores guardan copias.',
   isOpen: 'Cualquiera en tu wifi puede escuchar hasta que hagas privada tu casa en Ajustes.',
@@ -40,7 +40,7 @@ export const addDevices: Texts['addDevices'] = {
   qrCode: 'Código QR con la dirección de tu biblioteca',
   computer: 'Añade otro ordenador',
   computerMore: 'Instala spotify-peer en él e inícialo en la misma red. Se unirá automáticamente.',
-  computerPrivate: 'Instala spotify-peer en él e inícialo en la misma red. Te pedirá el código de acceso.',
+  computerPrivate: 'Instala spotify-peer en él e inícialo en la misma red. Te pedirá la contraseña de un propietario.',
 };
 
 export const picker: Texts['picker'] = {

@@ -65,7 +65,7 @@ function PrivateNetwork(): VNode | null {
       </p>
       <LoginGate needs="owner" to="network" isExpanded>
         <Button icon="key" class="main" onClick={openJoin}>
-          {words.enterCode}
+          {words.join}
         </Button>
       </LoginGate>
     </div>

@@ -1,6 +1,5 @@
-// The switches for explicit songs: a person's own, and an owner's for another account.
+// A person's own switch for explicit songs.
 import type { VNode } from 'preact';
-import type { UserJson } from '../../../lib/api/users.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';

@@ -1,4 +1,4 @@
-// The parts of the Network section that show who can reach it: trusted LANs, and computers that have yet to join.
+// The networks on which an open house can be reached.
 import type { VNode } from 'preact';
 import type { LanJson } from '../../../lib/api/network.ts';
 import { api } from '../../api/client.ts';

@@ -10,11 +10,11 @@ const FROM_STDIN = 'Read passwords from stdin, one per line: the --as password f
 
 export function declarePeople(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Network and accounts:');
+  program.commandsGroup('House and people:');
 
   const user = program
     .command('user')
-    .description('Manage accounts on a private network')
+    .description('Invite and manage the people of a private house')
     .addHelpText('after', examples('user invite Ben --as Anna', 'user app-password Anna Phone'));
   /** A command that a person may give. */
   const change = (name: string): Command =>
@@ -25,7 +25,7 @@ export function declarePeople(program: Command): void {
       .option('--json', 'Output as JSON');
   user
     .command('list', { isDefault: true })
-    .description('List accounts and their music apps')
+    .description('List people and their music apps')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('user list'))
     .action(async (options) => (await commands()).list(all(options)));
@@ -51,49 +51,49 @@ export function declarePeople(program: Command): void {
     .addHelpText('after', examples('user uninvite Ben --as Anna'))
     .action(async (name, options) => (await invitations()).revoke(name, all(options)));
   change('add')
-    .description('Create an account')
-    .argument('<name>', 'Username')
-    .option('--owner', 'Make the user an owner, who can manage accounts and computers')
-    .addOption(new Option('--guest', 'Make the user a guest, who can only listen').conflicts('owner'))
-    .option('--days <n>', 'Number of days until a guest account expires')
+    .description('Add a person with a password that you choose')
+    .argument('<name>', 'Their name')
+    .option('--owner', 'Make them an owner, who can manage people and computers')
+    .addOption(new Option('--guest', 'Make them a guest, who can only listen').conflicts('owner'))
+    .option('--days <n>', 'Number of days for which a guest can listen')
     .addHelpText('after', examples('user add Anna --owner', 'user add Gil --guest --days 3 --as Anna'))
     .action(async (name, options) => (await commands()).add(name, all(options)));
   change('password')
-    .description('Change a password and log the user out; app passwords keep working')
-    .argument('<name>', 'Username')
+    .description('Change a password and log the person out; their music apps keep working')
+    .argument('<name>', 'Their name')
     .addHelpText(
       'after',
-      '\nTo reset a forgotten password, run this on the computer where the account was created,\nor on the successor that leave or forget named.',
+      '\nTo reset a forgotten password, run this on the computer where the person was added,\nor on the successor that leave or forget named.',
     )
     .addHelpText('after', examples('user password Ben', 'user password Ben --as Ben'))
     .action(async (name, options) => (await commands()).password(name, all(options)));
   change('rename')
-    .description('Rename an account, keeping its data, password and app passwords')
-    .argument('<old>', 'Current username')
-    .argument('<new>', 'New username')
+    .description('Rename a person, keeping their data and passwords')
+    .argument('<old>', 'Current name')
+    .argument('<new>', 'New name')
     .addHelpText('after', examples('user rename Ana Anna', 'user rename Ben Benjamin --as Ben'))
     .action(async (from, to, options) => (await commands()).rename(from, to, all(options)));
   change('explicit')
-    .description('Turn explicit songs off for a member or guest, who cannot undo it')
-    .argument('<name>', 'Username')
+    .description('Turn explicit songs off for a person or guest, who cannot undo it')
+    .argument('<name>', 'Their name')
     .addArgument(new Argument('<setting>', 'New setting; on leaves the choice to them').choices(['on', 'off']))
     .addHelpText('after', examples('user explicit Ben off --as Anna'))
     .action(async (name, wanted, options) => (await commands()).explicit(name, wanted, all(options)));
   change('remove')
-    .description('Remove an account and revoke its app passwords, but keep its playlists and likes')
-    .argument('<name>', 'Username')
+    .description('Remove a person and log out their music apps, but keep their playlists and likes')
+    .argument('<name>', 'Their name')
     .addHelpText('after', examples('user remove Ben --as Anna'))
     .action(async (name, options) => (await commands()).remove(name, all(options)));
   change('app-password')
-    .description('Create an app password for a music app')
-    .argument('<name>', 'Username')
+    .description('Create a password for a music app')
+    .argument('<name>', 'Their name')
     .argument('<label>', 'Name of the app or device')
     .addHelpText('after', examples('user app-password Ben Phone --as Ben'))
     .action(async (name, label, options) => (await commands()).appPassword(name, label, all(options)));
   change('app-remove')
-    .description('Revoke an app password')
-    .argument('<name>', 'Username')
-    .argument('<label-or-id>', 'Label or ID of the app password')
+    .description("Revoke a music app's password")
+    .argument('<name>', 'Their name')
+    .argument('<label-or-id>', 'Name or ID of the music app')
     .addHelpText('after', examples('user app-remove Ben Phone --as Ben'))
     .action(async (name, app, options) => (await commands()).appRemove(name, app, all(options)));
 }

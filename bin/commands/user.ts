@@ -46,9 +46,9 @@ export async function list({ json, ...options }: UserOptions): Promise<void> {
   else if (users.length > 0) process.stdout.write(`${userTable(users)}\n`);
   else if ((await client.api('GET /api/session')).open) {
     process.stdout.write(
-      `This network is open, so no accounts are needed. To make it private, run: ${program} network close\n`,
+      `This house is open, so nobody needs a password. To make it private, run: ${program} network close\n`,
     );
-  } else process.stdout.write(`No accounts yet. To create the first one, run: ${program} user add NAME --owner\n`);
+  } else process.stdout.write(`Nobody has a password yet. To add the owner, run: ${program} user add NAME --owner\n`);
 }
 
 function userTable(users: readonly UserJson[]): string {
@@ -91,7 +91,7 @@ async function warnIfReused(client: Client, name: string): Promise<void> {
   );
   if (former === undefined) return;
   process.stderr.write(
-    `Warning: ${printable(former.name)} had an account before. The new account gets their playlists, likes and listening history, including private ones. For a different person, choose another name.\n`,
+    `Warning: ${printable(former.name)} was in this house before. The new person gets their playlists, likes and listening history, including private ones. For a different person, choose another name.\n`,
   );
 }
 
@@ -104,7 +104,7 @@ export async function password(name: string, options: UserOptions): Promise<void
   );
   const lines = [
     `Changed the password for ${name}. Anyone who used the old one must log in again.`,
-    `Their app passwords keep working. To revoke one, find it with \`user list\` and run: ${program} user app-remove NAME APP`,
+    `Their music apps keep working. To revoke the password of one, find it with \`user list\` and run: ${program} user app-remove NAME APP`,
   ];
   tellWritten(options, written, lines.map((line) => printable(line)).join('\n'));
 }
@@ -123,7 +123,7 @@ export async function remove(name: string, options: UserOptions): Promise<void> 
   tellWritten(
     options,
     written,
-    printable(`Removed ${name} and revoked their app passwords. Their playlists and likes were kept.`),
+    printable(`Removed ${name} and logged out their music apps. Their playlists and likes were kept.`),
   );
 }
 
@@ -143,7 +143,7 @@ export async function appRemove(name: string, app: string, options: UserOptions)
   const written = await asked(options, (client) =>
     client.api('POST /api/users/app-remove', { body: { user: name, app } }),
   );
-  tellWritten(options, written, printable(`Revoked app password ${app} for ${name}`));
+  tellWritten(options, written, printable(`Revoked the password for ${app}, a music app of ${name}`));
 }
 
 /** Asks whoever closed a network for the name and password of its first owner. Scripts are only told the command. */
@@ -151,13 +151,13 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
   const client = await Client.local(dataFolder(options));
   const users = await client.api('GET /api/users');
   if (users.some(({ rank }) => rank === 'owner')) return;
-  const later = `To set up accounts, run: ${program} user add NAME --owner\n`;
+  const later = `To add the owner, run: ${program} user add NAME --owner\n`;
   if (!process.stdin.isTTY || !process.stdout.isTTY) {
     process.stdout.write(later);
     return;
   }
   process.stdout.write(
-    printable(`Create the first owner account. Use the name ${options.profile} to keep your playlists and likes.`) +
+    printable(`Add yourself as the owner. Use the name ${options.profile} to keep your playlists and likes.`) +
       '\n',
   );
   const passwords = new Passwords({ fromStdin: false });

@@ -71,7 +71,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     const { action, id } = call.query;
     if (action === 'bring') return network.previewBringing(call.query);
     if (action !== 'merge') return network.previewSwitch(action, await asCaller(call, call.query));
-    if (id === undefined) throw new PeerError('BAD_USAGE', 'the ID of the other network is required');
+    if (id === undefined) throw new PeerError('BAD_USAGE', 'the ID of the other house is required');
     return network.previewMerge(id);
   },
 

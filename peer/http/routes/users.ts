@@ -36,7 +36,7 @@ export function forbidden(visitor: Visitor, { accounts }: People, account?: Acco
 function userNamed({ accounts }: People, nameOrId: string): Account {
   const account = accounts.all().find(({ id }) => id === nameOrId) ?? accounts.named(nameOrId);
   if (account) return account;
-  throw new PeerError('NOT_FOUND', `there is no account named ${nameOrId}`);
+  throw new PeerError('NOT_FOUND', `nobody named ${nameOrId} can log in`);
 }
 
 function toJson(
@@ -68,12 +68,12 @@ export function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>
   if (!core.open) return core.people(work);
   throw new PeerError(
     'BAD_USAGE',
-    `accounts require a private network; make this one private with: ${command()} network close`,
+    `nobody logs in to an open house; make it private with: ${command()} network close`,
   );
 }
 
 export function checkDays(rank: Account['rank'], days: number | undefined): void {
-  if (days !== undefined && rank !== 'guest') throw new PeerError('BAD_USAGE', 'only guest accounts can expire');
+  if (days !== undefined && rank !== 'guest') throw new PeerError('BAD_USAGE', "only a guest's access can expire");
 }
 
 /** Whether a visitor may change the password and the apps of an account. */
@@ -93,12 +93,12 @@ function changeable(core: Core, visitor: Visitor, people: People, nameOrId: stri
 /** Finds the person whom somebody wants to rename. @throws PeerError FORBIDDEN, NOT_FOUND */
 function renamable(core: Core, visitor: Visitor, people: People, name: string): NamedProfile {
   const who = people.profiles.named(name);
-  if (!people.profiles.isUsed(who.name)) throw new PeerError('NOT_FOUND', `there is no profile named ${who.name}`);
+  if (!people.profiles.isUsed(who.name)) throw new PeerError('NOT_FOUND', `there is no person named ${who.name}`);
   const account = people.accounts.named(who.name);
   if (account) {
     if (mayChange(core, visitor, people, account)) return account;
     const help = visitor.kind === 'machine' ? `; run: ${command()} user rename OLD NEW --as NAME` : '';
-    throw new PeerError('FORBIDDEN', `only ${account.name} and owners can rename this account${help}`);
+    throw new PeerError('FORBIDDEN', `only ${account.name} and owners can rename this person${help}`);
   }
   if (core.open || visitor.kind === 'machine' || isOwner(visitor)) return who;
   throw forbidden(visitor, people);

@@ -319,7 +319,7 @@ export class Accounts {
   async addApp(id: AccountId, typed: string, seal: (app: AppId) => Uint8Array): Promise<AppId> {
     const label = typedName(typed, { what: 'an app name', charactersMax: LABEL_CHARACTERS_MAX });
     if (this.apps(id).length >= APPS_MAX)
-      throw new PeerError('TOO_LARGE', `an account can have at most ${APPS_MAX} apps`);
+      throw new PeerError('TOO_LARGE', `a person can have at most ${APPS_MAX} apps`);
     const app = randomHalfId<AppId>();
     const record = { label, sealed: seal(app), createdAt: this.#writer.wall() };
     await this.#change(id, () => [{ key: appKey(id, app), value: encodeApp(record) }]);
@@ -345,7 +345,7 @@ export class Accounts {
   #change(id: AccountId, changes: (account: Account) => readonly Change[]): Promise<Acknowledgement> {
     return this.#writer.inTurn('accounts', async () => {
       const account = this.account(id);
-      if (account === undefined) throw new PeerError('NOT_FOUND', 'there is no such account; it may have been removed');
+      if (account === undefined) throw new PeerError('NOT_FOUND', 'there is no such person; they may have been removed');
       return this.#writer.write(changes(account));
     });
   }

@@ -74,8 +74,8 @@ appTest('the link to join a private house leads to how to get the computer’s l
 appTest('the login page sends someone without an account to an owner', async (t, watch) => {
   const page = await watch.open(PHONE);
   await page.goto((await closedPeer(t, { Anna: 'owner' })).httpUrl);
-  await page.getByText('Ask an owner to add you').waitFor();
+  await page.getByText('Ask an owner to invite you').waitFor();
   t.notOk(await page.getByText('spotify-peer login').isVisible());
-  await page.getByText('Setting up this computer?').click();
+  await page.getByText('Setting up spotify-peer?').click();
   await page.getByText('spotify-peer login').waitFor();
 });

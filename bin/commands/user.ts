@@ -157,8 +157,7 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
     return;
   }
   process.stdout.write(
-    printable(`Add yourself as the owner. Use the name ${options.profile} to keep your playlists and likes.`) +
-      '\n',
+    printable(`Add yourself as the owner. Use the name ${options.profile} to keep your playlists and likes.`) + '\n',
   );
   const passwords = new Passwords({ fromStdin: false });
   try {

@@ -66,10 +66,7 @@ function toJson(
 /** Accounts exist only on closed networks. */
 export function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Promise<T> {
   if (!core.open) return core.people(work);
-  throw new PeerError(
-    'BAD_USAGE',
-    `nobody logs in to an open house; make it private with: ${command()} network close`,
-  );
+  throw new PeerError('BAD_USAGE', `nobody logs in to an open house; make it private with: ${command()} network close`);
 }
 
 export function checkDays(rank: Account['rank'], days: number | undefined): void {

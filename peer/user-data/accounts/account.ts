@@ -345,7 +345,8 @@ export class Accounts {
   #change(id: AccountId, changes: (account: Account) => readonly Change[]): Promise<Acknowledgement> {
     return this.#writer.inTurn('accounts', async () => {
       const account = this.account(id);
-      if (account === undefined) throw new PeerError('NOT_FOUND', 'there is no such person; they may have been removed');
+      if (account === undefined)
+        throw new PeerError('NOT_FOUND', 'there is no such person; they may have been removed');
       return this.#writer.write(changes(account));
     });
   }

@@ -36,13 +36,13 @@ appTest('the computer login warns that it shows private data, until an account l
   const page = await watch.open();
   await page.goto(peer.loginLink());
   await page.getByRole('link', { name: 'Diary' }).first().waitFor();
-  await page.getByRole('link', { name: 'Use your account' }).click();
+  await page.getByRole('link', { name: 'Log in as yourself' }).click();
   await button(page, 'Log in with your name').click();
   watch.expect(REFUSED);
   await logIn(page, 'Anna');
   await page.getByText('It only works while Anna is logged in').waitFor();
   await page.getByRole('link', { name: 'Road trip' }).waitFor();
-  t.equal(await page.getByText(/Diary|Use your account/).count(), 0);
+  t.equal(await page.getByText(/Diary|Log in as yourself/).count(), 0);
   await page.setViewportSize(PHONE.viewport);
 
   await asMachine(peer, '/api/users/password', { user: 'Anna', password: `new ${PASSWORD}` });

@@ -24,11 +24,13 @@ appTest('explicit songs are marked, and the browser never loads one once they ar
     await logIn(each, name);
   }
   const own = { name: 'Allow explicit songs', exact: true };
+  await page.locator('a[href="/settings/house"]').click();
   await page.getByRole('button', { name: /^More.*: Gast/ }).click();
-  await page.getByRole('switch', { name: 'Allow explicit songs: Gast' }).click();
+  await page.getByRole('menuitem', { name: 'Turn off explicit songs' }).click();
   await guest.getByText('An owner has turned this off').waitFor();
   t.ok(await guest.getByRole('switch', { ...own, checked: false }).isDisabled());
 
+  await page.goto(`${peer.httpUrl}/settings`);
   const saved = page.waitForResponse('**/api/explicit');
   await page.getByRole('switch', own).click();
   await saved;

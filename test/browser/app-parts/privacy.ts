@@ -2,7 +2,7 @@
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { appTest } from './app-test.ts';
-import { chooseInPersonMenu, visit } from './visitor.ts';
+import { visit } from './visitor.ts';
 
 appTest('an owner makes a playlist and her listening private, and is warned about the limits', async (t, watch) => {
   const page = await watch.open();
@@ -41,16 +41,17 @@ appTest('an owner makes a playlist and her listening private, and is warned abou
     { visibility: 'visible', comment: 'For December' },
   ]);
 
-  await chooseInPersonMenu(page, 'Settings');
+  await page.goto(`${peer.httpUrl}/settings#history`);
   const saved = page.waitForResponse((response) => response.url().endsWith('/api/privacy'));
   await page.getByLabel('Keep my listening private').click();
   await saved;
   t.ok(await peer.core.people(({ privacy }) => privacy.isListeningPrivate(profileNamed('Ida').profile)));
 
-  await press('Add person');
+  await page.goto(`${peer.httpUrl}/settings/house`);
+  await press('Invite a person');
   await dialog.getByLabel('Name').fill('bo');
   await dialog
     .getByRole('alert')
-    .getByText(/Bo had an account before/)
+    .getByText(/listening history of Bo, including private/)
     .waitFor();
 });

@@ -1,10 +1,9 @@
-// The settings: a house is closed on the page, and its people and their music apps come in.
+// The settings: finishing a house that was left without an owner, music apps, and the language.
 import type { Page } from 'playwright-core';
 import { encode } from 'uqr';
-import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { appTest } from './app-test.ts';
-import { chooseInPersonMenu, REFUSED, visit } from './visitor.ts';
+import { REFUSED, visit } from './visitor.ts';
 
 /** Dark modules of the QR code on the page, as 'column row'. */
 const modulesOn = async (page: Page): Promise<string[]> => {
@@ -14,9 +13,9 @@ const modulesOn = async (page: Page): Promise<string[]> => {
 const modulesOf = (text: string): string[] =>
   encode(text, { border: 4 }).data.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? [`${x} ${y}`] : [])));
 
-appTest('an owner closes the house in the settings, and lets a person and a music app in', async (t, watch) => {
+appTest('someone becomes the owner of a private house that has none, and lets a music app in', async (t, watch) => {
   const page = await watch.open();
-  const peer = await startPeerOf(t, await home(t), { name: 'porch' });
+  const peer = await closedPeer(t, { Bo: 'member' }, undefined, { name: 'porch' });
   // The name of a house belongs to machines at the usual port.
   await page.route('**/api/status', async (route) => {
     const response = await route.fetch();
@@ -25,26 +24,20 @@ appTest('an owner closes the house in the settings, and lets a person and a musi
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   const dialog = page.getByRole('dialog');
   const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
-  const introduce = async (name: string): Promise<void> => {
-    await dialog.getByLabel('Name').fill(name);
-    await dialog.getByLabel('Password').fill(PASSWORD);
-  };
 
   const { url } = (await asMachine(peer, '/api/login-link', {})).json;
   await visit(page, peer.httpUrl + url);
-  await chooseInPersonMenu(page, 'Settings');
-  await press('Make private');
-  await agree('Make private');
-  await introduce('Ida');
+  await page.goto(`${peer.httpUrl}/settings/house`);
+  await press('Become the owner');
+  await dialog.getByLabel('Name').fill('Ida');
+  await dialog.getByLabel('Password').fill(PASSWORD);
   // Requests for Guest's data may still be waiting when Ida logs in, and are rightly refused.
   watch.expect(/status of 403 .*\?profile=Guest$/);
-  await agree('Create account');
-  await press('Add person');
-  t.equal(peer.core.open, false);
-  await introduce('Bo');
-  await agree('Add person');
+  await agree('Make private');
+  await agree('Done');
   await page.getByRole('button', { name: 'More options: Bo' }).waitFor();
 
+  await page.goto(`${peer.httpUrl}/settings#apps`);
   await page.getByLabel('App or device name').fill('Car');
   await press('Create password');
   const password = (await page.locator('.app-password').textContent()) as string;
@@ -69,15 +62,19 @@ appTest('an owner closes the house in the settings, and lets a person and a musi
   await page.goto(peer.httpUrl + link);
   await page.getByText(password).waitFor();
   t.notMatch(page.url(), password, 'a phone sees the login without one of its own, and not in the address');
-  await visit(page, `${peer.httpUrl}/settings`);
+  await visit(page, `${peer.httpUrl}/settings/house`);
   await page.locator('[name=name]').fill('Bo');
   await page.locator('[type=password]').fill(PASSWORD);
   await page.keyboard.press('Enter');
-  await page.getByLabel('App or device name').waitFor();
+  await page.getByText('Only an owner can invite people.').waitFor();
   t.notOk(await afterwards, 'the app is out when its password was taken back');
-  t.equal(await page.getByText('Ida').count(), 0, 'a member sees nobody else');
-  t.equal(await page.getByRole('button', { name: /Add person|Make open/ }).count(), 0, 'and manages nothing');
+  t.equal(
+    await page.getByRole('button', { name: /Invite a person|More options: Ida/ }).count(),
+    0,
+    'a member manages nobody',
+  );
 
+  await page.goto(`${peer.httpUrl}/settings`);
   await page.getByRole('radio', { name: 'Español' }).click();
   await page.getByRole('heading', { name: 'Ajustes' }).waitFor();
   t.equal(await page.locator('html').getAttribute('lang'), 'es', 'the language setting overrides the browser');

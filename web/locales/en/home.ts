@@ -40,6 +40,6 @@ export const login = {
   noAccount: 'New here? Ask an owner to invite you.',
   isYours: 'Setting up spotify-peer?',
   useLink: 'Run this command on the computer, and open the link it prints:',
-  unrestricted: 'This browser has only the computer login, so it shows everyone’s private playlists and listening.',
-  useAccount: 'Use your account',
+  unrestricted: 'This device is logged in without a name, so it shows everyone’s private playlists and listening.',
+  useAccount: 'Log in as yourself',
 };

@@ -34,13 +34,14 @@ export const login: Texts['login'] = {
   password: 'Contraseña',
   passwordOf: (name) => `Contraseña de ${name}`,
   enter: 'Iniciar sesión',
-  before: 'Estas personas ya han iniciado sesión en este dispositivo. Tu contraseña sirve en todos los ordenadores de la casa.',
+  before:
+    'Estas personas ya han iniciado sesión en este dispositivo. Tu contraseña sirve en todos los ordenadores de la casa.',
   new: 'Tu contraseña sirve en todos los ordenadores de la casa.',
   forgotten: '¿La has olvidado? Un propietario puede restablecerla en Ajustes.',
   noAccount: '¿Es tu primera vez? Pide a un propietario que te invite.',
   isYours: '¿Estás configurando spotify-peer?',
   useLink: 'Ejecuta este comando en el ordenador y abre el enlace que aparece:',
   unrestricted:
-    'Este navegador solo tiene la sesión del ordenador, así que muestra las listas y la actividad privadas de todos.',
-  useAccount: 'Usa tu cuenta',
+    'Este dispositivo tiene una sesión sin nombre, así que muestra las listas y la actividad privadas de todos.',
+  useAccount: 'Inicia sesión con tu nombre',
 };

@@ -1,4 +1,5 @@
 // Invitations: who may create one, whom it lets in, and everything that ends it.
+import { gunzipSync } from 'node:zlib';
 import t from 'tap';
 import { INVITATION_LIFE_MS } from '../../../lib/limits.ts';
 import type { Peer } from '../../../peer/peer.ts';
@@ -78,7 +79,8 @@ t.test('only owners create, see and revoke invitations, and only a hash is store
   t.equal((await anna.ask('/api/invitations', { name: 'Eve', days: 2 })).status, 400);
 
   for (const path of ['/api/log?limit=1000', '/api/backup', '/api/users', '/api/profiles']) {
-    const text = await (await ben.send(path)).text();
+    const body = Buffer.from(await (await ben.send(path)).arrayBuffer());
+    const text = String(path === '/api/backup' ? gunzipSync(body) : body);
     t.match(text, /Anna/, path);
     t.notMatch(text, /cleopatra|invit/i, path);
   }

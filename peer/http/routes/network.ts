@@ -5,7 +5,6 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { joinNearby } from '../../core/networks/join-nearby.ts';
 import type { SameRequest } from '../../core/networks/people/choices.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { profileNamed } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
 import type { Handlers, RouteCall } from '../route.ts';
@@ -53,7 +52,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     await core.people((people) => {
       if (hasOwner(people)) return;
       if (!manages(visitor, people)) throw forbidden(visitor, people);
-      people.accounts.checkFree(profileNamed(owner.name));
+      people.accounts.checkFree(owner.name);
     });
     const wasOpen = core.open;
     const network = await core.network.close({ newKey, ...options });

@@ -209,12 +209,12 @@ export class Accounts {
     const id = randomHalfId<AccountId>();
     await this.#writer.inTurn('accounts', async () => {
       const more = (await admit?.(id)) ?? [];
-      this.checkFree(wanted);
+      this.checkFree(typed);
       const name = this.#nameToStore(wanted);
       if (!this.#knows(await this.#writer.takeName(name, id), { new: id })) throw nameTaken(wanted.name);
       // Another computer's account may have arrived while the role was being asked.
       await this.#writer.settled();
-      this.checkFree(wanted);
+      this.checkFree(typed);
       const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt };
       return this.#writer.write([
         ...this.#writer.introduce(profileNamed(name)),
@@ -228,8 +228,9 @@ export class Accounts {
     return this.account(id) as Account;
   }
 
-  /** @throws PeerError EXISTS if a new account can't have this name */
-  checkFree(wanted: NamedProfile): void {
+  /** @throws PeerError BAD_USAGE, EXISTS if a new account can't have this name */
+  checkFree(typed: string): void {
+    const wanted = profileNamed(typed);
     if (this.named(this.#nameToStore(wanted))) throw nameTaken(wanted.name);
   }
 

@@ -7,7 +7,6 @@ import { hex, randomHalfId } from '../../../lib/ids.ts';
 import { INVITATION_LIFE_MS, INVITATIONS_MAX } from '../../../lib/limits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { profileNamed } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import { encodeResetsOn, type Rank, resetKey } from './account-records.ts';
 import type { Account, Accounts } from './account.ts';
@@ -75,7 +74,7 @@ export class Invitations {
   create({ name: typed, rank, days = 0, owner }: NewInvitation): Promise<{ invitation: Invitation; secret: string }> {
     const { writer, accounts, network } = this.#options;
     return writer.inTurn('accounts', async () => {
-      accounts.checkFree(profileNamed(typed));
+      accounts.checkFree(typed);
       const { profile, name } = writer.directory.named(typed);
       const pending = this.pending();
       const replaced = pending.filter((one) => one.profile === profile);

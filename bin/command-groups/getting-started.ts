@@ -82,12 +82,15 @@ function declareFolders(program: Command): void {
   program
     .command('upload')
     .description('Add music to your library, on a computer that has an inbox')
-    .argument('<paths...>', 'Files, folders or ZIP archives')
+    .argument('[paths...]', 'Files, folders or ZIP archives')
+    .option('--list', 'List recent uploads')
+    .option('--undo <id>', 'Move the files that an upload added to the trash')
+    .option('-y, --yes', "Don't ask for confirmation")
     .option('--to <computer>', 'Computer to store it on (default: the inbox with the most room)')
     .option('--no-wait', "Don't wait until it is verified in two places")
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('upload ~/Downloads/album.zip'))
+    .addHelpText('after', examples('upload ~/Downloads/album.zip', 'upload --list', 'upload --undo 3fa85f64'))
     .action(async (paths, options) =>
       (await import('../commands/import/upload.ts')).upload(paths.map(filePath), all(options)),
     );

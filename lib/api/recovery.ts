@@ -23,6 +23,10 @@ import {
 } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { TrashOutcomeSchema } from './trash-outcome.ts';
+
+/** Whoever may delete songs for good may also put them back. */
+const MANAGES_TRASH = 'owner';
 
 const DeletedSongSchema = object({
   id,
@@ -36,13 +40,15 @@ const DeletedSongSchema = object({
   copy: { ...oneOf(['online', 'offline', 'none']), description: 'Whether a computer has a copy to restore it from' },
   replaced: { ...flag, description: 'Whether the library still has the song in another encoding' },
   tagsOnly: { ...flag, description: 'Whether the song is still in the library, and only its tags were wiped' },
+}, {
+  isUndoneUpload: { ...flag, description: 'Whether its upload was undone. POST /api/trash/put-back returns its files.' },
 });
 export type DeletedSongJson = Infer<typeof DeletedSongSchema>;
 
 const TrashSchema = object({
   total: count,
   withCopy: count,
-  songs: array(DeletedSongSchema, { description: 'By album, the latest deletion first' }),
+  songs: array(DeletedSongSchema, { description: 'By album: undone uploads, and then the latest deletion first' }),
 });
 export type TrashJson = Infer<typeof TrashSchema>;
 
@@ -168,18 +174,25 @@ export const recoveryRoutes = {
   },
   'POST /api/trash/empty': {
     summary: 'Permanently delete the copies of all recently deleted songs, on every computer',
-    audience: 'owner',
+    audience: MANAGES_TRASH,
     response: WrittenSchema,
   },
   'POST /api/trash/remove': {
     summary:
       'Permanently delete the copies of some recently deleted songs, on every computer with release 0.4 or later',
-    audience: 'owner',
+    audience: MANAGES_TRASH,
     body: input({
       songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Songs that are not in the trash are ignored' }),
     }),
     bodyBytesMax: 40 * RESTORE_SONGS_MAX,
     response: object({ acknowledged, removed: count }),
+  },
+  'POST /api/trash/put-back': {
+    summary: 'Put songs back into the music folders that they came from, on any computer. No file is overwritten.',
+    audience: MANAGES_TRASH,
+    body: input({ songs: array(songId, { minItems: 1, maxItems: RESTORE_SONGS_MAX }) }),
+    bodyBytesMax: 40 * RESTORE_SONGS_MAX,
+    response: TrashOutcomeSchema,
   },
   'GET /api/verify': {
     summary: "Show the progress of the latest request to verify this computer's files; null if there was none",

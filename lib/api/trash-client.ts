@@ -1,8 +1,9 @@
-// Reads and empties the trash for the command line and the web app, which both delete only what they have listed.
+// Uses the trash for the command line and the web app, which both delete only what they have listed.
 import type { SongId } from '../ids.ts';
 import { RESTORE_SONGS_MAX } from '../limits.ts';
 import type { DeletedSongJson } from './recovery.ts';
 import type { InputArguments, JsonRoute, Output } from './request.ts';
+import type { TrashOutcomeJson } from './trash-outcome.ts';
 
 interface Client {
   api<Name extends JsonRoute>(
@@ -40,3 +41,24 @@ export async function emptyListedTrash(client: Client, listed: readonly DeletedS
   if (current.some(({ id }) => !ids.has(id))) return removeFromTrash(client, listed);
   return { ...(await client.api('POST /api/trash/empty')), removed: current.length };
 }
+
+/** The server holds each request for a few seconds, so there is no need to pause. */
+async function outcomeOf(request: () => Promise<TrashOutcomeJson>): Promise<TrashOutcomeJson> {
+  let outcome = await request();
+  while (outcome.state === 'running') outcome = await request();
+  return outcome;
+}
+
+export async function putBack(client: Client, songs: readonly DeletedSongJson[]): Promise<TrashOutcomeJson> {
+  const ids = songs.map(({ id }) => id as SongId);
+  let all: TrashOutcomeJson = { state: 'done', songs: 0, skipped: 0, obstacle: null };
+  while (ids.length > 0 && all.state === 'done') {
+    const body = { songs: ids.splice(0, RESTORE_SONGS_MAX) };
+    const next = await outcomeOf(() => client.api('POST /api/trash/put-back', { body }));
+    all = { ...next, songs: all.songs + next.songs, skipped: all.skipped + next.skipped };
+  }
+  return all;
+}
+
+export const undoUpload = (client: Client, id: string, undoKey?: string): Promise<TrashOutcomeJson> =>
+  outcomeOf(() => client.api('POST /api/uploads/:id/undo', { params: { id }, body: { undoKey } }));

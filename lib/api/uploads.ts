@@ -2,9 +2,11 @@
 import { count, diskPath, id, OkSchema, peerId, profile, text, time } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from './schema.ts';
+import { TrashOutcomeSchema } from './trash-outcome.ts';
 import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from './upload-limits.ts';
 
 const uploadId = string({ pattern: '^[0-9a-f]{64}$' });
+const undoKey = string({ pattern: '^[0-9a-f]{32}$' });
 const size = integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const computer = { id, name: text };
 
@@ -28,7 +30,7 @@ const UploadsSchema = object({
   inboxes: array(object({ ...computer, freeBytes: count, isMissing: flag }), {
     description: 'Online computers that accept uploads, the default one first',
   }),
-  recent: array(object({ id: uploadId, profile: text, atMs: time, songs: count, albums: array(AlbumSchema) }), {
+  recent: array(object({ id: uploadId, profile: text, atMs: time, songs: count, albums: array(AlbumSchema) }, { canUndo: { ...flag, description: 'Whether release 0.5 or later stored it' } }), {
     description: 'Uploads that added songs on online computers, newest first',
   }),
 });
@@ -79,6 +81,9 @@ const UploadSchema = object({
       'The files that were verified in two independent places. With `songs`, keep those whose `verified` is below 2.',
   },
   isCopying: { ...flag, description: 'Whether `mayDelete` may still improve with the computers that are online' },
+}, {
+  undoKey: { ...undoKey, description: 'Only from POST /api/uploads. In an open house, it proves who uploaded.' },
+  isUndone: { ...flag, description: 'Whether it was undone, and not put back completely' },
 });
 export type UploadJson = Infer<typeof UploadSchema>;
 
@@ -143,5 +148,14 @@ export const uploadRoutes = {
     audience: 'member',
     params,
     response: OkSchema,
+  },
+  'POST /api/uploads/:id/undo': {
+    summary:
+      'Move the unchanged files that an upload added to the trash. For its uploader or an owner, who in an open house ' +
+      "need its `undoKey` or a computer's login.",
+    audience: 'member',
+    params,
+    body: input({}, { undoKey }),
+    response: TrashOutcomeSchema,
   },
 } as const satisfies Routes;

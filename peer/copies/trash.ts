@@ -176,6 +176,16 @@ export class Trash {
     return this.#timeOf(file).ageMs < TRASH_KEPT_MS && !this.#emptyings.has(file);
   }
 
+  /** Whether the file of an undone upload has neither expired nor been emptied. The first call starts its 30 days. */
+  keepsUndone({ song, file }: { readonly song: SongId; readonly file: FileId }, undoneAtMs: WallClock): boolean {
+    const { catalog, seen } = this.#options;
+    const name = `undone:${undoneAtMs}`;
+    seen.add(name, { isNews: true });
+    const records = catalog.current ? recordsOf(catalog.current, song) : [];
+    const isEmptied = records.some((one) => one.file === file && one.goneAtMs >= undoneAtMs && this.#emptyings.has(one));
+    return !isEmptied && seen.timeOf(name, this.#options.clock.wall()).ageMs < TRASH_KEPT_MS;
+  }
+
   /** The eviction class of a cached payload; undefined unless its song was deleted. */
   worthOf(payload: PayloadId): 'trash' | 'free' | undefined {
     const files = this.#deletionsOf(payload);

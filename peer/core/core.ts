@@ -56,10 +56,11 @@ import { type Inhibit, StayAwake } from '../../lib/stay-awake.ts';
 import { writeFailureOf } from '../../storage/database.ts';
 import { countCopyOnly, isLastCopier } from '../copies/copy-only.ts';
 import { Uploads } from '../../storage/uploads.ts';
-import { leftOutIn } from '../copies/trash.ts';
+import { leftOutIn, massDeletionIn } from '../copies/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
 import { DiskBackups } from '../recovery/disk-data/disk-backups.ts';
 import { DiskSetup } from '../recovery/disk-data/disk-setup.ts';
+import { PutBack } from '../recovery/put-back.ts';
 import { repairOriginal } from '../recovery/repair.ts';
 import { Restore } from '../recovery/restore.ts';
 import type { CacheLocation } from './settings/cache-location.ts';
@@ -127,6 +128,7 @@ export class Core {
   readonly internet: Internet;
   readonly stations: StationRelay;
   readonly restore: Restore;
+  readonly putBack: PutBack = new PutBack(this);
   readonly verification: Verification;
   readonly backups: Backups;
   readonly diskBackups: DiskBackups;
@@ -370,6 +372,7 @@ export class Core {
     this.diskBackups.refresh();
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
+    session.neighbours.serve(this.putBack.handlers());
     session.neighbours.serve(this.stations.handlers());
     session.neighbours.serve(this.requestedScans.handlers());
     session.replica.listen({
@@ -470,7 +473,11 @@ export class Core {
       nameOf: this.nameOf,
     });
     const counted = await session.copiesApi.counted({ counting: copies });
-    const deleted = session.trash.songs;
+    // An undone upload is no accident. The status doesn't wait for other computers, so it uses what they said last.
+    const { massDeletion } = session.trash;
+    if (massDeletion) this.uploads.trashed.list().catch(() => undefined);
+    const undone = new Map(this.uploads.trashed.known.map(({ id, computer }) => [id, computer]));
+    const deleted = session.trash.songs.filter(({ id }) => !undone.has(id));
     const leftOut = leftOutIn(deleted, clock.wall());
     const database = await machine.health.toJson();
     const failure = writeFailureOf(machine.database);
@@ -483,10 +490,10 @@ export class Core {
       copies: counted,
       verification,
       trash: {
-        songs: deleted.length,
-        onlyHere: deleted.filter(({ copiers }) => isLastCopier(this.id, copiers, session.catalog)).length,
+        songs: deleted.length + undone.size,
+        onlyHere: deleted.filter(({ copiers }) => isLastCopier(this.id, copiers, session.catalog)).length + [...undone.values()].filter((computer) => computer === this.id).length,
         wipedTags: deleted.filter(({ wipedTags }) => wipedTags).length,
-        massDeletion: session.trash.massDeletion ?? null,
+        massDeletion: (massDeletion && undone.size > 0 ? massDeletionIn(deleted, clock.wall()) : massDeletion) ?? null,
         ...(leftOut && { leftOut }),
       },
       copyOnly: {

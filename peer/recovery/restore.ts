@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import type { RestoreJson } from '../../lib/api/recovery.ts';
 import { command } from '../../lib/command.ts';
-import { PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
@@ -19,6 +19,8 @@ import type { Trash } from '../copies/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
 import { DiskRestore, planDiskRestore } from './disk-restore.ts';
 import { missingFolderHint } from './missing-folder.ts';
+import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
+import { checkPutBack, ownFilesIn } from './put-back-check.ts';
 import { RestoreJob, type RestoreJobOptions } from './restore-job.ts';
 import {
   type Plan,
@@ -107,6 +109,36 @@ export class Restore {
       to === undefined ? [] : [to],
       () => new RestoreJob({ ...this.#options, ...target, plan, isOnDisk: (file) => this.#isOnDisk(file) }),
     );
+  }
+
+  /** Checks that these deleted songs can return to their folders here. @returns the work itself
+   *  @throws Obstacle, and the system's errors */
+  async preparePutBack(songs: readonly SongId[]): Promise<() => Promise<Outcome>> {
+    if (songs.length === 0) return async () => done(0, 0);
+    if (this.latest?.state === 'running') throw new Obstacle('busy');
+    const { catalog, trash } = await this.#options.session();
+    await catalog.complete();
+    await trash.settled();
+    const [listed, library] = [new Set(trash.songs.map(({ id }) => id)), await catalog.library()];
+    const deleted = songs.filter((song) => listed.has(song));
+    const plan = await ownFilesIn(planForDeleted(deleted, library, trash), this.#options.self(), catalog);
+    const target = await this.#inPlace().catch((error: unknown) => {
+      throw codeOf(error) === 'BAD_USAGE' ? new Obstacle('folder-missing') : error;
+    });
+    const options = { ...this.#options, ...target, plan, isOnDisk: (file: FileIds) => this.#isOnDisk(file) };
+    await checkPutBack(options);
+    const unlisted = songs.filter((song) => !listed.has(song) && !library.entry(song)?.exists).length;
+    return async () => {
+      this.#begin([], () => new RestoreJob(options));
+      const job = this.#job as RestoreJob;
+      await job.finished;
+      const { state, restored, existing, missing, problems } = job.progress;
+      const counts = done(restored + existing, missing + unlisted);
+      const offline = problems.find(({ reason }) => reason === 'offline')?.computers[0];
+      if (state === 'done' && offline === undefined) return counts;
+      const here = this.#options.nameOf(this.#options.self());
+      return sumOf(counts, offline === undefined ? stopped('failed', here) : stopped('offline', offline));
+    };
   }
 
   async #into(typed: string, { originalNames, machine = this.#options.self() }: RestoreRequest): Promise<Target> {

@@ -3,13 +3,16 @@ import type { DeletedSongJson, TrashJson } from '../../lib/api/recovery.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { DeletedSong } from '../copies/trash.ts';
+import type { TrashedSong } from '../uploads/trashed.ts';
 import { searchTrash } from './trash-search.ts';
 
 interface Context {
   readonly library: Library;
   readonly isOnline: (peer: PeerId) => boolean;
   readonly search?: string | undefined;
-  readonly page: (songs: readonly DeletedSong[]) => readonly DeletedSong[];
+  /** The songs of undone uploads. They replace the deletions that their removal has caused. */
+  readonly uploaded: readonly TrashedSong[];
+  readonly page: <T>(songs: readonly T[]) => readonly T[];
 }
 
 const hasCopy = ({ copiers, isUnplugged = false }: DeletedSong): boolean => copiers.length > 0 || isUnplugged;
@@ -55,11 +58,25 @@ function matchesIn(songs: readonly DeletedSong[], context: Context): readonly De
   return songs.filter(({ id }) => found.has(id));
 }
 
+function uploadedSongs({ uploaded, isOnline, search }: Context): DeletedSongJson[] {
+  const songs = uploaded.toSorted((a, b) => b.deletedAtMs - a.deletedAtMs).map(({ computer, ...song }): DeletedSongJson => ({
+    ...song,
+    copy: isOnline(computer) ? 'online' : 'offline',
+    replaced: false,
+    tagsOnly: false,
+    isUndoneUpload: true,
+  }));
+  return search === undefined ? songs : searchTrash(songs, search);
+}
+
 export function toTrashJson(all: readonly DeletedSong[], context: Context): TrashJson {
-  const songs = matchesIn(all, context);
+  const undone = new Set(context.uploaded.map(({ id }) => id));
+  const uploaded = uploadedSongs(context);
+  const deleted = matchesIn(all.filter(({ id }) => !undone.has(id)), context);
+  const page = context.page([...uploaded, ...byAlbum(deleted, context.library)]);
   return {
-    total: songs.length,
-    withCopy: songs.filter(hasCopy).length,
-    songs: context.page(byAlbum(songs, context.library)).map((song) => toJson(song, context)),
+    total: uploaded.length + deleted.length,
+    withCopy: uploaded.length + deleted.filter(hasCopy).length,
+    songs: page.map((song) => ('copy' in song ? song : toJson(song, context))),
   };
 }

@@ -1,9 +1,9 @@
 // Checks a folder that somebody has chosen on this computer's disks.
-import { isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import { diskProblem } from '../../storage/disks/disk-error.ts';
-import { makeFolder } from '../../storage/durable.ts';
+import { exists, makeFolder } from '../../storage/durable.ts';
 import { mkdtemp, realpath, rmdir } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
@@ -27,6 +27,13 @@ export async function writableFolder(typed: string): Promise<string> {
   } catch (cause) {
     throw new PeerError('BAD_USAGE', `${diskProblem('write to', folder, cause)}; choose another folder`, { cause });
   }
+}
+
+/** Tries a folder below `root`, or else the closest one around it that exists. @throws the system's errors */
+export async function checkWritable(folder: string, { root }: { readonly root: string }): Promise<void> {
+  let existing = folder;
+  while (existing.length > root.length && !(await exists(existing))) existing = dirname(existing);
+  await rmdir(await mkdtemp(join(existing, '.spotify-peer-')));
 }
 
 const realPathsOf = (paths: readonly string[]): Promise<string[]> =>

@@ -60,7 +60,7 @@ export async function bytesBelow(folder: string): Promise<number> {
 
 export const freeBytesAt = (folder: string): Promise<number> => statfs(folder).then(usableBytes, () => 0);
 
-async function hashOf(path: string): Promise<string> {
+export async function hashOf(path: string): Promise<string> {
   const hash = createHash('sha256');
   for await (const bytes of blocksOf(path)) hash.update(bytes);
   return hash.digest('hex');

@@ -8,6 +8,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
 import type { FullCopy } from '../copies/offline.ts';
 import type { View } from '../copies/protection/rule.ts';
+import type { Trash } from '../copies/trash.ts';
 import type { Members } from '../members/members.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
@@ -21,17 +22,19 @@ export interface UploadHost {
     readonly nameOf: (peer: PeerId) => string;
     person(name: string): Promise<NamedProfile>;
     emit(kind: 'catalog'): void;
+    onEvent(listener: (event: { readonly kind: string }) => void): () => void;
     session(): Promise<{
       readonly network: Network;
       readonly catalog: Catalog;
       readonly members: Members;
+      readonly trash: Pick<Trash, 'keepsUndone'>;
       readonly cache: NetworkCache;
       readonly neighbours: { readonly paths: Paths };
       readonly places: { readonly present: View };
       readonly copies: { readonly wanted: number };
     }>;
   };
-  readonly music: { readonly files: FileStore; readonly originals: Originals; fullCopy(): FullCopy; rescan(): void };
+  readonly music: { readonly files: FileStore; readonly originals: Originals; fullCopy(): FullCopy; rescan(): void; presentRoots(): Promise<readonly string[]> };
   /** Full paths. */
   readonly musicFolders: () => readonly string[];
   readonly data: string;

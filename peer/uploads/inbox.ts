@@ -14,7 +14,7 @@ import type { Clock } from '../../lib/time.ts';
 import { readdir, rm, rmdir } from '../../storage/gate/fs.ts';
 import { gateOf, type HeldGate, holdGate } from '../../storage/gate/gates.ts';
 import { bytesBelow, diskFull, freeBytesAt, inboxMissing, problemOf, STAGING, uploadError } from './disk.ts';
-import { type InboxSetting, Records, type UploadRecord } from './records.ts';
+import { type InboxSetting, isKept, Records, type Result, type UploadRecord } from './records.ts';
 import { type Piece, Staging } from './staging.ts';
 import type { PlanOptions } from './store.ts';
 
@@ -44,6 +44,8 @@ export class Inbox {
   #held: HeldGate | undefined;
   /** Whether no temporary files are left over, so that the hourly sweep needn't wake the disk. */
   #isClean = false;
+  /** Calls of `alone` that have not ended. */
+  #busy = 0;
 
   constructor(options: InboxOptions) {
     this.#options = options;
@@ -111,7 +113,7 @@ export class Inbox {
   }
 
   /** The unfinished upload of the same files. Names and sizes alone don't show that they are the same. */
-  unfinished({ network, person, files }: Omit<Offer, 'id'>): UploadRecord | undefined {
+  unfinished({ network, person, files }: Omit<Offer, 'id' | 'undoKey'>): UploadRecord | undefined {
     if (files.some(({ modifiedMs }) => !modifiedMs)) return undefined;
     return [...this.#open.keys()].find(
       (other) => other.network === network && other.person === person && isDeepStrictEqual(other.files, files),
@@ -179,6 +181,22 @@ export class Inbox {
     await this.#end(record, new PeerError('CANCELLED', 'the upload was cancelled'));
   }
 
+  /** Runs work that changes stored files, while no upload is being stored. */
+  alone<T>(work: () => Promise<T>): Promise<T> {
+    this.#busy += 1;
+    return this.#storing.run(work).finally(() => {
+      this.#busy -= 1;
+      this.#measured = undefined;
+    });
+  }
+
+  /** Changes the results of a finished upload, on the disk first. */
+  async rewrite(record: UploadRecord, change: (result: Result) => Result): Promise<void> {
+    const results = record.results.map(change);
+    await this.#saved.save({ ...record, results });
+    record.results = results;
+  }
+
   #now(): number {
     return Math.round(this.#options.clock.wall());
   }
@@ -218,6 +236,7 @@ export class Inbox {
           });
           signal.throwIfAborted();
           record.results = results;
+          record.root = root;
           await this.#saved.save(record);
         }
         const problem = await problemOf(root);
@@ -261,7 +280,9 @@ export class Inbox {
     for (const record of this.#open.keys())
       if (record.state === 'receiving' && this.#now() - record.atMs > UPLOAD_IDLE_MS) await this.cancel(record);
     const ended = [...this.records.values()].filter((record) => !this.#open.has(record));
-    for (const { id } of ended.sort((a, b) => b.atMs - a.atMs).slice(UPLOADS_KEPT_MAX)) {
+    for (const { id, results } of ended.sort((a, b) => b.atMs - a.atMs).slice(UPLOADS_KEPT_MAX)) {
+      // An undo may be about to record files in the trash.
+      if (this.#busy > 0 || results.some(isKept)) continue;
       this.records.delete(id);
       await this.#saved.remove(id);
     }
@@ -276,4 +297,4 @@ export class Inbox {
   }
 }
 
-type Offer = Pick<UploadRecord, 'id' | 'network' | 'person' | 'files'>;
+type Offer = Pick<UploadRecord, 'id' | 'network' | 'person' | 'files' | 'undoKey'>;

@@ -1,5 +1,5 @@
 // Answers requests about this computer's inbox, from its own API and from other computers.
-import { randomBytes } from 'node:crypto';
+import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads.ts';
 import { networkHash } from '../../lib/crypto/network-key.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -8,15 +8,31 @@ import { SerialQueue } from '../../lib/serial-queue.ts';
 import { CompanionFiles } from '../../storage/companion-files.ts';
 import { isDiskFault, probe } from '../../storage/gate/presence.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { type Outcome, stoppedBy } from '../recovery/outcome.ts';
 import { isSharedIn } from '../recovery/writable-folder.ts';
 import { verifyRemoteFile } from '../verification/remote-file.ts';
 import { verifyHere } from '../verification/verify-request.ts';
 import type { UploadHost } from './host.ts';
 import type { Inbox } from './inbox.ts';
 import type { Result, UploadRecord } from './records.ts';
-import { type Action, type Receiver, remoteReceiver, type UploadRef } from './requests.ts';
+import { type Action, type KeptSong, type Receiver, remoteReceiver, type Undoer, type UploadRef } from './requests.ts';
 import { type Check, Safety } from './safety.ts';
 import type { Piece } from './staging.ts';
+import { isAdded, knownSongsOf, othersAmong } from './undo-plan.ts';
+import type { UndoneUploads } from './undone.ts';
+
+export interface ReceiverOptions {
+  readonly host: UploadHost;
+  readonly inbox: () => Promise<Inbox>;
+  readonly undone: UndoneUploads;
+  readonly signal: AbortSignal;
+  /** Asks the other computers for their `knownSongs`. */
+  readonly knownElsewhere: Receiver['knownSongs'];
+  readonly onChanged: () => void;
+}
+
+const isSameKey = (one: string, other: string): boolean =>
+  Buffer.byteLength(one) === Buffer.byteLength(other) && timingSafeEqual(Buffer.from(one), Buffer.from(other));
 
 function albumsOf(results: readonly Result[], library: Library): UploadJson['albums'] {
   const albums = new Map<string, UploadJson['albums'][number]>();
@@ -39,14 +55,17 @@ export class LocalReceiver implements Receiver {
   readonly #host: UploadHost;
   readonly #inbox: () => Promise<Inbox>;
   readonly #signal: AbortSignal;
-  readonly #safeties = new WeakMap<UploadRecord, Safety>();
+  readonly #options: ReceiverOptions;
+  /** By results, because an undo replaces them, and what was verified before it no longer counts. */
+  readonly #safeties = new WeakMap<readonly Result[], Safety>();
   /** Keeps the pieces of a file in the order in which they arrived. */
   readonly #lookups = new SerialQueue();
 
-  constructor(host: UploadHost, inbox: () => Promise<Inbox>, signal: AbortSignal) {
-    this.#host = host;
-    this.#inbox = inbox;
-    this.#signal = signal;
+  constructor(options: ReceiverOptions) {
+    this.#options = options;
+    this.#host = options.host;
+    this.#inbox = options.inbox;
+    this.#signal = options.signal;
   }
 
   async list(): Promise<UploadsJson> {
@@ -55,10 +74,11 @@ export class LocalReceiver implements Receiver {
     const recent: UploadsJson['recent'][number][] = [];
     for (const { id, person, atMs, results, ...record } of inbox.records.values()) {
       if (record.state !== 'done' || record.network !== network) continue;
-      const added = results.filter(({ json }) => json.outcome === 'added');
+      const added = results.filter(isAdded);
       const albums = albumsOf(added, await (await core.session()).catalog.library());
       const songs = albums.reduce((sum, album) => sum + album.songs, 0);
-      if (songs > 0) recent.push({ id, profile: (await core.person(person)).name, atMs, songs, albums });
+      const canUndo = record.root !== undefined;
+      if (songs > 0) recent.push({ id, profile: (await core.person(person)).name, atMs, songs, albums, canUndo });
     }
     if (!(await this.accepts())) return { inboxes: [], recent };
     const { quotaLeft, diskLeft, isMissing } = await inbox.space();
@@ -82,9 +102,11 @@ export class LocalReceiver implements Receiver {
       network: await this.#network(),
       person,
       files,
+      undoKey: hex(randomBytes(ID_BYTES)),
     };
     const record = mayCreate ? await inbox.create(offer) : inbox.unfinished(offer);
-    return record ? this.#toJson(record) : null;
+    // Whoever continues an upload knows its files' exact times, which nobody else is shown.
+    return record ? { ...(await this.#toJson(record)), ...(record.undoKey && { undoKey: record.undoKey }) } : null;
   }
 
   async act(upload: UploadRef, action: Action): Promise<UploadJson> {
@@ -106,8 +128,38 @@ export class LocalReceiver implements Receiver {
   }
 
   async changed(): Promise<null> {
-    this.#host.core.emit('catalog');
+    this.#options.onChanged();
     return null;
+  }
+
+  async undo(id: string, { isOwner, profile, undoKey }: Undoer): Promise<Outcome> {
+    const { core } = this.#host;
+    const record = await this.#find({ id, caller: null });
+    const isUploader =
+      profile === (await core.person(record.person)).profile ||
+      (undoKey !== null && record.undoKey !== undefined && isSameKey(undoKey, record.undoKey));
+    if (!isOwner && !isUploader)
+      throw new PeerError(
+        'FORBIDDEN',
+        profile === null
+          ? "only the browser that uploaded it, or a computer's login, can undo an upload"
+          : 'only the person who uploaded it, or an owner, can undo an upload',
+      );
+    const known = await this.#options.knownElsewhere(record.person, record.atMs);
+    return this.#options.undone.undo(record, known).catch((error: unknown) => stoppedBy(error, core.name));
+  }
+
+  kept(): Promise<KeptSong[]> {
+    return this.#options.undone.songs();
+  }
+
+  discard(songs: readonly SongId[]): Promise<void> {
+    return this.#options.undone.discard(songs);
+  }
+
+  async knownSongs(person: string, sinceMs: number): Promise<FileId[]> {
+    const later = [...(await this.#inbox()).records.values()].filter(({ atMs }) => atMs >= sinceMs);
+    return knownSongsOf(othersAmong(later, person));
   }
 
   async #network(): Promise<string> {
@@ -154,8 +206,8 @@ export class LocalReceiver implements Receiver {
     }));
     const results = state === 'done' ? record.results : [];
     const safety =
-      this.#safeties.get(record) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.verify(check) });
-    if (state === 'done') this.#safeties.set(record, safety);
+      this.#safeties.get(results) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.verify(check) });
+    if (state === 'done') this.#safeties.set(results, safety);
     const computers = new Set([core.id, ...members.online()].filter((peer) => !catalog.leaves(peer)));
     return {
       id,
@@ -173,6 +225,7 @@ export class LocalReceiver implements Receiver {
         keepsCopies: session.copies.wanted > 1,
         verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
       })),
+      ...(results.some(({ undone }) => undone) && { isUndone: true, mayDelete: 'nothing', isCopying: false }),
     };
   }
 }

@@ -25,7 +25,15 @@ export interface Result {
   };
   /** The content id of a cover or of lyrics. */
   readonly companion?: string | undefined;
+  /** Only for a file that was added, since release 0.5. */
+  readonly sha256?: string;
+  readonly bytes?: number;
+  /** leaving: it has a verified copy, and is being removed. kept: it is in the trash. gone: it was deleted for good. */
+  readonly undone?: { readonly state: 'leaving' | 'kept' | 'gone'; readonly atMs: number } | undefined;
 }
+
+/** Whether the data folder holds a copy of the file. */
+export const isKept = ({ undone }: Result): boolean => undone !== undefined && undone.state !== 'gone';
 
 export interface UploadRecord {
   readonly id: string;
@@ -33,6 +41,10 @@ export interface UploadRecord {
   readonly network: string;
   readonly person: string;
   readonly files: readonly OfferedFile[];
+  /** The uploader's secret. It and `root` exist since release 0.5. */
+  readonly undoKey?: string;
+  /** The folder that the files were stored in. */
+  root?: string;
   /** The time of the last activity. */
   atMs: number;
   state: UploadJson['state'];

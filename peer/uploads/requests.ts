@@ -1,12 +1,14 @@
 // The requests with which computers forward uploads. docs/internals/PROTOCOL.md lists their fields.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import type { DeletedSongJson } from '../../lib/api/recovery.ts';
 import { type OfferedFile, type UploadJson, type UploadsJson } from '../../lib/api/uploads.ts';
 import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from '../../lib/api/upload-limits.ts';
 import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { type FileId, idToBytes, type PeerId } from '../../lib/ids.ts';
+import { type FileId, idToBytes, isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { FRAME_BYTES_MAX, PIECE_BYTES_MAX } from '../../lib/limits.ts';
+import { encodeOutcome, type Outcome, OUTCOME_TIMEOUT_MS, parseOutcome } from '../recovery/outcome.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { Piece } from './staging.ts';
@@ -16,6 +18,10 @@ const UPLOAD_LIST_METHOD = 'upload-list';
 const UPLOAD_OFFER_METHOD = 'upload-offer';
 const UPLOAD_BYTES_METHOD = 'upload-bytes';
 const UPLOAD_CHANGED_METHOD = 'upload-changed';
+const UPLOAD_UNDO_METHOD = 'upload-undo';
+const UPLOAD_KEPT_METHOD = 'upload-kept';
+const UPLOAD_DISCARD_METHOD = 'upload-discard';
+const UPLOAD_KNOWN_METHOD = 'upload-known';
 const VERIFY_COMPANION_METHOD = 'verify-companion';
 
 const JSON_BYTES_MAX = 32 * 2 ** 20;
@@ -29,6 +35,20 @@ export interface UploadRef {
   readonly id: string;
   /** The caller's profile, or null if they may act for anybody. */
   readonly caller: string | null;
+}
+
+/** Who asks to undo an upload, as far as the computer that serves them has checked. */
+export interface Undoer {
+  readonly isOwner: boolean;
+  /** Only in a private house. */
+  readonly profile: string | null;
+  /** Only in an open house. */
+  readonly undoKey: string | null;
+}
+
+/** A song of an undone upload, in the trash. */
+export interface KeptSong extends Omit<DeletedSongJson, 'copy' | 'replaced' | 'tagsOnly' | 'isUndoneUpload'> {
+  readonly id: SongId;
 }
 
 const ACTIONS = ['show', 'finish', 'cancel'] as const;
@@ -45,6 +65,12 @@ export interface Receiver {
   hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean>;
   /** Tells the computer that some computer's list has changed. */
   changed(): Promise<null>;
+  undo(id: string, undoer: Undoer): Promise<Outcome>;
+  kept(): Promise<KeptSong[]>;
+  /** Deletes songs of undone uploads for good. */
+  discard(songs: readonly SongId[]): Promise<void>;
+  /** The songs that other uploads than this person's checks found in the library since then, and so didn't store. */
+  knownSongs(person: string, sinceMs: number): Promise<FileId[]>;
 }
 
 const check = checker('BAD_MESSAGE');
@@ -65,12 +91,29 @@ function failed(error: unknown): never {
   throw OFFLINE.includes(codeOf(error) ?? '') ? inboxOffline() : error;
 }
 
+const idOf = <T extends string>(value: unknown): T => (isId(value) ? (value as T) : check.fail('an id'));
+
+function keptSongOf(value: unknown): KeptSong {
+  const song = Object(value) as Record<string, unknown>;
+  const text = (name: string): string => check.text(song[name], JSON_BYTES_MAX);
+  return {
+    id: idOf(song.id),
+    title: text('title'),
+    artist: text('artist'),
+    album: text('album'),
+    albumArtist: text('albumArtist'),
+    format: text('format'),
+    bytes: check.count(song.bytes),
+    deletedAtMs: check.count(song.deletedAtMs),
+  };
+}
+
 export function remoteReceiver(peer: PeerId, paths: Pick<Paths, 'chunkLink' | 'sync'>): Receiver {
-  const call = <T>(method: string, params: unknown[]): Promise<T> =>
+  const call = <T>(method: string, params: unknown[], waitMs = timeoutMs): Promise<T> =>
     paths
       .sync(peer, async (link) => {
         const parts: Buffer[] = [];
-        for await (const part of link.requestStream(method, params, { timeoutMs }))
+        for await (const part of link.requestStream(method, params, { timeoutMs: waitMs }))
           if (parts.push(Buffer.from(part)) * PIECE_BYTES_MAX > JSON_BYTES_MAX) check.fail('an endless answer');
         return unpack(Buffer.concat(parts)) as T;
       })
@@ -100,12 +143,23 @@ export function remoteReceiver(peer: PeerId, paths: Pick<Paths, 'chunkLink' | 's
     hasCompanion: async (id, file, isCopy) =>
       (await call(VERIFY_COMPANION_METHOD, [idToBytes(id), idToBytes(file), isCopy])) === true,
     changed: () => call(UPLOAD_CHANGED_METHOD, []),
+    undo: async (id, { isOwner, profile, undoKey }) =>
+      parseOutcome(await call(UPLOAD_UNDO_METHOD, [id, isOwner, profile, undoKey], OUTCOME_TIMEOUT_MS)),
+    kept: async () => check.list(await call(UPLOAD_KEPT_METHOD, [])).map(keptSongOf),
+    async discard(songs) {
+      for (let i = 0; i < songs.length; i += UPLOAD_FILES_MAX)
+        await call(UPLOAD_DISCARD_METHOD, [pack(songs.slice(i, i + UPLOAD_FILES_MAX))]);
+    },
+    knownSongs: async (person, sinceMs) =>
+      check.list(await call(UPLOAD_KNOWN_METHOD, [person, sinceMs])).map(idOf<FileId>),
   };
 }
 
+const textOrNull = (value: unknown): string | null => (value === null ? null : check.text(value, TEXT_CHARACTERS_MAX));
+
 const refOf = (id: unknown, caller: unknown): UploadRef => ({
   id: check.text(id, TEXT_CHARACTERS_MAX),
-  caller: caller === null ? null : check.text(caller, TEXT_CHARACTERS_MAX),
+  caller: textOrNull(caller),
 });
 
 function filesOf(packed: unknown): OfferedFile[] {
@@ -125,10 +179,17 @@ async function* partsOf(bytes: Buffer): AsyncGenerator<Buffer> {
   for (let at = 0; at < bytes.length; at += PIECE_BYTES_MAX) yield bytes.subarray(at, at + PIECE_BYTES_MAX);
 }
 
-export function handlersOf(receiver: Receiver): ReadonlyMap<string, Handler> {
+/** @param isApart whether a computer may belong to another house */
+export function handlersOf(receiver: Receiver, isApart: (peer: PeerId) => Promise<boolean>): ReadonlyMap<string, Handler> {
   const json =
     (answer: (params: unknown[]) => Promise<unknown>): Handler =>
     async (params) => ({ kind: 'stream', frames: partsOf(pack(await answer(check.list(params)))) });
+  const inHouse =
+    (handler: Handler): Handler =>
+    async (params, context) => {
+      if (await isApart(context.peer)) throw new PeerError('FORBIDDEN', 'that computer is not in this house');
+      return handler(params, context);
+    };
   const handlers: Record<string, Handler> = {
     [UPLOAD_LIST_METHOD]: json(() => receiver.list()),
     [UPLOAD_OFFER_METHOD]: json(([person, files, mayCreate]) =>
@@ -150,6 +211,18 @@ export function handlersOf(receiver: Receiver): ReadonlyMap<string, Handler> {
       receiver.hasCompanion(check.id(id), check.id<FileId>(file), isCopy === true),
     ),
     [UPLOAD_CHANGED_METHOD]: json(() => receiver.changed()),
+    [UPLOAD_UNDO_METHOD]: inHouse(json(async ([id, isOwner, profile, undoKey]) => {
+      const undoer = { isOwner: isOwner === true, profile: textOrNull(profile), undoKey: textOrNull(undoKey) };
+      return encodeOutcome(await receiver.undo(check.text(id, TEXT_CHARACTERS_MAX), undoer));
+    })),
+    [UPLOAD_KEPT_METHOD]: inHouse(json(() => receiver.kept())),
+    [UPLOAD_DISCARD_METHOD]: inHouse(json(async ([songs]) => {
+      await receiver.discard(check.list(unpack(check.bytes(songs, { atMost: FRAME_BYTES_MAX }))).map(idOf<SongId>));
+      return null;
+    })),
+    [UPLOAD_KNOWN_METHOD]: inHouse(json(([person, sinceMs]) =>
+      receiver.knownSongs(check.text(person, TEXT_CHARACTERS_MAX), check.count(sinceMs)),
+    )),
   };
   return new Map(Object.entries(handlers));
 }

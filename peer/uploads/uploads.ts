@@ -8,12 +8,16 @@ import { PeerError } from '../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { mkdir, realpath } from '../../storage/gate/fs.ts';
+import { LongRequests } from '../recovery/long-requests.ts';
+import { obstacleAt, type Outcome, shownName, stopped, stoppedBy } from '../recovery/outcome.ts';
 import { isSharedIn, isWithin, withTypedFolders, writableFolder } from '../recovery/writable-folder.ts';
 import { STAGING } from './disk.ts';
 import type { UploadHost } from './host.ts';
 import { Inbox } from './inbox.ts';
 import { LocalReceiver } from './receiver.ts';
-import { type Action, handlersOf, inboxOffline, type Receiver, remoteReceiver, type UploadRef } from './requests.ts';
+import { type Action, handlersOf, inboxOffline, type Receiver, remoteReceiver, type Undoer, type UploadRef } from './requests.ts';
+import { TrashedUploads } from './trashed.ts';
+import { UndoneUploads } from './undone.ts';
 
 /** Pieces on their way to the inbox's disk. A megabyte fills a 100 Mbit/s link with a round trip of 80 ms. */
 const PIECES_UNDER_WAY_MAX = 8;
@@ -38,6 +42,11 @@ async function* piecesOf(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
 }
 
 export class MusicUploads {
+  /** Those on this computer. */
+  readonly undone: UndoneUploads;
+  /** Those on all computers. */
+  readonly trashed: TrashedUploads;
+  readonly #undoing = new LongRequests();
   readonly #host: UploadHost;
   readonly #inbox: Inbox;
   readonly #local: LocalReceiver;
@@ -46,6 +55,11 @@ export class MusicUploads {
 
   constructor(host: UploadHost) {
     this.#host = host;
+    const onFilesChanged = (): void => {
+      if (this.#stop.signal.aborted) return;
+      host.music.rescan();
+      this.#announce();
+    };
     this.#inbox = new Inbox({
       ...host,
       library: async () => {
@@ -57,17 +71,28 @@ export class MusicUploads {
           verify: (file) => this.#local.verify(file),
         };
       },
-      onStored: () => {
-        if (this.#stop.signal.aborted) return;
-        host.music.rescan();
-        this.#announce();
+      onStored: onFilesChanged,
+    });
+    const shared = { host, inbox: () => this.#load(), signal: this.#stop.signal };
+    this.undone = new UndoneUploads({ ...shared, onChange: onFilesChanged });
+    this.trashed = new TrashedUploads(host, (peer) => this.#receiverOf(peer));
+    this.#local = new LocalReceiver({
+      ...shared,
+      undone: this.undone,
+      knownElsewhere: async (person, sinceMs) =>
+        (await this.#askAll(async (one) => (one === this.#local ? [] : one.knownSongs(person, sinceMs)))).flat(),
+      onChanged: () => {
+        this.trashed.refresh();
+        host.core.emit('catalog');
       },
     });
-    this.#local = new LocalReceiver(host, () => this.#load(), this.#stop.signal);
   }
 
   start(): void {
-    this.#load().catch(this.#host.onError);
+    const report = (error: unknown): void => void (this.#stop.signal.aborted || this.#host.onError(error));
+    this.undone.sweep().then(() => this.trashed.refresh(), report);
+    // Emptying the trash is announced as a change of the cache.
+    this.#host.core.onEvent(({ kind }) => void (kind === 'cache' && this.undone.dropOverdue().catch(report)));
   }
 
   stop(): Promise<void> {
@@ -76,7 +101,7 @@ export class MusicUploads {
   }
 
   handlers(): ReturnType<typeof handlersOf> {
-    return handlersOf(this.#local);
+    return handlersOf(this.#local, async (peer) => (await this.#host.core.session()).members.mayBeApart(peer));
   }
 
   async setting(): Promise<InboxSettingJson> {
@@ -130,6 +155,20 @@ export class MusicUploads {
 
   async act(upload: UploadRef, action: Action): Promise<UploadJson> {
     return (await this.#receiverOf(upload.id)).act(upload, action);
+  }
+
+  /** @throws PeerError FORBIDDEN, NOT_FOUND */
+  undo(id: string, undoer: Undoer): Promise<Outcome> {
+    return this.#undoing.run([id, undoer], async () => {
+      const { core } = this.#host;
+      const [{ members }, peer] = [await core.session(), id.slice(0, 2 * ID_BYTES) as PeerId];
+      const obstacle = peer !== core.id && members.knows(peer) ? obstacleAt(members, peer) : undefined;
+      if (obstacle) return stopped(obstacle, shownName(members, peer));
+      return (await this.#receiverOf(id))
+        .undo(id, undoer)
+        .catch((error: unknown) => stoppedBy(error, shownName(members, peer)))
+        .finally(() => this.trashed.refresh());
+    });
   }
 
   /** @returns how much of the file the inbox has */

@@ -13,6 +13,7 @@ import { profileOf, type ProfileOptions } from '../../options/profile.ts';
 import { progressLine } from '../../output/progress-line.ts';
 import { formatBytes, printable } from '../../output/text.ts';
 import { resultLines, safetyLines } from '../../output/upload.ts';
+import { listUploads, undo } from './recent-uploads.ts';
 
 const POLL_MS = 500;
 const PATIENCE_MS = 120_000;
@@ -21,6 +22,8 @@ interface UploadOptions extends ProfileOptions {
   readonly json?: boolean;
   readonly wait: boolean;
   readonly to?: string;
+  readonly list?: boolean;
+  readonly undo?: string;
 }
 
 interface LocalFile extends OfferedFile {
@@ -79,6 +82,11 @@ async function inboxNamed(client: Client, name: string): Promise<string> {
 }
 
 export async function upload(typed: readonly string[], options: UploadOptions): Promise<void> {
+  if ([typed.length > 0, options.list, options.undo !== undefined].filter(Boolean).length !== 1)
+    throw new PeerError('BAD_USAGE', 'specify either the files to upload, --list or --undo ID');
+  if (options.to !== undefined && typed.length === 0) throw new PeerError('BAD_USAGE', '--to only works with files');
+  if (options.list) return listUploads(options);
+  if (options.undo !== undefined) return undo(options.undo, options);
   const [profile, files] = [profileOf(options), await filesOf(typed)];
   const client = await Client.any(dataFolder(options));
   const progress = progressLine(process.stderr);

@@ -1,6 +1,7 @@
 // Restores deleted songs or a lost computer's songs from their copies.
 import { resolve } from 'node:path';
-import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
+import type { DeletedSongJson, RestoreJson } from '../../../lib/api/recovery.ts';
+import { putBack } from '../../../lib/api/trash-client.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
 import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
@@ -8,6 +9,7 @@ import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
 import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { checkOutcome } from '../../output/obstacles.ts';
 import {
   COPIES_DISK_MISSING,
   deletedSongsText,
@@ -42,6 +44,14 @@ export interface RestoreOptions extends DataOptions {
 }
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
+
+const UNDONE_IN_PLACE = 'To put back the songs of an undone upload, use --in-place instead of --to.';
+
+function asRestore(songs: readonly DeletedSongJson[]): RestoreJson {
+  const bytes = songs.reduce((sum, song) => sum + song.bytes, 0);
+  const counts = { songs: songs.length, restored: songs.length, existing: 0, missing: 0, bytes, doneBytes: bytes };
+  return { state: 'done', error: null, to: '', shared: true, ...counts, problems: [] };
+}
 
 function checkUsage(words: readonly string[], options: RestoreOptions): void {
   const { deleted, machine, copyOnly, backup, cancel, to } = options;
@@ -97,7 +107,16 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     machine === undefined
       ? undefined
       : await findComputer(client, machine, [({ files }) => files > 0, ({ online }) => !online]);
-  const songs = words.length > 0 ? (await deletedSongs(client, words)).map(({ id }) => id) : undefined;
+  const listed = options.deleted ? await deletedSongs(client, words) : [];
+  const uploaded = listed.filter(({ isUndoneUpload }) => isUndoneUpload);
+  const rest = inPlace ? listed.filter(({ isUndoneUpload }) => !isUndoneUpload) : listed;
+  if (inPlace && uploaded.length > 0) {
+    const outcome = await putBack(client, uploaded);
+    checkOutcome(outcome);
+    if (!json) print(`Put back ${plural(outcome.songs, 'song')} from undone uploads.`);
+    if (rest.length === 0) return json ? print(JSON.stringify(asRestore(uploaded))) : undefined;
+  }
+  const songs = words.length > 0 || rest.length < listed.length ? rest.map(({ id }) => id) : undefined;
   if (songs && songs.length > RESTORE_SONGS_MAX)
     throw new PeerError(
       'BAD_USAGE',
@@ -115,6 +134,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
   if (!json) {
     const { peer, trash, copiesDiskMissing } = await client.status();
     if (result.missing > 0 && copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);
+    if (result.missing > 0 && !inPlace && uploaded.length > 0) print(`\n${UNDONE_IN_PLACE}`);
     const isUnfinished = result.missing > 0 || result.state !== 'done' || (trash?.songs ?? 0) > 0;
     if (lost?.id === peer.id && result.shared && isUnfinished) print(`\n${REST_IN_TRASH}`);
   }
@@ -125,7 +145,8 @@ function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[]
   if (json) return print(JSON.stringify(songs));
   if (songs.length === 0) return print('There are no recently deleted songs.');
   print(deletedSongsText(songs, lookOf(process.stdout)));
-  const command = printable([program, 'restore --deleted', ...words.map(quoted), '--to DIR'].join(' '));
+  const where = songs.some(({ isUndoneUpload }) => isUndoneUpload) ? '--in-place' : '--to DIR';
+  const command = printable([program, 'restore --deleted', ...words.map(quoted), where].join(' '));
   const canRestore = songs.some(({ copy }) => copy !== 'none');
   print(
     canRestore ? `\nTo restore the songs that have a copy, run: ${command}` : '\nNo copy of these songs was found.',

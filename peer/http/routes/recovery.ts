@@ -14,18 +14,31 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
     const { catalog, trash, members } = await core.session();
     await catalog.settled();
     await trash.settled();
+    const uploaded = await core.uploads.trashed.list();
     const library = await catalog.library();
     return toTrashJson(trash.songs, {
       library,
+      uploaded,
       isOnline: members.isOnline,
       search: query.q,
       page: (songs) => pageOf(songs, query),
     });
   },
 
-  'POST /api/trash/empty': async ({ core }) => written((await core.session()).trash.empty()),
+  'POST /api/trash/empty': async ({ core }) => {
+    await core.uploads.trashed.discard('all');
+    return written((await core.session()).trash.empty());
+  },
 
-  'POST /api/trash/remove': async ({ body, core }) => (await core.session()).trash.remove(body.songs),
+  'POST /api/trash/remove': async ({ body, core }) => {
+    const { trash } = await core.session();
+    const uploaded = new Set(await core.uploads.trashed.discard(body.songs));
+    for (const { id } of trash.songs) uploaded.delete(id);
+    const { acknowledged, removed } = await trash.remove(body.songs);
+    return { acknowledged, removed: removed + uploaded.size };
+  },
+
+  'POST /api/trash/put-back': ({ body, core }) => core.putBack.run(body.songs),
 
   'GET /api/verify': ({ core }) => core.verification.latest,
 

@@ -1,7 +1,7 @@
 // Routes for adding music.
 import type { uploadRoutes } from '../../../lib/api/uploads.ts';
 import type { UploadRef } from '../../uploads/requests.ts';
-import { type Caller, viewerOf } from '../auth/viewers.ts';
+import { type Caller, isOwner, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 
 /** On a private network, only the person who started an upload may see or change it. */
@@ -38,5 +38,14 @@ export const uploadHandlers: Handlers<typeof uploadRoutes> = {
   'POST /api/uploads/:id/cancel': async (call) => {
     await call.core.uploads.act(await uploadOf(call), 'cancel');
     return { ok: true };
+  },
+
+  'POST /api/uploads/:id/undo': async (call) => {
+    const { core, params, body } = call;
+    // In an open house, anyone can use any name.
+    const proof = core.open
+      ? { profile: null, undoKey: body.undoKey ?? null }
+      : { profile: (await viewerOf(call)).profile ?? null, undoKey: null };
+    return core.uploads.undo(params.id, { ...proof, isOwner: await isOwner(call) });
   },
 };

@@ -1,0 +1,30 @@
+// The answer to moving songs into or out of the trash, which another computer may have to do.
+import { count, text } from './fields.ts';
+import { type Infer, nullable, object, oneOf } from './schema.ts';
+
+export const OBSTACLES = [
+  'offline',
+  'old-release',
+  'folder-missing',
+  'read-only',
+  'disk-full',
+  'cannot-keep',
+  'damaged',
+  'busy',
+  'failed',
+] as const;
+export type ObstacleReason = (typeof OBSTACLES)[number];
+
+export const TrashOutcomeSchema = object({
+  state: {
+    ...oneOf(['running', 'done', 'stopped']),
+    description: 'While it is running, repeat the request to wait for the result',
+  },
+  songs: { ...count, description: 'Songs that were put back, or moved to the trash' },
+  skipped: { ...count, description: 'Songs that have no copy to put back, or files that stay after an undo' },
+  obstacle: {
+    ...nullable(object({ reason: oneOf(OBSTACLES), computer: text })),
+    description: 'Why it stopped. cannot-keep: the data folder has no room for the files, or failed to store them.',
+  },
+});
+export type TrashOutcomeJson = Infer<typeof TrashOutcomeSchema>;

@@ -1,0 +1,128 @@
+// Puts songs from the trash back, by asking the computer that had each of them.
+import { checker } from '../../lib/check.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { hex, ID_BYTES, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
+import { RESTORE_SONGS_MAX } from '../../lib/limits.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Trash } from '../copies/trash.ts';
+import type { Members } from '../members/members.ts';
+import type { Handler } from '../transport/stream/connection.ts';
+import type { MusicUploads } from '../uploads/uploads.ts';
+import { LongRequests } from './long-requests.ts';
+import {
+  done,
+  encodeOutcome,
+  obstacleAt,
+  type Outcome,
+  OUTCOME_TIMEOUT_MS,
+  parseOutcome,
+  shownName,
+  stopped,
+  stoppedBy,
+  sumOf,
+} from './outcome.ts';
+import type { Restore } from './restore.ts';
+
+const PUT_BACK_METHOD = 'put-back';
+/** Computers that share a folder each notice its deletions, at slightly different times. */
+const SAME_DELETION_MS: Millis = 600_000;
+
+export interface PutBackHost {
+  readonly id: PeerId;
+  readonly name: string;
+  readonly restore: Pick<Restore, 'preparePutBack'>;
+  readonly uploads: Pick<MusicUploads, 'trashed' | 'undone'>;
+  readonly storage: { noticeDisk(): Promise<unknown> };
+  session(): Promise<{ readonly catalog: Catalog; readonly members: Members; readonly trash: Trash }>;
+}
+
+const check = checker('BAD_MESSAGE');
+
+function parseSongs(value: unknown): SongId[] {
+  const bytes = check.bytes(value, { atMost: RESTORE_SONGS_MAX * ID_BYTES });
+  return (hex(bytes).match(/.{32}/g) ?? []) as SongId[];
+}
+
+export class PutBack {
+  readonly #host: PutBackHost;
+  readonly #requests = new LongRequests();
+
+  constructor(host: PutBackHost) {
+    this.#host = host;
+  }
+
+  handlers(): ReadonlyMap<string, Handler> {
+    const putBack: Handler = async (params, { peer }) => {
+      if ((await this.#host.session()).members.mayBeApart(peer))
+        throw new PeerError('FORBIDDEN', 'that computer is not in this house');
+      const [songs, isTrial] = check.list(params, 2);
+      return { kind: 'value', value: encodeOutcome(await this.#here(parseSongs(songs), isTrial === true)) };
+    };
+    return new Map([[PUT_BACK_METHOD, putBack]]);
+  }
+
+  /** Nothing is written unless every computer is ready. @throws PeerError NOT_FOUND */
+  run(songs: readonly SongId[]): Promise<Outcome> {
+    return this.#requests.run(songs, async () => {
+      const shares = await this.#byComputer(new Set(songs));
+      if (shares.size === 0) throw new PeerError('NOT_FOUND', 'those songs are not in the trash');
+      for (const [peer, share] of shares.size > 1 ? shares : []) {
+        const trial = await this.#ask(peer, share, true);
+        if (trial.obstacle) return trial;
+      }
+      let outcome = done(0, 0);
+      for (const [peer, share] of shares) {
+        outcome = sumOf(outcome, await this.#ask(peer, share, false));
+        if (outcome.obstacle) break;
+      }
+      this.#host.uploads.trashed.refresh();
+      return outcome;
+    });
+  }
+
+  async #byComputer(wanted: Set<SongId>): Promise<Map<PeerId, SongId[]>> {
+    const { catalog, members, trash } = await this.#host.session();
+    await catalog.complete();
+    await trash.settled();
+    const shares = new Map<PeerId, SongId[]>();
+    const assign = (song: SongId, peer: PeerId): void => {
+      if (wanted.delete(song) && !shares.get(peer)?.push(song)) shares.set(peer, [song]);
+    };
+    for (const { id, computer } of await this.#host.uploads.trashed.list()) assign(id, computer);
+    for (const { id } of trash.songs.filter((song) => wanted.has(song.id))) {
+      const deletions = (await catalog.holdingsOf(id))
+        .flatMap(({ origin, description: { goneAtMs } }) => (goneAtMs === undefined ? [] : { origin, goneAtMs }))
+        .sort((a, b) => b.goneAtMs - a.goneAtMs);
+      const last = deletions.filter(({ goneAtMs }) => (deletions[0]?.goneAtMs ?? 0) - goneAtMs <= SAME_DELETION_MS);
+      const chosen = last.find(({ origin }) => origin === this.#host.id || !obstacleAt(members, origin)) ?? last[0];
+      if (chosen) assign(id, chosen.origin);
+    }
+    return shares;
+  }
+
+  async #ask(peer: PeerId, songs: readonly SongId[], isTrial: boolean): Promise<Outcome> {
+    if (peer === this.#host.id) return this.#here(songs, isTrial);
+    const { members } = await this.#host.session();
+    const [name, obstacle] = [shownName(members, peer), obstacleAt(members, peer)];
+    if (obstacle) return stopped(obstacle, name);
+    return members
+      .ask(peer, PUT_BACK_METHOD, [Buffer.concat(songs.map(idToBytes)), isTrial], OUTCOME_TIMEOUT_MS)
+      .then(parseOutcome, (error: unknown) => stoppedBy(error, name));
+  }
+
+  async #here(songs: readonly SongId[], isTrial: boolean): Promise<Outcome> {
+    const { restore, storage, uploads, name } = this.#host;
+    let outcome = done(0, 0);
+    try {
+      await storage.noticeDisk();
+      const kept = new Set((await uploads.undone.songs()).map(({ id }) => id));
+      const [uploaded, deleted] = [songs.filter((song) => kept.has(song)), songs.filter((song) => !kept.has(song))];
+      const steps = [await uploads.undone.preparePutBack(uploaded), await restore.preparePutBack(deleted)];
+      for (const step of isTrial ? [] : steps) outcome = sumOf(outcome, await step());
+      return outcome;
+    } catch (error) {
+      return sumOf(outcome, stoppedBy(error, name));
+    }
+  }
+}

@@ -5,11 +5,13 @@ import { printable } from './text.ts';
 
 const TEXTS: Readonly<Record<ObstacleReason, (computer: string) => string>> = {
   offline: (computer) => `${computer} is offline; switch it on and try again`,
-  'old-release': (computer) => `${computer} runs an older release, or did at the time of the upload; do this by hand there`,
+  'old-release': (computer) =>
+    `${computer} runs an older release, or did when the files were uploaded; update it, or remove the files by hand`,
   'folder-missing': (computer) => `the music folder on ${computer} is gone or unplugged; connect it and try again`,
   'read-only': (computer) => `the music folder on ${computer} is read-only; allow writing and try again`,
   'disk-full': (computer) => `the disk on ${computer} is full; free up space and try again`,
-  'cannot-keep': (computer) => `nothing was removed, because ${computer} can't keep the files in its data folder; check its disk and free space`,
+  'cannot-keep': (computer) =>
+    `nothing was removed, because ${computer} can't keep the files in its data folder; check its disk and free space`,
   damaged: (computer) => `some files in the trash on ${computer} are damaged, and were not put back; check its disk`,
   busy: (computer) => `${computer} is restoring other songs; try again when it has finished`,
   failed: (computer) => `${computer} could not finish; check its disk and try again`,

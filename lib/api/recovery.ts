@@ -28,21 +28,27 @@ import { TrashOutcomeSchema } from './trash-outcome.ts';
 /** Whoever may delete songs for good may also put them back. */
 const MANAGES_TRASH = 'owner';
 
-const DeletedSongSchema = object({
-  id,
-  title: text,
-  artist: text,
-  album: text,
-  albumArtist: text,
-  format: { ...text, description: 'File extension, such as flac' },
-  bytes: count,
-  deletedAtMs: time,
-  copy: { ...oneOf(['online', 'offline', 'none']), description: 'Whether a computer has a copy to restore it from' },
-  replaced: { ...flag, description: 'Whether the library still has the song in another encoding' },
-  tagsOnly: { ...flag, description: 'Whether the song is still in the library, and only its tags were wiped' },
-}, {
-  isUndoneUpload: { ...flag, description: 'Whether its upload was undone. POST /api/trash/put-back returns its files.' },
-});
+const DeletedSongSchema = object(
+  {
+    id,
+    title: text,
+    artist: text,
+    album: text,
+    albumArtist: text,
+    format: { ...text, description: 'File extension, such as flac' },
+    bytes: count,
+    deletedAtMs: time,
+    copy: { ...oneOf(['online', 'offline', 'none']), description: 'Whether a computer has a copy to restore it from' },
+    replaced: { ...flag, description: 'Whether the library still has the song in another encoding' },
+    tagsOnly: { ...flag, description: 'Whether the song is still in the library, and only its tags were wiped' },
+  },
+  {
+    isUndoneUpload: {
+      ...flag,
+      description: 'Whether its upload was undone. POST /api/trash/put-back returns its files.',
+    },
+  },
+);
 export type DeletedSongJson = Infer<typeof DeletedSongSchema>;
 
 const TrashSchema = object({

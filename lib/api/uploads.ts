@@ -30,9 +30,15 @@ const UploadsSchema = object({
   inboxes: array(object({ ...computer, freeBytes: count, isMissing: flag }), {
     description: 'Online computers that accept uploads, the default one first',
   }),
-  recent: array(object({ id: uploadId, profile: text, atMs: time, songs: count, albums: array(AlbumSchema) }, { canUndo: { ...flag, description: 'Whether release 0.5 or later stored it' } }), {
-    description: 'Uploads that added songs on online computers, newest first',
-  }),
+  recent: array(
+    object(
+      { id: uploadId, profile: text, atMs: time, songs: count, albums: array(AlbumSchema) },
+      { canUndo: { ...flag, description: 'Whether release 0.5 or later stored it' } },
+    ),
+    {
+      description: 'Uploads that added songs on online computers, newest first',
+    },
+  ),
 });
 export type UploadsJson = Infer<typeof UploadsSchema>;
 
@@ -62,29 +68,32 @@ const ResultSchema = object(
 );
 export type UploadResultJson = Infer<typeof ResultSchema>;
 
-const UploadSchema = object({
-  id: uploadId,
-  profile: text,
-  inbox: object(computer),
-  state: oneOf(['receiving', 'checking', 'done', 'failed']),
-  error: nullable(object({ code: text, message: text })),
-  files: array(object({ path: text, bytes: count, receivedBytes: count })),
-  results: array(ResultSchema, { description: 'Empty until the upload is done' }),
-  albums: array(AlbumSchema),
-  songs: { ...count, description: 'Audio files that were added or known' },
-  holders: array(object({ ...computer, songs: count, verified: count }), {
-    description: 'Online computers, with how many of those files each one holds and has verified',
-  }),
-  mayDelete: {
-    ...oneOf(['nothing', 'songs', 'everything']),
-    description:
-      'The files that were verified in two independent places. With `songs`, keep those whose `verified` is below 2.',
+const UploadSchema = object(
+  {
+    id: uploadId,
+    profile: text,
+    inbox: object(computer),
+    state: oneOf(['receiving', 'checking', 'done', 'failed']),
+    error: nullable(object({ code: text, message: text })),
+    files: array(object({ path: text, bytes: count, receivedBytes: count })),
+    results: array(ResultSchema, { description: 'Empty until the upload is done' }),
+    albums: array(AlbumSchema),
+    songs: { ...count, description: 'Audio files that were added or known' },
+    holders: array(object({ ...computer, songs: count, verified: count }), {
+      description: 'Online computers, with how many of those files each one holds and has verified',
+    }),
+    mayDelete: {
+      ...oneOf(['nothing', 'songs', 'everything']),
+      description:
+        'The files that were verified in two independent places. With `songs`, keep those whose `verified` is below 2.',
+    },
+    isCopying: { ...flag, description: 'Whether `mayDelete` may still improve with the computers that are online' },
   },
-  isCopying: { ...flag, description: 'Whether `mayDelete` may still improve with the computers that are online' },
-}, {
-  undoKey: { ...undoKey, description: 'Only from POST /api/uploads. In an open house, it proves who uploaded.' },
-  isUndone: { ...flag, description: 'Whether it was undone, and not put back completely' },
-});
+  {
+    undoKey: { ...undoKey, description: 'Only from POST /api/uploads. In an open house, it proves who uploaded.' },
+    isUndone: { ...flag, description: 'Whether it was undone, and not put back completely' },
+  },
+);
 export type UploadJson = Infer<typeof UploadSchema>;
 
 const OfferedFilesSchema = array(

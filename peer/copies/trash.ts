@@ -182,7 +182,9 @@ export class Trash {
     const name = `undone:${undoneAtMs}`;
     seen.add(name, { isNews: true });
     const records = catalog.current ? recordsOf(catalog.current, song) : [];
-    const isEmptied = records.some((one) => one.file === file && one.goneAtMs >= undoneAtMs && this.#emptyings.has(one));
+    const isEmptied = records.some(
+      (one) => one.file === file && one.goneAtMs >= undoneAtMs && this.#emptyings.has(one),
+    );
     return !isEmptied && seen.timeOf(name, this.#options.clock.wall()).ageMs < TRASH_KEPT_MS;
   }
 

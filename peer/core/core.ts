@@ -491,7 +491,9 @@ export class Core {
       verification,
       trash: {
         songs: deleted.length + undone.size,
-        onlyHere: deleted.filter(({ copiers }) => isLastCopier(this.id, copiers, session.catalog)).length + [...undone.values()].filter((computer) => computer === this.id).length,
+        onlyHere:
+          deleted.filter(({ copiers }) => isLastCopier(this.id, copiers, session.catalog)).length +
+          [...undone.values()].filter((computer) => computer === this.id).length,
         wipedTags: deleted.filter(({ wipedTags }) => wipedTags).length,
         massDeletion: (massDeletion && undone.size > 0 ? massDeletionIn(deleted, clock.wall()) : massDeletion) ?? null,
         ...(leftOut && { leftOut }),

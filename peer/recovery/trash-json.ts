@@ -59,20 +59,25 @@ function matchesIn(songs: readonly DeletedSong[], context: Context): readonly De
 }
 
 function uploadedSongs({ uploaded, isOnline, search }: Context): DeletedSongJson[] {
-  const songs = uploaded.toSorted((a, b) => b.deletedAtMs - a.deletedAtMs).map(({ computer, ...song }): DeletedSongJson => ({
-    ...song,
-    copy: isOnline(computer) ? 'online' : 'offline',
-    replaced: false,
-    tagsOnly: false,
-    isUndoneUpload: true,
-  }));
+  const songs = uploaded
+    .toSorted((a, b) => b.deletedAtMs - a.deletedAtMs)
+    .map(({ computer, ...song }): DeletedSongJson => ({
+      ...song,
+      copy: isOnline(computer) ? 'online' : 'offline',
+      replaced: false,
+      tagsOnly: false,
+      isUndoneUpload: true,
+    }));
   return search === undefined ? songs : searchTrash(songs, search);
 }
 
 export function toTrashJson(all: readonly DeletedSong[], context: Context): TrashJson {
   const undone = new Set(context.uploaded.map(({ id }) => id));
   const uploaded = uploadedSongs(context);
-  const deleted = matchesIn(all.filter(({ id }) => !undone.has(id)), context);
+  const deleted = matchesIn(
+    all.filter(({ id }) => !undone.has(id)),
+    context,
+  );
   const page = context.page([...uploaded, ...byAlbum(deleted, context.library)]);
   return {
     total: uploaded.length + deleted.length,

@@ -20,7 +20,7 @@ export const namesIn = async (folder: string): Promise<string[]> => (await readd
 export function inboxMissing(cause?: unknown): PeerError {
   const reason = codeOf(cause) === 'ENOENT' ? undefined : reasonOf(cause);
   const advice = reason ? ` (${reason}); check its disk` : '; connect its disk';
-  return new PeerError('INBOX_MISSING', `cannot write to the inbox folder${advice}, or choose the folder again`);
+  return new PeerError('INBOX_MISSING', `cannot write to the music folder for uploads${advice}, or choose the folder again`);
 }
 
 /** Why the inbox can't take uploads, if its disk is away. */
@@ -34,7 +34,7 @@ export async function problemOf(inbox: string): Promise<PeerError | undefined> {
 }
 
 export const diskFull = (): PeerError =>
-  new PeerError('DISK_FULL', "the inbox's disk is full; free up space on it and try again");
+  new PeerError('DISK_FULL', 'the disk for uploads is full; free up space on it and try again');
 
 /** Replaces the system's errors, which name paths on this computer. */
 export function uploadError(error: unknown): PeerError {
@@ -42,7 +42,7 @@ export function uploadError(error: unknown): PeerError {
   const code = codeOf(error) ?? '';
   if (code === 'ENOSPC' || code === 'EDQUOT') return diskFull();
   if (code === 'EFBIG')
-    return new PeerError('TOO_LARGE', "a file is too large for the inbox's disk; FAT32 takes at most 4 GB");
+    return new PeerError('TOO_LARGE', 'a file is too large for the disk for uploads; FAT32 takes at most 4 GB');
   return /^E[A-Z]+$/.test(code)
     ? inboxMissing(error)
     : new PeerError('INTERNAL', 'the upload failed', { cause: error });

@@ -34,7 +34,13 @@ export interface UploadHost {
       readonly copies: { readonly wanted: number };
     }>;
   };
-  readonly music: { readonly files: FileStore; readonly originals: Originals; fullCopy(): FullCopy; rescan(): void; presentRoots(): Promise<readonly string[]> };
+  readonly music: {
+    readonly files: FileStore;
+    readonly originals: Originals;
+    fullCopy(): FullCopy;
+    rescan(): void;
+    presentRoots(): Promise<readonly string[]>;
+  };
   /** Full paths. */
   readonly musicFolders: () => readonly string[];
   readonly data: string;

@@ -209,7 +209,7 @@ export class Inbox {
       const excess = formatBytes(bytes.quota - quotaLeft);
       throw new PeerError(
         'INBOX_FULL',
-        `this would exceed the inbox's quota by ${excess}; raise it, or move music out`,
+        `this would exceed the quota for uploads by ${excess}; raise it, or move music out`,
       );
     }
     if (bytes.disk > diskLeft) throw diskFull();

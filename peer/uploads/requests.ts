@@ -85,7 +85,7 @@ function unpack(bytes: Uint8Array): unknown {
 }
 
 export const inboxOffline = (): PeerError =>
-  new PeerError('INBOX_OFFLINE', 'the computer with the inbox is offline; try again when it is back');
+  new PeerError('INBOX_OFFLINE', 'the computer that stores the upload is offline; try again when it is back');
 
 function failed(error: unknown): never {
   throw OFFLINE.includes(codeOf(error) ?? '') ? inboxOffline() : error;
@@ -180,7 +180,10 @@ async function* partsOf(bytes: Buffer): AsyncGenerator<Buffer> {
 }
 
 /** @param isApart whether a computer may belong to another house */
-export function handlersOf(receiver: Receiver, isApart: (peer: PeerId) => Promise<boolean>): ReadonlyMap<string, Handler> {
+export function handlersOf(
+  receiver: Receiver,
+  isApart: (peer: PeerId) => Promise<boolean>,
+): ReadonlyMap<string, Handler> {
   const json =
     (answer: (params: unknown[]) => Promise<unknown>): Handler =>
     async (params) => ({ kind: 'stream', frames: partsOf(pack(await answer(check.list(params)))) });
@@ -211,18 +214,22 @@ export function handlersOf(receiver: Receiver, isApart: (peer: PeerId) => Promis
       receiver.hasCompanion(check.id(id), check.id<FileId>(file), isCopy === true),
     ),
     [UPLOAD_CHANGED_METHOD]: json(() => receiver.changed()),
-    [UPLOAD_UNDO_METHOD]: inHouse(json(async ([id, isOwner, profile, undoKey]) => {
-      const undoer = { isOwner: isOwner === true, profile: textOrNull(profile), undoKey: textOrNull(undoKey) };
-      return encodeOutcome(await receiver.undo(check.text(id, TEXT_CHARACTERS_MAX), undoer));
-    })),
+    [UPLOAD_UNDO_METHOD]: inHouse(
+      json(async ([id, isOwner, profile, undoKey]) => {
+        const undoer = { isOwner: isOwner === true, profile: textOrNull(profile), undoKey: textOrNull(undoKey) };
+        return encodeOutcome(await receiver.undo(check.text(id, TEXT_CHARACTERS_MAX), undoer));
+      }),
+    ),
     [UPLOAD_KEPT_METHOD]: inHouse(json(() => receiver.kept())),
-    [UPLOAD_DISCARD_METHOD]: inHouse(json(async ([songs]) => {
-      await receiver.discard(check.list(unpack(check.bytes(songs, { atMost: FRAME_BYTES_MAX }))).map(idOf<SongId>));
-      return null;
-    })),
-    [UPLOAD_KNOWN_METHOD]: inHouse(json(([person, sinceMs]) =>
-      receiver.knownSongs(check.text(person, TEXT_CHARACTERS_MAX), check.count(sinceMs)),
-    )),
+    [UPLOAD_DISCARD_METHOD]: inHouse(
+      json(async ([songs]) => {
+        await receiver.discard(check.list(unpack(check.bytes(songs, { atMost: FRAME_BYTES_MAX }))).map(idOf<SongId>));
+        return null;
+      }),
+    ),
+    [UPLOAD_KNOWN_METHOD]: inHouse(
+      json(([person, sinceMs]) => receiver.knownSongs(check.text(person, TEXT_CHARACTERS_MAX), check.count(sinceMs))),
+    ),
   };
   return new Map(Object.entries(handlers));
 }

@@ -141,6 +141,6 @@ export async function carryOut(root: string, results: readonly Result[]): Promis
     for (const path of stored) await rm(path).catch(() => undefined);
     for (const folder of created) await rmdir(folder).catch(() => undefined);
     if (codeOf(error) !== 'EXISTS') throw error;
-    throw new PeerError('EXISTS', 'another program changed the inbox meanwhile; upload the files again');
+    throw new PeerError('EXISTS', 'another program changed the music folder meanwhile; upload the files again');
   }
 }

@@ -91,7 +91,10 @@ export class TrashedUploads {
       },
       () => this.#asked.delete(peer),
     );
-    const asked: { atMs: Millis; answer: Promise<unknown> } = { atMs: clock.now(), answer: within(PATIENCE_MS, stored) };
+    const asked: { atMs: Millis; answer: Promise<unknown> } = {
+      atMs: clock.now(),
+      answer: within(PATIENCE_MS, stored),
+    };
     this.#asked.set(peer, asked);
     return asked.answer;
   }

@@ -28,7 +28,8 @@ export interface UndoneOptions {
 }
 
 const isStored = (record: UploadRecord): record is StoredUpload => record.root !== undefined;
-const isSongIn = (songs: ReadonlySet<SongId>, { audio }: Result): boolean => audio !== undefined && songs.has(audio.song);
+const isSongIn = (songs: ReadonlySet<SongId>, { audio }: Result): boolean =>
+  audio !== undefined && songs.has(audio.song);
 const songsAmong = (files: readonly Result[]): Result[] => files.filter(({ audio }) => audio);
 
 export class UndoneUploads {
@@ -158,7 +159,9 @@ export class UndoneUploads {
   }
 
   async #uploads(): Promise<StoredUpload[]> {
-    return [...(await this.#options.inbox()).records.values()].filter(isStored).filter(({ results }) => results.some(isKept));
+    return [...(await this.#options.inbox()).records.values()]
+      .filter(isStored)
+      .filter(({ results }) => results.some(isKept));
   }
 
   /** Runs while no upload is being stored, and then deletes the copies that are no longer needed. */

@@ -15,7 +15,15 @@ import { STAGING } from './disk.ts';
 import type { UploadHost } from './host.ts';
 import { Inbox } from './inbox.ts';
 import { LocalReceiver } from './receiver.ts';
-import { type Action, handlersOf, inboxOffline, type Receiver, remoteReceiver, type Undoer, type UploadRef } from './requests.ts';
+import {
+  type Action,
+  handlersOf,
+  inboxOffline,
+  type Receiver,
+  remoteReceiver,
+  type Undoer,
+  type UploadRef,
+} from './requests.ts';
 import { TrashedUploads } from './trashed.ts';
 import { UndoneUploads } from './undone.ts';
 
@@ -149,8 +157,8 @@ export class MusicUploads {
     const inbox = (await this.list()).inboxes.find(({ id }) => id === (chosen ?? id));
     const upload = inbox && (await (await this.#receiverOf(inbox.id)).offer(person, files, true));
     if (upload) return upload;
-    const why = chosen ? 'that computer is offline or has no inbox' : 'no online computer accepts uploads';
-    throw new PeerError('NO_INBOX', `${why}; to set up an inbox, run: ${command()} folders inbox DIR`);
+    const why = chosen ? 'that computer is offline or accepts no uploads' : 'no online computer accepts uploads';
+    throw new PeerError('NO_INBOX', `${why}; to choose a music folder for uploads, run: ${command()} folders inbox DIR`);
   }
 
   async act(upload: UploadRef, action: Action): Promise<UploadJson> {

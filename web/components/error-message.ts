@@ -4,7 +4,11 @@ import { NoResponseError } from '../api/machines.ts';
 import { common } from '../locales/texts.ts';
 import { errorText } from '../locales/error-text.ts';
 
+/** An error whose message is already a sentence in the person's language. */
+export class ExplainedError extends Error {}
+
 export function errorMessage(error: unknown): string {
+  if (error instanceof ExplainedError) return error.message;
   if (isNotDownloaded(error)) return common.notDownloadedMore;
   if (error instanceof ApiError) return errorText(error);
   return error instanceof NoResponseError ? common.nobodyAnswered : common.wentWrong;

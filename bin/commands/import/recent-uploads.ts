@@ -57,7 +57,10 @@ export async function undo(typed: string, options: Options): Promise<void> {
   checkOutcome(outcome);
   const { songs, skipped } = outcome;
   if (songs === 0)
-    throw new PeerError('FILE_CHANGED', 'nothing was removed: its songs have changed or moved, or another upload needs them');
+    throw new PeerError(
+      'FILE_CHANGED',
+      'nothing was removed: its songs have changed or moved, or another upload needs them',
+    );
   if (options.json) return;
   print(`Moved ${plural(songs, 'song')} to the trash for 30 days. To put them back, see: ${program} restore --deleted`);
   if (skipped > 0) print(`Left ${plural(skipped, 'file')} that changed or moved, or that other songs need.`);

@@ -105,7 +105,7 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
       onProgress: ({ state, sentBytes, totalBytes }) => {
         lostAt = state === 'waiting' ? (lostAt ?? performance.now()) : undefined;
         if (lostAt !== undefined && performance.now() - lostAt > PATIENCE_MS)
-          throw new PeerError('NO_PEER', 'the inbox is not responding; run the same command later to continue');
+          throw new PeerError('NO_PEER', 'the computer that stores the upload is not responding; run the same command later to continue');
         const doing = { sending: 'Uploading', waiting: 'Reconnecting', checking: 'Checking' }[state];
         progress.show(`${doing}: ${formatBytes(sentBytes)} of ${formatBytes(totalBytes)}`);
       },
@@ -120,7 +120,7 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
     progress.clear();
     if (!(error instanceof UploadError)) throw error;
     // The API's message for a full disk speaks of "this computer".
-    const message = error.code === 'DISK_FULL' ? "the inbox's disk is full; free up space on it" : messageOf(error);
+    const message = error.code === 'DISK_FULL' ? 'the disk for uploads is full; free up space on it' : messageOf(error);
     throw new PeerError(error.code as ErrorCode, printable(message));
   }
   print(safetyLines(result));

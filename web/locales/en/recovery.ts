@@ -1,15 +1,16 @@
-// Texts of the Recovery page.
+// Texts of the Trash page, and of restoring songs into a folder.
+import type { ObstacleReason } from '../../../lib/api/trash-outcome.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
 export const recovery = {
-  title: 'Recovery',
+  title: 'Trash',
 
-  deleted: 'Recently deleted songs',
   deletedMore:
-    'Copies of deleted songs are kept for up to 30 days. If space runs out, they’re removed after 7 days, unless the song is liked or in a playlist.',
-  noneDeleted: 'There are no recently deleted songs.',
+    'Deleted songs that have a copy stay here for 30 days, or at least 7 if space runs out.',
+  noneDeleted: 'There are no songs in the trash.',
   deletedOn: (date: string): string => `Deleted ${date}`,
+  undoneOn: (date: string): string => `Upload undone ${date}`,
   withoutCopy: (songs: number): string => `${number(songs)} without a copy`,
   noCopy: 'No copy',
   offline: 'The copy is on an offline computer',
@@ -17,9 +18,28 @@ export const recovery = {
   tagsOnly: 'Still in your library, but the tags were wiped',
   more: (songs: number): string => `And ${common.songs(songs)} more.`,
   restore: 'Restore',
-  restoreAll: 'Restore all',
+  restoreElsewhere: 'Restore to a folder',
+  putBack: 'Put back',
+  putBackAll: 'Put back all',
+  putBackNamed: (name: string): string => `Put back ${name}`,
+  puttingBack: 'Putting back…',
+  wasPutBack: (songs: number, missing: number): string =>
+    `Put back ${common.songs(songs)}.${missing > 0 ? ` No copy was found of ${common.songs(missing)}.` : ''}`,
+  notInTrash: 'These songs are no longer in the trash.',
+  ownersOnly: 'Ask an owner to put songs back.',
+  obstacles: {
+    offline: (computer) => `${computer} is offline. Switch it on and try again.`,
+    'old-release': (computer) => `${computer} runs an older version of spotify-peer. Update it and try again.`,
+    'folder-missing': (computer) => `The music folder on ${computer} is gone or unplugged. Connect it and try again.`,
+    'read-only': (computer) => `The music folder on ${computer} is read-only. Allow changes to it and try again.`,
+    'disk-full': (computer) => `The disk on ${computer} is full. Free up some space and try again.`,
+    'cannot-keep': (computer) => `Nothing was removed, because ${computer} can’t keep the files in the trash. Free up some space on it and try again.`,
+    damaged: (computer) => `Some files in the trash on ${computer} are damaged, and weren’t put back. Check its disk.`,
+    busy: (computer) => `${computer} is restoring other songs. Try again when it has finished.`,
+    failed: (computer) => `${computer} couldn’t finish. Check its disk and try again.`,
+  } satisfies Record<ObstacleReason, (computer: string) => string>,
   empty: 'Empty trash',
-  search: 'Search deleted songs',
+  search: 'Search the trash',
   noMatches: 'No deleted songs match your search.',
   delete: 'Delete',
   deleteNamed: (name: string): string => `Delete ${name} permanently`,
@@ -27,7 +47,7 @@ export const recovery = {
   deleteTitle: 'Delete permanently?',
   emptyTitle: 'Empty the trash?',
   emptyMore: (songs: number): string =>
-    `The copies of ${common.songs(songs)} will be permanently deleted from all your computers. This can’t be undone.`,
+    `${common.songs(songs)} will be permanently deleted from all your computers. This can’t be undone.`,
   playlists: 'Deleted playlists are at the bottom of Playlists.',
 
   files: (files: number): string => plural(files, { one: '1 file', other: `${number(files)} files` }),
@@ -48,7 +68,7 @@ export const recovery = {
     'no-copy': (): string => 'Not restored, because no copy was found',
     offline: (computers: string): string => `Not restored yet. Turn on ${computers}, then restore again`,
     damaged: (): string => 'Not restored, because the copy on the disk is damaged or missing',
-    elsewhere: (): string => 'Not restored, because their music folder isn’t on this computer',
+    elsewhere: (): string => 'Not restored, because their music folder is on another computer',
     'other-tags': (): string => 'Restored with the tags of another computer’s file',
   },
   others: (files: number): string => `And ${number(files)} more.`,

@@ -1,4 +1,4 @@
-// Texts of the upload page and the inbox setting.
+// Texts of the upload page and of the music folder for uploads.
 import { intlFor } from '../shared/intl.ts';
 
 const { counted, number } = intlFor('en');
@@ -16,16 +16,16 @@ export const uploads = {
   chooseFolder: 'Choose folder',
   chooseName: 'Choose your name to upload',
   goesTo: (computer: string, free: string): string => `Uploads go to ${computer}, which has room for ${free}.`,
-  noGuests: 'Guests can’t upload music. Ask an owner to make you a member.',
+  noGuests: 'Guests can’t upload music. Ask an owner to change that.',
   noFiles: 'There are no files to upload.',
-  setUpInbox: 'Set up an inbox folder on one of your computers.',
+  setUpInbox: 'Choose a music folder for uploads on one of your computers.',
   maybeOffline: (names: string): string =>
-    `If the inbox is on a computer that’s offline (${names}), switch it on. Otherwise, set up an inbox folder.`,
-  missing: (computer: string): string => `The inbox on ${computer} is unavailable. Check that its drive is connected.`,
+    `If uploads go to a computer that’s offline (${names}), switch it on. Otherwise, choose a music folder for uploads.`,
+  missing: (computer: string): string => `The music folder for uploads on ${computer} is unavailable. Check that its disk is connected.`,
   andMore: (first: string, more: number): string => `${first} and ${number(more)} more`,
   queued: 'Waiting to upload…',
   sending: (sent: string, total: string): string => `Uploading: ${sent} of ${total}.`,
-  waiting: 'Can’t reach the computer with the inbox. The upload will continue when the connection is back.',
+  waiting: 'Can’t reach the computer that stores uploads. The upload will continue when the connection is back.',
   checking: 'Checking the uploaded files…',
   keepOpen: 'You can browse and listen meanwhile, but keep this tab open.',
   finished: 'Upload finished.',
@@ -34,7 +34,7 @@ export const uploads = {
   dismiss: 'Dismiss',
   unfinished: 'This upload isn’t finished. Choose the same files again to continue where it stopped.',
   expired: 'The details of this upload are no longer available.',
-  cannotCheck: 'Can’t check this upload. The computer with the inbox may be offline, so keep your copy for now.',
+  cannotCheck: 'Can’t check this upload. The computer that stores it may be offline, so keep your copy for now.',
   noMusic: 'No playable music was found, so nothing was added.',
   outcomes: { added: 'Added', known: 'Already in your library', skipped: 'Not added' },
   counts(audio: number, others: number): string {
@@ -55,7 +55,7 @@ export const uploads = {
     wait: ['Keep your copy for now.', 'Your computers are still copying and verifying the songs.'],
     keep: [
       'Keep your copy.',
-      'The songs need a spare on another disk. Check that a second computer or a backup disk is connected and has room.',
+      'The songs need a copy on another disk. Check that a second computer or a backup disk is connected and has room.',
     ],
     songs: [
       'You can delete your copy, except for the files below.',
@@ -66,12 +66,21 @@ export const uploads = {
   keep: 'Keep',
   recent: 'Recent uploads',
   addedBy: (person: string, count: number): string => `${person} added ${songs(count)}`,
+  undo: 'Undo',
+  undoNamed: (albums: string): string => `Undo the upload of ${albums}`,
+  undoTitle: 'Undo this upload?',
+  undoMore: 'The files that it added move to the trash for 30 days. Any that have changed, or that other songs need, stay.',
+  undoAction: 'Move to trash',
+  wasUndone: (count: number, left: number): string =>
+    `Moved ${songs(count)} to the trash.${left > 0 ? ` Left ${files(left)} that changed or that other songs need.` : ''}`,
+  nothingToUndo: 'Nothing was removed. The songs have changed or moved, or another upload needs them.',
+  undone: 'This upload was undone.',
   uploadedBy: 'Uploaded by',
   errors: {
     NO_INBOX: 'No computer is accepting uploads.',
-    INBOX_MISSING: 'The inbox folder is unavailable. Check that its drive is connected and writable.',
-    INBOX_FULL: 'The inbox doesn’t have enough room. Increase its size in Settings on that computer.',
-    DISK_FULL: 'The disk with the inbox is full. Free up some space and try again.',
+    INBOX_MISSING: 'The music folder for uploads is unavailable. Check that its disk is connected and writable.',
+    INBOX_FULL: 'The music folder for uploads doesn’t have enough room. Raise its limit in Settings > Advanced.',
+    DISK_FULL: 'The disk for uploads is full. Free up some space and try again.',
     ZIP_TOO_LARGE: 'This ZIP expands too far. Extract it, and upload only the music.',
     BAD_ZIP: 'This ZIP is damaged or needs a password. Download it again, or extract it first.',
     NOT_FOUND: 'It was cancelled or has expired.',
@@ -82,16 +91,16 @@ export const uploads = {
 export const inbox = {
   title: 'Uploads',
   step: 'Upload from any device (optional)',
-  about: 'With an inbox folder, people can add music from their phones and laptops.',
+  about: 'With a music folder for uploads, people can add music from their phones and laptops.',
   offer: (computer: string, quota: string): string => `${computer} can store up to ${quota} of uploads in:`,
   accepts: (computer: string): string => `${computer} stores uploads in:`,
-  forAnyone: 'An inbox is open to anyone on your home network.',
-  forMembers: 'An inbox is open to owners and members, but not to guests.',
+  forAnyone: 'Anyone on your home network can upload.',
+  forMembers: 'Everyone in your house can upload, except guests.',
   start: 'Accept uploads',
   stop: 'Stop accepting uploads',
-  change: 'Change inbox',
-  pick: (computer: string): string => `Choose an inbox on ${computer}`,
-  use: 'Use as inbox',
-  quota: 'Inbox size in GB',
+  change: 'Change folder',
+  pick: (computer: string): string => `Choose a music folder for uploads on ${computer}`,
+  use: 'Use for uploads',
+  quota: 'Limit in GB',
   used: (used: string): string => `${used} used. Everything in the folder counts.`,
 };

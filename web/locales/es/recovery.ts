@@ -3,13 +3,13 @@ import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
 export const recovery: Texts['recovery'] = {
-  title: 'Recuperación',
+  title: 'Papelera',
 
-  deleted: 'Canciones eliminadas recientemente',
   deletedMore:
-    'Las copias de las canciones eliminadas se guardan hasta 30 días. Si falta espacio, se borran a los 7 días, salvo que la canción tenga un me gusta o esté en una lista.',
-  noneDeleted: 'No hay canciones eliminadas recientemente.',
+    'Las canciones eliminadas que tienen copia se guardan aquí 30 días, o al menos 7 si falta espacio.',
+  noneDeleted: 'No hay canciones en la papelera.',
   deletedOn: (date) => `Fecha de eliminación: ${date}`,
+  undoneOn: (date) => `Subida deshecha el ${date}`,
   withoutCopy: (songs) => `${number(songs)} sin copia`,
   noCopy: 'Sin copia',
   offline: 'La copia está en un ordenador sin conexión',
@@ -17,9 +17,28 @@ export const recovery: Texts['recovery'] = {
   tagsOnly: 'Sigue en tu biblioteca, pero se borraron las etiquetas',
   more: (songs) => `Y ${common.songs(songs)} más.`,
   restore: 'Restaurar',
-  restoreAll: 'Restaurar todo',
+  restoreElsewhere: 'Restaurar en una carpeta',
+  putBack: 'Recuperar',
+  putBackAll: 'Recuperar todo',
+  putBackNamed: (name) => `Recuperar ${name}`,
+  puttingBack: 'Recuperando…',
+  wasPutBack: (songs, missing) =>
+    `Has recuperado ${common.songs(songs)}.${missing > 0 ? ` No hay copia de ${common.songs(missing)}.` : ''}`,
+  notInTrash: 'Estas canciones ya no están en la papelera.',
+  ownersOnly: 'Pide a un propietario que recupere las canciones.',
+  obstacles: {
+    offline: (computer) => `${computer} está sin conexión. Enciéndelo y vuelve a intentarlo.`,
+    'old-release': (computer) => `${computer} tiene una versión antigua de spotify-peer. Actualízalo y vuelve a intentarlo.`,
+    'folder-missing': (computer) => `La carpeta de música de ${computer} ya no existe o está desconectada. Conéctala y vuelve a intentarlo.`,
+    'read-only': (computer) => `La carpeta de música de ${computer} es de solo lectura. Permite escribir en ella y vuelve a intentarlo.`,
+    'disk-full': (computer) => `El disco de ${computer} está lleno. Libera espacio y vuelve a intentarlo.`,
+    'cannot-keep': (computer) => `No se ha quitado nada, porque ${computer} no puede guardar los archivos en la papelera. Libera espacio y vuelve a intentarlo.`,
+    damaged: (computer) => `Algunos archivos de la papelera de ${computer} están dañados y no se han recuperado. Revisa su disco.`,
+    busy: (computer) => `${computer} está restaurando otras canciones. Vuelve a intentarlo cuando termine.`,
+    failed: (computer) => `${computer} no ha podido terminar. Revisa su disco y vuelve a intentarlo.`,
+  },
   empty: 'Vaciar papelera',
-  search: 'Buscar canciones eliminadas',
+  search: 'Buscar en la papelera',
   noMatches: 'Ninguna canción eliminada coincide con tu búsqueda.',
   delete: 'Eliminar',
   deleteNamed: (name) => `Eliminar ${name} definitivamente`,
@@ -27,7 +46,7 @@ export const recovery: Texts['recovery'] = {
   deleteTitle: '¿Eliminar definitivamente?',
   emptyTitle: '¿Vaciar la papelera?',
   emptyMore: (songs) =>
-    `Las copias de ${common.songs(songs)} se eliminarán definitivamente de todos tus ordenadores. No se puede deshacer.`,
+    `Vas a eliminar definitivamente ${common.songs(songs)} de todos tus ordenadores. No se puede deshacer.`,
   playlists: 'Las listas eliminadas están al final de la página Listas.',
 
   files: (files) => plural(files, { one: '1 archivo', other: `${number(files)} archivos` }),
@@ -47,7 +66,7 @@ export const recovery: Texts['recovery'] = {
     'no-copy': () => 'Sin restaurar, porque no se ha encontrado ninguna copia',
     offline: (computers) => `Pendientes. Enciende ${computers} y vuelve a restaurar`,
     damaged: () => 'Sin restaurar, porque la copia del disco falta o está dañada',
-    elsewhere: () => 'Sin restaurar, porque su carpeta de música no está en este ordenador',
+    elsewhere: () => 'Sin restaurar, porque su carpeta de música está en otro ordenador',
     'other-tags': () => 'Restauradas con las etiquetas del archivo de otro ordenador',
   },
   others: (files) => `Y ${number(files)} más.`,

@@ -1,7 +1,9 @@
 // The trash, grouped by album.
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
+import type { DeletedSongJson, TrashJson } from '../../../lib/api/recovery.ts';
+import { readTrash } from '../../../lib/api/trash-client.ts';
+import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
@@ -10,8 +12,8 @@ import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { FilterField } from '../../components/filter-field.tsx';
-import { Section } from '../../components/forms/section.tsx';
 import { askToDelete, EmptyTrashButton } from './empty-trash.tsx';
+import { PutBackButton } from './put-back.tsx';
 import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
@@ -22,7 +24,7 @@ type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
 function byAlbum(songs: readonly DeletedSongJson[]): readonly Album[] {
   const albums = new Map<string, [DeletedSongJson, ...DeletedSongJson[]]>();
   for (const song of songs) {
-    const key = JSON.stringify([song.albumArtist, song.album || song.id, song.format]);
+    const key = JSON.stringify([song.albumArtist, song.album || song.id, song.format, song.isUndoneUpload]);
     if (!albums.get(key)?.push(song)) albums.set(key, [song]);
   }
   return [...albums.values()];
@@ -36,7 +38,7 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
     songs.every(({ artist }) => artist === first.artist) && first.artist,
     songs.length === 1 ? first.album : common.songs(songs.length),
     first.format.toUpperCase(),
-    words.deletedOn(date(first.deletedAtMs)),
+    (first.isUndoneUpload ? words.undoneOn : words.deletedOn)(date(first.deletedAtMs)),
   ];
   const notes = [
     withoutCopy > 0 && (withoutCopy === songs.length ? words.noCopy : words.withoutCopy(withoutCopy)),
@@ -45,20 +47,13 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
     songs.some(({ tagsOnly }) => tagsOnly) && words.tagsOnly,
   ].filter(Boolean);
   return (
-    <li class="setting">
+    <li class="setting trash-album">
       <span class="setting-text" dir="auto">
         <b>{name}</b>
         <span class="small soft">{facts.filter(Boolean).join(' · ')}</span>
         {notes.length > 0 && <span class="small">{notes.join(' · ')}</span>}
       </span>
-      {session.value?.machine && withoutCopy < songs.length && (
-        <Button
-          aria-label={words.restoreTitle(name)}
-          onClick={() => askWhereToRestore(name, { songs: songs.map(({ id }) => id) })}
-        >
-          {words.restore}
-        </Button>
-      )}
+      {session.value?.owner && withoutCopy < songs.length && <PutBackButton name={name} songs={() => songs} />}
       {session.value?.owner && (
         <Button aria-label={words.deleteNamed(name)} onClick={() => askToDelete(songs)}>
           {words.delete}
@@ -68,32 +63,46 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
   );
 }
 
+/** For songs whose own computer or folder is gone for good. */
+function RestoreElsewhere({ trash, isSearch }: { readonly trash: TrashJson; readonly isSearch: boolean }): VNode | null {
+  const songs = trash.songs.filter(({ copy, isUndoneUpload }) => copy !== 'none' && !isUndoneUpload);
+  if (songs.length === 0) return null;
+  const isAll = !isSearch && trash.songs.every(({ isUndoneUpload }) => !isUndoneUpload);
+  const ask = (): void =>
+    askWhereToRestore(common.songs(isAll ? trash.withCopy : songs.length), isAll ? {} : { songs: songs.map(({ id }) => id) });
+  return <Button onClick={ask}>{words.restoreElsewhere}</Button>;
+}
+
 export function DeletedSongs(): VNode {
   const [typed, setTyped] = useState('');
   const search = typed.trim();
   const { value: trash, error } = useQuery('GET /api/trash', {}, TOPICS).value;
   const found = useQuery('GET /api/trash', search === '' ? null : { query: { q: search } }, TOPICS).value;
   const shown = search === '' ? trash : found.value;
+  const albums = byAlbum(shown?.songs ?? []);
   return (
-    <Section id="deleted" title={words.deleted} about={words.deletedMore}>
+    <section id="deleted">
+<p class="soft">{words.deletedMore}</p>
       {trash === undefined && error !== undefined && <LoadError error={error} />}
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
       {trash !== undefined && trash.total > 0 && (
         <>
-          <LoginGate needs="machine" to="restore" isExpanded />
+          {!session.value?.owner &&
+            (session.value?.open ? <LoginGate needs="owner" to="restore" /> : <p>{words.ownersOnly}</p>)}
           <FilterField label={words.search} value={typed} onInput={setTyped} />
-          <div class="line wrap">
-            {session.value?.machine && search === '' && trash.withCopy > 0 && (
-              <Button class="main" onClick={() => askWhereToRestore(common.songs(trash.withCopy), {})}>
-                {words.restoreAll}
-              </Button>
-            )}
-            {session.value?.owner && shown?.total !== 0 && <EmptyTrashButton search={search} />}
-          </div>
+          {session.value?.owner && shown?.total !== 0 && (
+            <div class="line wrap">
+              {search === '' && trash.withCopy > 0 && albums.length > 1 && (
+                <PutBackButton songs={async () => (await readTrash({ api })).filter(({ copy }) => copy !== 'none')} />
+              )}
+              {session.value.machine && shown && <RestoreElsewhere trash={shown} isSearch={search !== ''} />}
+              <EmptyTrashButton search={search} />
+            </div>
+          )}
           {found.error !== undefined && <LoadError error={found.error} />}
           {shown?.total === 0 && <p>{words.noMatches}</p>}
           <ul>
-            {byAlbum(shown?.songs ?? []).map((songs) => (
+            {albums.map((songs) => (
               <DeletedAlbum key={songs[0].id} songs={songs} />
             ))}
           </ul>
@@ -105,6 +114,6 @@ export function DeletedSongs(): VNode {
       <p class="soft small">
         <a href="/playlists">{words.playlists}</a>
       </p>
-    </Section>
+    </section>
   );
 }

@@ -1,16 +1,17 @@
-// The page of recently deleted songs.
+// The Trash page.
 import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
 import { recovery as words } from '../../locales/later-texts.ts';
 import '../../components/forms/forms.css';
 import { DeletedSongs } from './deleted-songs.tsx';
 import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
+import './trash.css';
 
 export function Recovery(): VNode {
   return (
     <>
       <h1>{words.title}</h1>
-      <div class="settings">
+      <div class="settings trash">
         {session.value?.machine && <RestoreProgress />}
         <DeletedSongs />
       </div>

@@ -67,7 +67,7 @@ export function ReceiptCard({ id, name }: Receipt): VNode {
         </p>
       )}
       {upload?.state === 'checking' && <p>{words.checking}</p>}
-      {upload?.state === 'done' && <Results {...upload} />}
+      {upload?.state === 'done' && (upload.isUndone ? <p>{words.undone}</p> : <Results {...upload} />)}
       {upload?.state === 'receiving' ? (
         <Unfinished {...upload} />
       ) : (

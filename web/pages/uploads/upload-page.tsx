@@ -3,13 +3,12 @@ import { useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { UploadsJson } from '../../../lib/api/uploads.ts';
-import { currentNameIn } from '../../../lib/profile-names.ts';
-import { hasName, isGuest, profiles } from '../../api/session.ts';
+import { hasName, isGuest } from '../../api/session.ts';
 import { computers } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { size, timeOrDay } from '../../locales/format.ts';
+import { size } from '../../locales/format.ts';
 import { uploads as words } from '../../locales/later-texts.ts';
 import { chosenFile } from '../../state/uploads/files.ts';
 import { chosenInbox, hasUnseenResult, jobs, upload } from '../../state/uploads/queue.ts';
@@ -19,7 +18,7 @@ import { chooseProfile } from '../../widgets/profiles/account-button.tsx';
 import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import { JobCard } from './job-card.tsx';
 import { ReceiptCard } from './receipt-card.tsx';
-import { AlbumLinks } from './results.tsx';
+import { RecentUploads } from './recent-uploads.tsx';
 import './uploads.css';
 
 function Picker({ isFolder = false }: { readonly isFolder?: boolean }): VNode {
@@ -102,23 +101,6 @@ function Chooser({ inboxes }: Pick<UploadsJson, 'inboxes'>): VNode {
   );
 }
 
-const Recent = ({ recent }: Pick<UploadsJson, 'recent'>): VNode => (
-  <section>
-    <h2>{words.recent}</h2>
-    <ul>
-      {recent.map(({ id, profile, songs, albums, atMs }) => (
-        <li key={id} class="setting">
-          <div class="setting-text">
-            <b>{words.addedBy(currentNameIn(profiles.value, profile), songs)}</b>
-            <AlbumLinks albums={albums} />
-          </div>
-          <span class="soft small">{timeOrDay(atMs)}</span>
-        </li>
-      ))}
-    </ul>
-  </section>
-);
-
 export function UploadPage(): VNode {
   const { value, error } = useQuery('GET /api/uploads', {}, ['catalog', 'members', 'scan']).value;
   useSignalEffect(() => void (hasUnseenResult.value &&= false));
@@ -133,7 +115,7 @@ export function UploadPage(): VNode {
         <JobCard key={job} job={job} />
       ))}
       {!isGuest.value && earlier.map((receipt) => <ReceiptCard key={receipt.id} {...receipt} />)}
-      {value && value.recent.length > 0 && <Recent recent={value.recent} />}
+      {value && value.recent.length > 0 && <RecentUploads recent={value.recent} />}
     </div>
   );
 }

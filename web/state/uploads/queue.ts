@@ -8,6 +8,7 @@ import { uploads as words } from '../../locales/later-texts.ts';
 import type { ChosenFile } from './files.ts';
 import { dropReceipt, keepReceipt } from './receipts.ts';
 import { sendFromBrowser } from './transport.ts';
+import { keepUndoKey } from './undo-keys.ts';
 
 export const jobs = signal<readonly Job[]>([]);
 /** Whether an upload has finished since the upload page was last open. */
@@ -43,8 +44,10 @@ export class Job {
         send: async (request) => {
           const response = await sendFromBrowser(request);
           if (request.path === '/api/uploads' && response.status === 200) {
-            this.id.value = (JSON.parse(response.text) as UploadJson).id;
-            keepReceipt({ id: this.id.value, name: this.name, profile });
+            const { id, undoKey } = JSON.parse(response.text) as UploadJson;
+            this.id.value = id;
+            keepReceipt({ id, name: this.name, profile });
+            if (undoKey) keepUndoKey(id, undoKey);
           }
           return response;
         },

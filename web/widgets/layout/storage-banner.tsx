@@ -16,10 +16,16 @@ function dismiss(atMs: number): void {
   dismissedAtMs.value = atMs;
 }
 
+const PAGES = {
+  'copy-only': '/settings/advanced#copy-only',
+  damaged: '/settings/advanced#damaged',
+  'wiped-tags': '/recovery',
+} as const;
+
 const SNOOZE_MS = 7 * 86_400_000;
 
 /** Warns of a risk that lasts until someone acts, so it comes back a week after it was dismissed. */
-function LastingNotice({ name, text }: { readonly name: string; readonly text: string }): VNode | null {
+function LastingNotice({ name, text }: { readonly name: keyof typeof PAGES; readonly text: string }): VNode | null {
   const snoozedAtMs = useSignal(Number(stored(`snoozed-${name}`)));
   if (Date.now() - snoozedAtMs.value < SNOOZE_MS) return null;
   const snooze = (): void => {
@@ -28,7 +34,7 @@ function LastingNotice({ name, text }: { readonly name: string; readonly text: s
   };
   return (
     <div class="network-banner" role="status">
-      <strong>{text}</strong> <a href="/recovery">{words.review}</a>{' '}
+      <strong>{text}</strong> <a href={PAGES[name]}>{words.review}</a>{' '}
       <button type="button" onClick={snooze}>
         {words.dismiss}
       </button>
@@ -54,8 +60,9 @@ export function StorageBanner(): VNode | null {
           <strong>{words[disk](peer.name)}</strong> {words.diskMore}
         </div>
       )}
-      {path !== '/recovery' &&
-        Object.entries(risks).map(([name, text]) => text && <LastingNotice key={name} name={name} text={text} />)}
+      {(['copy-only', 'damaged', 'wiped-tags'] as const).map(
+        (name) => risks[name] && path !== PAGES[name].split('#')[0] && <LastingNotice key={name} name={name} text={risks[name]} />,
+      )}
       {deletion && deletion.atMs > dismissedAtMs.value && (
         <div class="network-banner" role="status">
           <strong>{words.deleted(deletion.songs, date(deletion.atMs))}</strong> {words.deletedMore}{' '}

@@ -1,0 +1,10 @@
+// Says which computer has kept songs from moving into or out of the trash, and why.
+import type { TrashOutcomeJson } from '../../../lib/api/trash-outcome.ts';
+import { ExplainedError } from '../../components/error-message.ts';
+import { recovery as words } from '../../locales/later-texts.ts';
+
+export function unlessStopped(outcome: TrashOutcomeJson): TrashOutcomeJson {
+  const { obstacle } = outcome;
+  if (obstacle) throw new ExplainedError(words.obstacles[obstacle.reason](obstacle.computer));
+  return outcome;
+}

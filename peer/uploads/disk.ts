@@ -20,7 +20,10 @@ export const namesIn = async (folder: string): Promise<string[]> => (await readd
 export function inboxMissing(cause?: unknown): PeerError {
   const reason = codeOf(cause) === 'ENOENT' ? undefined : reasonOf(cause);
   const advice = reason ? ` (${reason}); check its disk` : '; connect its disk';
-  return new PeerError('INBOX_MISSING', `cannot write to the music folder for uploads${advice}, or choose the folder again`);
+  return new PeerError(
+    'INBOX_MISSING',
+    `cannot write to the music folder for uploads${advice}, or choose the folder again`,
+  );
 }
 
 /** Why the inbox can't take uploads, if its disk is away. */

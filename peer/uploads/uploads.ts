@@ -158,7 +158,10 @@ export class MusicUploads {
     const upload = inbox && (await (await this.#receiverOf(inbox.id)).offer(person, files, true));
     if (upload) return upload;
     const why = chosen ? 'that computer is offline or accepts no uploads' : 'no online computer accepts uploads';
-    throw new PeerError('NO_INBOX', `${why}; to choose a music folder for uploads, run: ${command()} folders inbox DIR`);
+    throw new PeerError(
+      'NO_INBOX',
+      `${why}; to choose a music folder for uploads, run: ${command()} folders inbox DIR`,
+    );
   }
 
   async act(upload: UploadRef, action: Action): Promise<UploadJson> {

@@ -6,4 +6,5 @@ import './app-parts/importing.ts';
 import './app-parts/personal-backups.ts';
 import './app-parts/recovery.ts';
 import './app-parts/empty-trash.ts';
+import './app-parts/put-back.ts';
 import './app-parts/backup-disk.ts';

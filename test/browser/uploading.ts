@@ -145,15 +145,15 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
   page.on('dialog', (dialog) => void dialog.accept());
   watch.expect(REFUSED_UPLOAD);
   await visit(page, peer.loginLink(), 'Ben');
-  await button(page, 'Change inbox').click();
+  await button(page, 'Change folder').click();
   await page.getByRole('list', { name: 'Folders' }).waitFor();
   await page.getByRole('textbox', { name: 'Folder path' }).fill(where.music);
-  await button(page, 'Use as inbox').click();
-  await page.getByLabel('Inbox size in GB').fill('0.0001');
+  await button(page, 'Use for uploads').click();
+  await page.getByLabel('Limit in GB').fill('0.0001');
   await page.keyboard.press('Enter');
   await inboxHas('quotaBytes', 100_000);
   await drop(page, folder);
-  await sees(page, 'The inbox doesn’t have enough room');
+  await sees(page, 'for uploads doesn’t have enough room');
 
   await client.api('POST /api/inbox', { body: { path: where.music, quotaBytes: 1e9 } });
   const secondFile = '**/files/1?*';

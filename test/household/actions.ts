@@ -10,6 +10,7 @@ import { RECOVERY_ACTIONS } from './actions/recovery.ts';
 import { SHARED_FOLDER_ACTIONS } from './actions/shared-folders.ts';
 import { SPARE_ACTIONS } from './actions/spares.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
+import { TRASH_ACTIONS } from './actions/trash.ts';
 import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { ALARM_ACTIONS } from './people/actions/alarms.ts';
 import { APART_ACTIONS } from './people/actions/apart.ts';
@@ -30,6 +31,7 @@ export const SONG_ACTIONS: Actions = {
   ...LISTENING_ACTIONS,
   ...RECOVERY_ACTIONS,
   ...STATION_ACTIONS,
+  ...TRASH_ACTIONS,
   ...UPLOAD_ACTIONS,
 };
 
@@ -37,7 +39,7 @@ export const SONG_ACTIONS: Actions = {
 const ON_ANY_FOLDER = [
   ['restart', 'switchOff', 'switchOn', 'passDays', 'passMonth', 'leave', 'loseComputer', 'forget'],
   ['addAlbum', 'uploadAlbum', 'deleteSong', 'moveFile', 'retag', 'damageCopy', 'play', 'playEverything'],
-  ['verify', 'restoreDeleted', 'restoreComputer', 'emptyTrash'],
+  ['verify', 'restoreDeleted', 'restoreComputer', 'emptyTrash', 'undoUpload', 'putBack'],
 ].flat();
 
 export const DISK_ACTIONS: Actions = {

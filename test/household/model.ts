@@ -50,6 +50,13 @@ export interface Deletion {
   readonly witnesses: readonly string[];
 }
 
+export interface Upload {
+  readonly id: string;
+  /** The computer that stores it. */
+  readonly computer: string;
+  isUndone: boolean;
+}
+
 export interface Network {
   readonly likes: Set<string>;
   readonly stations: Set<string>;
@@ -88,6 +95,8 @@ export class Model {
   readonly songs = new Map<string, Song>();
   readonly computers = new Map<string, Computer>();
   readonly networks: Network[] = [];
+  /** By album. */
+  readonly uploads = new Map<string, Upload>();
   /** The holdings after the latest step, without those that the current step has destroyed. */
   holdings: readonly Holding[] = [];
   backup: Pick<Network, 'likes' | 'playlists' | 'stations'> | undefined;

@@ -105,7 +105,10 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
       onProgress: ({ state, sentBytes, totalBytes }) => {
         lostAt = state === 'waiting' ? (lostAt ?? performance.now()) : undefined;
         if (lostAt !== undefined && performance.now() - lostAt > PATIENCE_MS)
-          throw new PeerError('NO_PEER', 'the computer that stores the upload is not responding; run the same command later to continue');
+          throw new PeerError(
+            'NO_PEER',
+            'the computer that stores the upload is not responding; run the same command later to continue',
+          );
         const doing = { sending: 'Uploading', waiting: 'Reconnecting', checking: 'Checking' }[state];
         progress.show(`${doing}: ${formatBytes(sentBytes)} of ${formatBytes(totalBytes)}`);
       },

@@ -34,7 +34,7 @@ appTest('the trash lists the songs that it will delete, and deletes only those',
     await dialog.waitFor({ state: 'hidden' });
     t.equal((await api.get('trash')).total, left);
   };
-  const search = page.getByRole('searchbox', { name: 'Search deleted songs' });
+  const search = page.getByRole('searchbox', { name: 'Search the trash' });
   await search.fill('diary');
   await deleteWith('Delete matching songs', ['Diary'], 6);
   await page.getByText('No deleted songs match').waitFor();

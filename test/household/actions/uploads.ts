@@ -82,6 +82,7 @@ export const UPLOAD_ACTIONS = {
           ? []
           : stuck(error?.message ?? `The upload is ${state}, with ${added} songs.`);
       });
+      model.uploads.set(album, { id, computer, isUndone: false });
       await house.updateSharers(computer);
       if (!(await house.time.within(COPYING_MS, async () => (await refresh()).mayDelete !== 'nothing')))
         return 'She is told to keep her copy.';

@@ -8,6 +8,9 @@ import { routes } from '../../../lib/api/index.ts';
 import { type AnyInput, type InputArguments, type JsonRoute, type Output, prepare } from '../../../lib/api/request.ts';
 import type { starRoutes } from '../../../lib/api/stars.ts';
 import { USER_KINDS } from '../../../lib/protocol/kinds.ts';
+import { putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
+import { flac } from '../../fixtures/audio.ts';
+import { uploadTo } from '../../fixtures/uploading.ts';
 import { openapiOf } from '../../../peer/http/openapi.ts';
 import type { Handlers } from '../../../peer/http/route.ts';
 import { ratingHandlers } from '../../../peer/http/routes/ratings.ts';
@@ -255,6 +258,9 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/uploads/:id/cancel', uploaded);
   await api('GET /api/uploads/:id', uploaded);
   await api('GET /api/uploads');
+  const wrong = await uploadTo(peer.httpUrl, { 'wrong.flac': flac({ frequency: 987 }) });
+  await undoUpload({ api }, wrong.id);
+  await putBack({ api }, await readTrash({ api }));
   const imported = { params: { id: (await api('POST /api/imports', { body: { profile } })).id } };
   await fetch(`${peer.httpUrl}/api/imports/${imported.params.id}/files?name=Mix.m3u`, {
     method: 'POST',

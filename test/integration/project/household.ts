@@ -21,6 +21,13 @@ t.test('nothing is lost while a music folder hangs', async (t) => {
   t.equal(outcome.told.length, actions.length);
 });
 
+t.test("an undone upload outlasts a crash of the house's only computer", async (t) => {
+  const actions = ['addComputer', 'addAlbum', 'uploadAlbum', 'undoUpload', 'putBack'];
+  const outcome = await play(actions.map((action) => ({ action, taste: 1, isHurried: false })));
+  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+  t.equal(outcome.told.length, actions.length);
+});
+
 const COMMON = [
   'rename',
   'importExport',

@@ -6,8 +6,7 @@ import { number, plural } from './intl.ts';
 export const recovery = {
   title: 'Trash',
 
-  deletedMore:
-    'Deleted songs that have a copy stay here for 30 days, or at least 7 if space runs out.',
+  deletedMore: 'Deleted songs that have a copy stay here for 30 days, or at least 7 if space runs out.',
   noneDeleted: 'There are no songs in the trash.',
   deletedOn: (date: string): string => `Deleted ${date}`,
   undoneOn: (date: string): string => `Upload undone ${date}`,
@@ -33,7 +32,8 @@ export const recovery = {
     'folder-missing': (computer) => `The music folder on ${computer} is gone or unplugged. Connect it and try again.`,
     'read-only': (computer) => `The music folder on ${computer} is read-only. Allow changes to it and try again.`,
     'disk-full': (computer) => `The disk on ${computer} is full. Free up some space and try again.`,
-    'cannot-keep': (computer) => `Nothing was removed, because ${computer} can’t keep the files in the trash. Free up some space on it and try again.`,
+    'cannot-keep': (computer) =>
+      `Nothing was removed, because ${computer} can’t keep the files in the trash. Free up some space on it and try again.`,
     damaged: (computer) => `Some files in the trash on ${computer} are damaged, and weren’t put back. Check its disk.`,
     busy: (computer) => `${computer} is restoring other songs. Try again when it has finished.`,
     failed: (computer) => `${computer} couldn’t finish. Check its disk and try again.`,

@@ -21,7 +21,8 @@ export const uploads = {
   setUpInbox: 'Choose a music folder for uploads on one of your computers.',
   maybeOffline: (names: string): string =>
     `If uploads go to a computer that’s offline (${names}), switch it on. Otherwise, choose a music folder for uploads.`,
-  missing: (computer: string): string => `The music folder for uploads on ${computer} is unavailable. Check that its disk is connected.`,
+  missing: (computer: string): string =>
+    `The music folder for uploads on ${computer} is unavailable. Check that its disk is connected.`,
   andMore: (first: string, more: number): string => `${first} and ${number(more)} more`,
   queued: 'Waiting to upload…',
   sending: (sent: string, total: string): string => `Uploading: ${sent} of ${total}.`,
@@ -69,7 +70,8 @@ export const uploads = {
   undo: 'Undo',
   undoNamed: (albums: string): string => `Undo the upload of ${albums}`,
   undoTitle: 'Undo this upload?',
-  undoMore: 'The files that it added move to the trash for 30 days. Any that have changed, or that other songs need, stay.',
+  undoMore:
+    'The files that it added move to the trash for 30 days. Any that have changed, or that other songs need, stay.',
   undoAction: 'Move to trash',
   wasUndone: (count: number, left: number): string =>
     `Moved ${songs(count)} to the trash.${left > 0 ? ` Left ${files(left)} that changed or that other songs need.` : ''}`,

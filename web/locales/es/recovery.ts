@@ -5,8 +5,7 @@ import { number, plural } from './intl.ts';
 export const recovery: Texts['recovery'] = {
   title: 'Papelera',
 
-  deletedMore:
-    'Las canciones eliminadas que tienen copia se guardan aquí 30 días, o al menos 7 si falta espacio.',
+  deletedMore: 'Las canciones eliminadas que tienen copia se guardan aquí 30 días, o al menos 7 si falta espacio.',
   noneDeleted: 'No hay canciones en la papelera.',
   deletedOn: (date) => `Fecha de eliminación: ${date}`,
   undoneOn: (date) => `Subida deshecha el ${date}`,
@@ -28,12 +27,17 @@ export const recovery: Texts['recovery'] = {
   ownersOnly: 'Pide a un propietario que recupere las canciones.',
   obstacles: {
     offline: (computer) => `${computer} está sin conexión. Enciéndelo y vuelve a intentarlo.`,
-    'old-release': (computer) => `${computer} tiene una versión antigua de spotify-peer. Actualízalo y vuelve a intentarlo.`,
-    'folder-missing': (computer) => `La carpeta de música de ${computer} ya no existe o está desconectada. Conéctala y vuelve a intentarlo.`,
-    'read-only': (computer) => `La carpeta de música de ${computer} es de solo lectura. Permite escribir en ella y vuelve a intentarlo.`,
+    'old-release': (computer) =>
+      `${computer} tiene una versión antigua de spotify-peer. Actualízalo y vuelve a intentarlo.`,
+    'folder-missing': (computer) =>
+      `La carpeta de música de ${computer} ya no existe o está desconectada. Conéctala y vuelve a intentarlo.`,
+    'read-only': (computer) =>
+      `La carpeta de música de ${computer} es de solo lectura. Permite escribir en ella y vuelve a intentarlo.`,
     'disk-full': (computer) => `El disco de ${computer} está lleno. Libera espacio y vuelve a intentarlo.`,
-    'cannot-keep': (computer) => `No se ha quitado nada, porque ${computer} no puede guardar los archivos en la papelera. Libera espacio y vuelve a intentarlo.`,
-    damaged: (computer) => `Algunos archivos de la papelera de ${computer} están dañados y no se han recuperado. Revisa su disco.`,
+    'cannot-keep': (computer) =>
+      `No se ha quitado nada, porque ${computer} no puede guardar los archivos en la papelera. Libera espacio y vuelve a intentarlo.`,
+    damaged: (computer) =>
+      `Algunos archivos de la papelera de ${computer} están dañados y no se han recuperado. Revisa su disco.`,
     busy: (computer) => `${computer} está restaurando otras canciones. Vuelve a intentarlo cuando termine.`,
     failed: (computer) => `${computer} no ha podido terminar. Revisa su disco y vuelve a intentarlo.`,
   },

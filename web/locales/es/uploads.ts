@@ -69,7 +69,8 @@ export const uploads: Texts['uploads'] = {
   undo: 'Deshacer',
   undoNamed: (albums) => `Deshacer la subida de ${albums}`,
   undoTitle: '¿Deshacer esta subida?',
-  undoMore: 'Los archivos que añadió pasan 30 días a la papelera. Se quedan los que han cambiado y los que necesitan otras canciones.',
+  undoMore:
+    'Los archivos que añadió pasan 30 días a la papelera. Se quedan los que han cambiado y los que necesitan otras canciones.',
   undoAction: 'Mover a la papelera',
   wasUndone: (count, left) =>
     `Has movido ${songs(count)} a la papelera.${left > 0 ? ` Sin mover, por haber cambiado o estar en uso: ${files(left)}.` : ''}`,

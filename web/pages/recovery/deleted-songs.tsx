@@ -64,12 +64,21 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
 }
 
 /** For songs whose own computer or folder is gone for good. */
-function RestoreElsewhere({ trash, isSearch }: { readonly trash: TrashJson; readonly isSearch: boolean }): VNode | null {
+function RestoreElsewhere({
+  trash,
+  isSearch,
+}: {
+  readonly trash: TrashJson;
+  readonly isSearch: boolean;
+}): VNode | null {
   const songs = trash.songs.filter(({ copy, isUndoneUpload }) => copy !== 'none' && !isUndoneUpload);
   if (songs.length === 0) return null;
   const isAll = !isSearch && trash.songs.every(({ isUndoneUpload }) => !isUndoneUpload);
   const ask = (): void =>
-    askWhereToRestore(common.songs(isAll ? trash.withCopy : songs.length), isAll ? {} : { songs: songs.map(({ id }) => id) });
+    askWhereToRestore(
+      common.songs(isAll ? trash.withCopy : songs.length),
+      isAll ? {} : { songs: songs.map(({ id }) => id) },
+    );
   return <Button onClick={ask}>{words.restoreElsewhere}</Button>;
 }
 
@@ -82,7 +91,7 @@ export function DeletedSongs(): VNode {
   const albums = byAlbum(shown?.songs ?? []);
   return (
     <section id="deleted">
-<p class="soft">{words.deletedMore}</p>
+      <p class="soft">{words.deletedMore}</p>
       {trash === undefined && error !== undefined && <LoadError error={error} />}
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
       {trash !== undefined && trash.total > 0 && (

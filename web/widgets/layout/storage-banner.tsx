@@ -61,7 +61,9 @@ export function StorageBanner(): VNode | null {
         </div>
       )}
       {(['copy-only', 'damaged', 'wiped-tags'] as const).map(
-        (name) => risks[name] && path !== PAGES[name].split('#')[0] && <LastingNotice key={name} name={name} text={risks[name]} />,
+        (name) =>
+          risks[name] &&
+          path !== PAGES[name].split('#')[0] && <LastingNotice key={name} name={name} text={risks[name]} />,
       )}
       {deletion && deletion.atMs > dismissedAtMs.value && (
         <div class="network-banner" role="status">

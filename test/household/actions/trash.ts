@@ -1,0 +1,94 @@
+// Undoing uploads and putting songs back, through any computer that is on.
+import { putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
+import { action, computersThat, quoted, withEach, type World } from '../action.ts';
+import { met, PROFILE } from '../checks.ts';
+import { takeAway } from '../drill.ts';
+import type { Model, Upload } from '../model.ts';
+import { BreachError } from '../rules.ts';
+
+const withThrough = <Details extends { computer: string }>(model: Model, choices: readonly Details[]) =>
+  withEach(choices, 'through', ({ computer }) => [computer, ...model.onlineOthersOf(computer).map(({ name }) => name)]);
+
+const ready = (model: Model): { computer: string }[] =>
+  computersThat(model, ({ disk, lostSongs }) => disk === 'plugged' && lostSongs.length === 0);
+
+const songsOf = (model: Model, album: string): string[] =>
+  [...model.songs.values()].flatMap((song) => (song.album === album ? song.title : []));
+
+function isOnlyOwner(model: Model, computer: string, song: string): boolean {
+  const { owners } = model.song(song);
+  return owners.size === 1 && owners.has(computer);
+}
+
+/** The deleted songs that only this computer has had, and that it has to be able to get back. */
+const returnable = (model: Model, computer: string): string[] =>
+  [...model.networkOf(computer).deletedSongs].flatMap(([song, deletion]) => {
+    const isKept = model.canGet(computer, song) || model.uploads.get(model.song(song).album)?.isUndone;
+    return isKept && !deletion.mayGo && model.isRecent(deletion, computer) && isOnlyOwner(model, computer, song)
+      ? song
+      : [];
+  });
+
+const filesOn = ({ house }: World, computer: string): string[] =>
+  house.disks.originalsIn(house.homeOf(computer).music).flatMap(({ song, isIntact }) => (isIntact ? song : []));
+
+function checkFiles(world: World, computer: string, expected: readonly string[], outcome: object): void {
+  const found = filesOn(world, computer).sort();
+  if (found.join() === expected.toSorted().join()) return;
+  const text = `${computer} has ${quoted(found)} instead of ${quoted(expected)}. It says: ${JSON.stringify(outcome)}`;
+  throw new BreachError({ rule: 'loss', text });
+}
+
+export const TRASH_ACTIONS = {
+  undoUpload: action({
+    weight: 0,
+    choices: (model) =>
+      withEach(withThrough(model, ready(model)), 'album', ({ computer }) =>
+        [...model.uploads].flatMap(([album, upload]) => {
+          const isWhole = songsOf(model, album).every((song) => isOnlyOwner(model, computer, song));
+          return upload.computer === computer && !upload.isUndone && isWhole ? album : [];
+        }),
+      ),
+    tell: ({ computer, through, album }) =>
+      `${PROFILE} undoes the upload of ${album} through ${through}, and ${computer} crashes and restarts.`,
+    async run(world, { computer, through, album }) {
+      const { house, model } = world;
+      const [upload, songs] = [model.uploads.get(album) as Upload, songsOf(model, album)];
+      const staying = filesOn(world, computer).filter((song) => !songs.includes(song));
+      const outcome = await house.time.during(undoUpload(house.client(through), upload.id));
+      checkFiles(world, computer, staying, outcome);
+      upload.isUndone = true;
+      for (const song of songs) model.deleteFile(computer, song);
+      await house.rescan(computer);
+      await takeAway(world, computer, 'kill');
+      model.computer(computer).state = 'on';
+      await house.start(computer);
+      await met(world, { isRealTime: true });
+    },
+  }),
+
+  putBack: action({
+    weight: 0,
+    choices: (model) =>
+      withThrough(model, ready(model)).filter(({ computer }) => returnable(model, computer).length > 0),
+    tell: ({ computer, through }) => `The songs that were deleted on ${computer} are put back through ${through}.`,
+    async run(world, { computer, through }) {
+      const { house, model } = world;
+      const client = house.client(through);
+      const trash = await house.time.during(readTrash(client));
+      // A deleted song stays in the library instead if a computer that is gone is still thought to have it.
+      const songs = returnable(model, computer).filter(
+        (song) => model.uploads.get(model.song(song).album)?.isUndone || trash.some(({ title }) => title === song),
+      );
+      const expected = [...filesOn(world, computer), ...songs];
+      const chosen = trash.filter(({ title }) => songs.includes(title));
+      const outcome = await house.time.during(putBack(client, chosen));
+      const waitsFor =
+        outcome.obstacle?.reason === 'offline' ? model.computers.get(outcome.obstacle.computer) : undefined;
+      if (waitsFor && waitsFor.state !== 'on') return `It waits for ${waitsFor.name}.`;
+      checkFiles(world, computer, expected, outcome);
+      for (const song of songs) model.uploads.delete(model.song(song).album);
+      return house.rescan(computer);
+    },
+  }),
+};

@@ -1,0 +1,217 @@
+// Undoing uploads, first in a house with one computer.
+import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import t from 'tap';
+import type { UploadJson } from '../../../lib/api/uploads.ts';
+import { flac } from '../../fixtures/audio.ts';
+import { Browser } from '../../fixtures/browser.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
+import { browserOf, closedPeer } from '../../fixtures/closed-house.ts';
+import { computer, hashesIn } from '../../fixtures/computer.ts';
+import { cueSheet } from '../../fixtures/cue.ts';
+import { failWith } from '../../fixtures/faulty-disk.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { type Files, transportTo, uploadTo } from '../../fixtures/uploading.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
+
+const DAY_MS = 86_400_000;
+const suite = t;
+const clock = new SkippingClock();
+const options = { clock, cacheBytes: 0 };
+let nas = await computer(t, 'nas', undefined, options);
+const { music } = nas;
+const keptFolder = join(nas.data, 'inbox', 'undone');
+await nas.api.post('inbox', { path: music });
+
+let frequency = 200;
+const song = (album: string, title: string): Buffer =>
+  flac({ frequency: (frequency += 7), seconds: 3, tags: { title, artist: 'Kite', album } });
+const albumOf = (album: string): Files => ({
+  'a.flac': song(album, 'One'),
+  'a.lrc': '[00:00.10]Up',
+  'b.flac': song(album, 'Two'),
+  'cover.jpg': `picture of ${album}`,
+});
+const upload = (files: Files, profile = 'Anna'): Promise<UploadJson> => uploadTo(nas.peer.httpUrl, files, { profile });
+const namesIn = async (album: string): Promise<string[]> =>
+  Object.keys(await hashesIn(join(music, 'Kite', album))).sort();
+const kept = async (): Promise<number> => (await readdir(keptFolder).catch(() => [])).length;
+const trashOf = async (one = nas): Promise<any[]> => (await one.api.get('trash')).songs;
+const idsOf = async (album: string): Promise<string[]> =>
+  (await trashOf()).flatMap((each) => (each.album === album ? each.id : []));
+
+async function finished(request: () => Promise<any>): Promise<any> {
+  const outcome = await request();
+  return outcome.state === 'running' ? finished(request) : outcome;
+}
+const undo = ({ id }: UploadJson, through = nas) => finished(() => through.api.post(`uploads/${id}/undo`, {}));
+const putBack = (songs: string[], through = nas) => finished(() => through.api.post('trash/put-back', { songs }));
+const stoppedBy = (reason: string) => ({ state: 'stopped', songs: 0, obstacle: { reason, computer: 'nas' } });
+
+async function restart(meanwhile?: () => Promise<unknown>): Promise<void> {
+  await nas.peer.stop();
+  await meanwhile?.();
+  nas = await computer(suite, 'nas', nas, options);
+}
+
+t.test('the only files of an upload wait in the trash, and return byte for byte after a restart', async (t) => {
+  const image = { 'c/live.flac': song('Live', 'Live'), 'c/live.cue': cueSheet('live.flac', ['Intro', 'Outro']) };
+  const done = await upload({ ...albumOf('Sky'), 'notes.pdf': 'booklet' });
+  const live = await upload(image);
+  const before = await hashesIn(music);
+  await eventually(async () => (await songsOf(nas.peer)).length, 4);
+  t.match(await nas.run('upload', '--list'), { code: 0, stdout: new RegExp(`${done.id.slice(-8)} .* Anna +2 +Sky`) });
+  t.match(await nas.run('upload', '--undo', done.id.slice(-8)), { code: 0, stdout: /Moved 2 songs to the trash/ });
+  t.match(await undo(live), { state: 'done', songs: 2, skipped: 0 });
+  t.strictSame(await hashesIn(music), {});
+  t.match(await nas.api.get(`uploads/${done.id}`), { isUndone: true, mayDelete: 'nothing' });
+  t.match(await nas.run('upload', '--undo', done.id), { code: 4, stderr: /already undone/ });
+  t.match(await nas.run('upload'), { code: 2 });
+
+  await restart();
+  await eventually(async () => (await songsOf(nas.peer)).length, 0);
+  t.match(await nas.api.get('trash'), { total: 3, withCopy: 3 });
+  t.match(await nas.run('restore', '--deleted', '--in-place'), { code: 0, stdout: /Put back 4 songs/ });
+  t.strictSame(await hashesIn(music), before);
+  t.equal(await kept(), 0);
+  t.same(...(await eventually(async () => [(await songsOf(nas.peer)).length, await trashOf()], [4, []])));
+});
+
+t.test('files that were there, have changed, or are needed by another upload stay', async (t) => {
+  const there = song('Mix', 'There');
+  await mkdir(join(music, 'Kite', 'Mix'));
+  await writeFile(join(music, 'Kite', 'Mix', 'There.flac'), there);
+  const shared = song('Mix', 'Shared');
+  const done = await upload({ ...albumOf('Mix'), 'b.lrc': '[00:00.10]Down', 'c.flac': there, 'd.flac': shared });
+  await upload({ 'd.flac': shared, 'e.flac': song('Mix', 'Later') }, 'Ben');
+  await appendFile(join(music, 'Kite', 'Mix', 'One.flac'), 'edited');
+  const { 'Kite/Mix/Two.flac': two, 'Kite/Mix/Two.lrc': lyrics, ...staying } = await hashesIn(music);
+  t.match(await undo(done), { state: 'done', songs: 1, skipped: 4 });
+  t.strictSame(await hashesIn(music), staying);
+  t.match(await nas.run('upload', '--undo', done.id), { code: 1, stderr: /nothing was removed/ });
+
+  await writeFile(join(music, 'Kite', 'Mix', 'Two.lrc'), 'new words');
+  const taken = await hashesIn(music);
+  t.match(await putBack(await idsOf('Mix')), { state: 'done', songs: 1 });
+  t.strictSame(await hashesIn(music), { ...taken, 'Kite/Mix/Two.flac': two, 'Kite/Mix/Two (2).lrc': lyrics });
+});
+
+t.test('an undo that cannot keep or remove every file removes none', async (t) => {
+  const done = await upload(albumOf('Rain'));
+  const before = await hashesIn(music);
+  await rm(keptFolder, { recursive: true });
+  await writeFile(keptFolder, 'in the way');
+  t.match(await undo(done), stoppedBy('cannot-keep'));
+  await rm(keptFolder);
+  const fault = failWith('EPERM', join(music, 'Kite', 'Rain', 'Two.flac'), ['unlink']);
+  t.match(await undo(done), stoppedBy('read-only'));
+  fault.resume();
+  await rename(music, `${music}-away`);
+  t.match(await undo(done), stoppedBy('folder-missing'));
+  await rename(`${music}-away`, music);
+  t.strictSame([await hashesIn(music), await kept()], [before, 0]);
+
+  t.match(await undo(done), { state: 'done', songs: 2 });
+  // A crash before the last write leaves this record, and some of the files.
+  const record = join(nas.data, 'inbox', `${done.id}.json`);
+  await restart(async () => {
+    await writeFile(record, (await readFile(record, 'utf8')).replaceAll('"kept"', '"leaving"'));
+    await mkdir(join(music, 'Kite', 'Rain'));
+    await writeFile(join(music, 'Kite', 'Rain', 'cover.jpg'), 'picture of Rain');
+  });
+  await eventually(kept, 0);
+  t.strictSame(await hashesIn(music), before, 'the next start rolls it back');
+});
+
+t.test('kept files go when they are deleted from the trash, or after 30 days', async (t) => {
+  for (const album of ['Hail', 'Snow']) await undo(await upload(albumOf(album)));
+  t.match(await nas.run('empty-trash', 'hail'), { code: 0, stdout: /Removed 2 songs/ });
+  t.equal(await kept(), 4);
+  await clock.skip(29 * DAY_MS);
+  await nas.peer.core.uploads.undone.sweep();
+  t.equal((await idsOf('Snow')).length, 2);
+  await clock.skip(2 * DAY_MS);
+  t.same(...(await eventually(kept, 0)));
+});
+
+t.test('a damaged file in the trash is not put back as if it were intact', async (t) => {
+  await undo(await upload({ 'a.flac': song('Fog', 'One') }));
+  for (const name of await readdir(keptFolder)) await appendFile(join(keptFolder, name), 'x');
+  const before = await hashesIn(music);
+  t.match(await putBack(await idsOf('Fog')), stoppedBy('damaged'));
+  t.strictSame(await hashesIn(music), before);
+  await nas.api.post('trash/empty', {});
+  t.equal(await kept(), 0);
+});
+
+t.test("another computer's page undoes an upload, but only with the uploader's key or a login", async (t) => {
+  await nas.peer.stop();
+  nas = await computer(suite, 'nas', nas, { cacheBytes: 0 });
+  const laptop = await computer(suite, 'laptop');
+  await eventually(async () => (await laptop.api.get('uploads')).inboxes.length, 1);
+  const titles = ['A', 'B', 'C', 'D', 'E'];
+  let undoKey = '';
+  const done = await uploadTo(
+    laptop.peer.httpUrl,
+    Object.fromEntries(titles.map((one) => [`${one}.flac`, song('Sun', one)])),
+    {
+      send: async (request) => {
+        const response = await transportTo(laptop.peer.httpUrl)(request);
+        undoKey ||= JSON.parse(response.text).undoKey;
+        return response;
+      },
+    },
+  );
+  await laptop.api.album('Sun', 5);
+  const [browser, path] = [new Browser(laptop.peer.httpUrl), `/api/uploads/${done.id}`];
+  t.notMatch(JSON.stringify([await browser.ask(path), await browser.ask('/api/uploads')]), undoKey);
+  for (const body of [{}, { undoKey: '0'.repeat(32) }])
+    t.match(await browser.ask(`${path}/undo`, body), { status: 403 });
+  t.equal((await namesIn('Sun')).length, 5);
+  t.match(await finished(async () => (await browser.ask(`${path}/undo`, { undoKey })).json), { songs: 5 });
+  const deletions = async (): Promise<number> =>
+    (await laptop.peer.core.session()).trash.songs.filter(({ id }) => done.results.some((one) => one.songId === id))
+      .length;
+  await eventually(deletions, 5);
+  t.match(await putBack(await idsOf('Sun'), laptop), { state: 'done', songs: 5 });
+  await eventually(deletions, 0);
+
+  t.match(await undo(done, laptop), { songs: 5 });
+  await eventually(deletions, 5);
+  const songs = await idsOf('Sun');
+  await nas.peer.stop();
+  await eventually(async () => (await undo(done, laptop)).obstacle, { reason: 'offline', computer: 'nas' });
+  t.match(await putBack(songs, laptop), stoppedBy('offline'));
+  await laptop.api.post('trash/empty', {});
+  t.equal(await kept(), 5);
+  nas = await computer(suite, 'nas', nas, { cacheBytes: 0 });
+  t.same(...(await eventually(kept, 0)), 'a computer that was offline empties its trash when it returns');
+});
+
+t.test('in a private house, the uploader and owners may undo an upload, which is no mass deletion', async (t) => {
+  const folders = await home(t);
+  const peer = await closedPeer(t, { Nora: 'owner', Anna: 'member', Ben: 'member' }, folders);
+  await peer.core.uploads.change(folders.music, undefined);
+  const undoAs = async (name: string, { id, undoKey }: UploadJson) =>
+    (await browserOf(peer, name)).ask(`/api/uploads/${id}/undo`, { undoKey });
+  async function uploadAsAnna(album: string): Promise<UploadJson> {
+    const contents = ['A', 'B', 'C', 'D', 'E'].map((title) => song(album, title));
+    const files = contents.map(({ length }, i) => ({ path: `${i}.flac`, bytes: length }));
+    const started = await peer.core.uploads.create('Anna', files, undefined);
+    const ref = { id: started.id, caller: null };
+    for (const [index, bytes] of contents.entries())
+      await peer.core.uploads.append(ref, { index, offset: 0 }, Readable.from([bytes]));
+    await peer.core.uploads.act(ref, 'finish');
+    await eventually(async () => (await peer.core.uploads.act(ref, 'show')).state, 'done');
+    return started;
+  }
+  const [one, two] = [await uploadAsAnna('Dawn'), await uploadAsAnna('Dusk')];
+  await eventually(async () => (await songsOf(peer)).length, 10);
+  t.match(await undoAs('Ben', one), { status: 403 });
+  t.match(await undoAs('Anna', one), { status: 200 });
+  t.match(await undoAs('Nora', two), { status: 200 });
+  const { trash } = await peer.core.session();
+  await eventually(async () => trash.massDeletion?.songs, 10);
+  t.match((await peer.core.status()).trash, { songs: 10, onlyHere: 10, massDeletion: null });
+});

@@ -67,12 +67,6 @@ export const sumOf = (first: Outcome, next: Outcome): Outcome => ({
 export const shownName = (members: Pick<Members, 'nameOf'>, peer: PeerId): string =>
   members.nameOf(peer) || shortId(peer);
 
-/** Why another computer can't be asked. */
-export function obstacleAt(members: Pick<Members, 'isOnline' | 'supports'>, peer: PeerId): ObstacleReason | undefined {
-  if (!members.isOnline(peer)) return 'offline';
-  return members.supports(peer, 'put-back') ? undefined : 'old-release';
-}
-
 const check = checker('BAD_MESSAGE');
 
 export const encodeOutcome = ({ songs, skipped, obstacle }: Outcome): unknown[] => [

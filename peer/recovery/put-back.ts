@@ -13,7 +13,6 @@ import { LongRequests } from './long-requests.ts';
 import {
   done,
   encodeOutcome,
-  obstacleAt,
   type Outcome,
   OUTCOME_TIMEOUT_MS,
   parseOutcome,
@@ -95,7 +94,7 @@ export class PutBack {
         .flatMap(({ origin, description: { goneAtMs } }) => (goneAtMs === undefined ? [] : { origin, goneAtMs }))
         .sort((a, b) => b.goneAtMs - a.goneAtMs);
       const last = deletions.filter(({ goneAtMs }) => (deletions[0]?.goneAtMs ?? 0) - goneAtMs <= SAME_DELETION_MS);
-      const chosen = last.find(({ origin }) => origin === this.#host.id || !obstacleAt(members, origin)) ?? last[0];
+      const chosen = last.find(({ origin }) => origin === this.#host.id || members.isOnline(origin)) ?? last[0];
       if (chosen) assign(id, chosen.origin);
     }
     return shares;
@@ -104,8 +103,8 @@ export class PutBack {
   async #ask(peer: PeerId, songs: readonly SongId[], isTrial: boolean): Promise<Outcome> {
     if (peer === this.#host.id) return this.#here(songs, isTrial);
     const { members } = await this.#host.session();
-    const [name, obstacle] = [shownName(members, peer), obstacleAt(members, peer)];
-    if (obstacle) return stopped(obstacle, name);
+    const name = shownName(members, peer);
+    if (!members.isOnline(peer)) return stopped('offline', name);
     return members
       .ask(peer, PUT_BACK_METHOD, [Buffer.concat(songs.map(idToBytes)), isTrial], OUTCOME_TIMEOUT_MS)
       .then(parseOutcome, (error: unknown) => stoppedBy(error, name));

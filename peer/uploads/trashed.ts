@@ -1,9 +1,9 @@
 // The songs of undone uploads on all computers, which the trash lists beside deleted songs. Each computer announces
 // its changes, and its last list is remembered while it is offline.
+import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import { within } from '../recovery/long-requests.ts';
-import { obstacleAt } from '../recovery/outcome.ts';
 import type { UploadHost } from './host.ts';
 import type { KeptSong, Receiver } from './requests.ts';
 
@@ -72,7 +72,7 @@ export class TrashedUploads {
   async #computers(): Promise<PeerId[]> {
     const { core } = this.#host;
     const { members } = await core.session();
-    return [...new Set([core.id, ...[...members.online()].filter((peer) => !obstacleAt(members, peer))])];
+    return [...new Set([core.id, ...members.online()])];
   }
 
   #ask(peer: PeerId): Promise<unknown> {
@@ -89,7 +89,8 @@ export class TrashedUploads {
           songs.map((song) => ({ ...song, computer: peer })),
         );
       },
-      () => this.#asked.delete(peer),
+      // An older release has no undone uploads, and needn't be asked again at once.
+      (error: unknown) => codeOf(error) === 'UNSUPPORTED' || this.#asked.delete(peer),
     );
     const asked: { atMs: Millis; answer: Promise<unknown> } = {
       atMs: clock.now(),

@@ -9,7 +9,7 @@ import { ID_BYTES, type PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { mkdir, realpath } from '../../storage/gate/fs.ts';
 import { LongRequests } from '../recovery/long-requests.ts';
-import { obstacleAt, type Outcome, shownName, stopped, stoppedBy } from '../recovery/outcome.ts';
+import { type Outcome, shownName, stoppedBy } from '../recovery/outcome.ts';
 import { isSharedIn, isWithin, withTypedFolders, writableFolder } from '../recovery/writable-folder.ts';
 import { STAGING } from './disk.ts';
 import type { UploadHost } from './host.ts';
@@ -173,10 +173,8 @@ export class MusicUploads {
     return this.#undoing.run([id, undoer], async () => {
       const { core } = this.#host;
       const [{ members }, peer] = [await core.session(), id.slice(0, 2 * ID_BYTES) as PeerId];
-      const obstacle = peer !== core.id && members.knows(peer) ? obstacleAt(members, peer) : undefined;
-      if (obstacle) return stopped(obstacle, shownName(members, peer));
-      return (await this.#receiverOf(id))
-        .undo(id, undoer)
+      return this.#receiverOf(id)
+        .then((receiver) => receiver.undo(id, undoer))
         .catch((error: unknown) => stoppedBy(error, shownName(members, peer)))
         .finally(() => this.trashed.refresh());
     });

@@ -145,9 +145,8 @@ export const switchOff = {
   unreachable: (name: string): string => `${name} is online, but can’t be checked from here.`,
   isOff: (name: string): string => `${name} is offline, and no songs are missing because of it.`,
   isMissed: (name: string, songs: number): string => `${name} is offline, so ${songsAre(songs)} unavailable.`,
-  yourSong: (name: string): string => `Your song keeps playing from ${name}.`,
-  songOf: (person: string, name: string): string => `${person}’s song keeps playing from ${name}.`,
-  another: 'another computer',
+  yourSong: 'Your song keeps playing from another computer.',
+  songOf: (person: string): string => `${person}’s song keeps playing from another computer.`,
   browserOn: (person: string, name: string): string =>
     `${person} seems to be listening in a browser on ${name} itself.`,
 };

@@ -132,9 +132,8 @@ export const switchOff: Texts['switchOff'] = {
   isOff: (name) => `${name} está sin conexión, y no falta ninguna canción por ello.`,
   isMissed: (name, songs) =>
     `${name} está sin conexión, así que ${plural(songs, { one: 'falta', other: 'faltan' })} ${common.songs(songs)}.`,
-  yourSong: (name) => `Tu canción seguirá sonando desde ${name}.`,
-  songOf: (person, name) => `La canción de ${person} seguirá sonando desde ${name}.`,
-  another: 'otro ordenador',
+  yourSong: 'Tu canción seguirá sonando desde otro ordenador.',
+  songOf: (person) => `La canción de ${person} seguirá sonando desde otro ordenador.`,
   browserOn: (person, name) => `Parece que ${person} está escuchando en un navegador del propio ${name}.`,
 };
 

@@ -18,6 +18,13 @@ import './demo.css';
 type Computers = DemoJson['computers'];
 type Holders = ReadonlyMap<Job, Computers[number] | undefined>;
 
+interface Step {
+  readonly text: string;
+  readonly label: string;
+  /** Undefined while the button has to wait. */
+  readonly act: (() => void) | undefined;
+}
+
 /** An election takes a few seconds, and not each of its steps is announced by an event. */
 const WATCH_MS = 500;
 
@@ -57,9 +64,10 @@ function Roles({ now, before }: { readonly now: Holders; readonly before: Holder
 export function Demo({ computers: listed }: { readonly computers: Computers }): VNode {
   /** The latest press is known here before any event announces it. */
   const pressed = useSignal<Computers | undefined>(undefined);
-  const isBusy = useSignal(false);
+  /** The step whose request is under way. It stays on show, although the page may fail over meanwhile. */
+  const pending = useSignal<Step | undefined>(undefined);
   const before = useSignal<Holders | undefined>(undefined);
-  useEffect(() => void (isBusy.value || (pressed.value = undefined)), [listed]);
+  useEffect(() => void (pending.value || (pressed.value = undefined)), [listed]);
   const computers = pressed.value ?? listed;
   const off = computers.find(({ isOn }) => !isOn);
   useEffect(() => {
@@ -70,16 +78,16 @@ export function Demo({ computers: listed }: { readonly computers: Computers }): 
   const holders = holdersAmong(computers);
   const setPower = (computer: string, isOn: boolean): void => {
     if (!isOn) before.value = holders;
-    isBusy.value = true;
+    pending.value = { ...step, act: undefined };
     api('POST /api/demo/power', { body: { computer, isOn } })
       .then((demo) => (pressed.value = demo.computers), showError)
-      .finally(() => (isBusy.value = false));
+      .finally(() => (pending.value = undefined));
   };
 
   // The player names the same computer as the song's source.
   const source = rooms.value.find(({ id }) => id === machines.value[0]?.id);
   const isCopied = source?.songs !== undefined && source.only === 0;
-  const step = off
+  const next: Step = off
     ? { text: words.isOff(off.name), label: words.switchOn(off.name), act: () => setPower(off.id, true) }
     : isPlaying.value && source
       ? {
@@ -88,11 +96,12 @@ export function Demo({ computers: listed }: { readonly computers: Computers }): 
           act: isCopied ? () => setPower(source.id, false) : undefined,
         }
       : { text: words.start, label: words.play, act: pressPlay };
+  const step = pending.value ?? next;
   return (
     <section class="demo night" aria-label={words.title}>
       <div>
         <p role="status">{step.text}</p>
-        <Button class="main" disabled={isBusy.value || !step.act} onClick={step.act}>
+        <Button class="main" disabled={!step.act} onClick={step.act}>
           {step.label}
         </Button>
       </div>

@@ -1,4 +1,4 @@
-// Says whether the chosen computer may be switched off, and where its listeners' music would continue.
+// Says whether the chosen computer may be switched off, and whose music would continue.
 import { untracked, useSignal, useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
@@ -8,7 +8,7 @@ import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import type { Room } from '../../api/rooms.ts';
-import { computers, nameOf } from '../../api/status.ts';
+import { computers } from '../../api/status.ts';
 import { device } from '../../api/this-device.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -50,10 +50,9 @@ interface Props {
 function listenerNotes({ room, outage, isDemo }: Props): readonly string[] {
   const notes = (outage?.listeners ?? [])
     .filter(({ silent }) => !silent)
-    .map(({ player, person, local, from }) => {
+    .map(({ player, person, local }) => {
       if (local && !isDemo) return words.browserOn(displayName(person), room.name);
-      const source = (from.length === 1 && nameOf(from[0] as string)) || words.another;
-      return player === device ? words.yourSong(source) : words.songOf(displayName(person), source);
+      return player === device ? words.yourSong : words.songOf(displayName(person));
     });
   return [...new Set(notes)];
 }

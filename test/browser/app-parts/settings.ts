@@ -75,7 +75,7 @@ appTest('someone becomes the owner of a private house that has none, and lets a 
   );
 
   await page.goto(`${peer.httpUrl}/settings`);
-  await page.getByRole('radio', { name: 'Español' }).click();
+  await page.getByLabel('Language').selectOption('es');
   await page.getByRole('heading', { name: 'Ajustes' }).waitFor();
   t.equal(await page.locator('html').getAttribute('lang'), 'es', 'the language setting overrides the browser');
   await press('Cerrar sesión');

@@ -3,8 +3,6 @@ import { number, plural } from './intl.ts';
 
 export const people = {
   title: 'People',
-  you: 'You',
-  youMore: 'Your playlists, likes and listening history are saved under this name.',
   nameIs: (name: string): string => `Switched to ${name}`,
   openHouse: 'Your house is open. Anyone on your Wi-Fi can listen and edit playlists.',
   privateHouse: 'Your house is private. Each person has a password, which works on all your computers.',

@@ -3,8 +3,6 @@ import { number, plural } from './intl.ts';
 
 export const people: Texts['people'] = {
   title: 'Personas',
-  you: 'Tú',
-  youMore: 'Tus listas, tus «Me gusta» y tu historial se guardan con este nombre.',
   nameIs: (name) => `Ahora escuchas como ${name}`,
   openHouse: 'Tu casa está abierta. Cualquiera que se conecte a tu wifi puede escuchar y editar listas.',
   privateHouse: 'Tu casa es privada. Cada persona tiene una contraseña, válida en todos tus ordenadores.',

@@ -63,7 +63,7 @@ function PrivateNetwork(): VNode | null {
       <p>
         <strong>{words.privateFound(nearby.map(({ name }) => name).join(', '))}</strong> {words.privateMore}
       </p>
-      <LoginGate needs="owner" to="network" isExpanded>
+      <LoginGate needs="owner" to="network">
         <Button icon="key" class="main" onClick={openJoin}>
           {words.join}
         </Button>
@@ -129,7 +129,7 @@ export function Welcome(): VNode {
             <span class="soft">
               {words.folderMore} {session.value?.open && words.isOpen}
             </span>
-            <LoginGate needs="machine" to="folders" isExpanded>
+            <LoginGate needs="machine" to="folders">
               <FolderList />
               <RestoreDisk />
             </LoginGate>

@@ -44,7 +44,7 @@ function PreviousNetwork({ previous }: NetworkJson) {
     return (
       <div class="setting-note" role="status">
         <p>
-          {words.nowIn(network.name)} {isEmpty && words.empty} {hasLeft && words.stayed}{' '}
+          {words.nowIn(computerName(), network.name)} {isEmpty && words.empty} {hasLeft && words.stayed}{' '}
           {network.leftOut && words.leftOut(network.leftOut)}
         </p>
         <PreviousNetworkButtons canCopy={hasLeft} />
@@ -56,14 +56,14 @@ function PreviousNetwork({ previous }: NetworkJson) {
     <details>
       <summary>{words.previous}</summary>
       <div class="setting-note">
-        <p>{words.previousMore}</p>
+        <p>{words.previousMore(computerName())}</p>
         <PreviousNetworkButtons canCopy={previous === 'other'} />
       </div>
     </details>
   );
 }
 
-/** Another network of the same name, which did not become one with this by itself. */
+/** Another house of the same name, which didn't merge with this one by itself. */
 function Apart({ id, name }: { readonly id: string; readonly name: string }) {
   const { isBusy, attempt, fault } = useAttempt();
   return (

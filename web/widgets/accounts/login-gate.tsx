@@ -10,10 +10,8 @@ const SECTIONS = {
   scrobbling: 'logins',
   folders: 'folders',
   inbox: 'folders',
-  copies: 'copies',
   network: 'network',
   restore: 'computers',
-  verify: 'damaged',
   importFolders: 'logins',
 } as const;
 
@@ -21,7 +19,6 @@ interface Props {
   /** The audience of the routes that the controls call. */
   readonly needs: 'machine' | 'owner';
   readonly to: keyof typeof SECTIONS;
-  readonly isExpanded?: boolean;
   readonly children?: ComponentChildren;
 }
 
@@ -29,7 +26,7 @@ export function LoginGate({ needs, to, children }: Props): VNode | null {
   if (session.value?.[needs]) return <>{children}</>;
   if (isGuest.value) return null;
   return (
-    <p class="login-gate">
+    <p>
       <SettingsLink section={SECTIONS[to]} text={words.changeOn(computerName())} />
     </p>
   );

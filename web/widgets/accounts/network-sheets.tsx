@@ -7,7 +7,7 @@ import { handOver } from '../../../lib/hand-over.ts';
 import { api, apiHere } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { setProfile, openSession, session } from '../../api/session.ts';
-import { computers, status } from '../../api/status.ts';
+import { computerName, computers, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
@@ -95,7 +95,7 @@ const JoinSheet = () => (
     onSend={(code) => change('join', { body: { code } }).then(closeSheet)}
   >
     <p>
-      {words.joinMore} {!session.value?.machine && words.joinLogin()}
+      {words.joinMore(computerName())} {!session.value?.machine && words.joinLogin(computerName())}
     </p>
     <label class="setting-field">
       {words.joinCode}

@@ -5,7 +5,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { CollapsedSection, LinkSection } from '../../components/forms/section.tsx';
 import { addDevices, backups, folders, logins, settings as words } from '../../locales/later-texts.ts';
 import { computerName, status } from '../../api/status.ts';
-import { SettingsLink } from '../../widgets/layout/settings-link.tsx';
+import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { NetworkSpeakers } from './network-speakers.tsx';
 import { People } from './people.tsx';

@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { isGuest, session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
 import { logins as words } from '../../locales/later-texts.ts';
-import { SettingsLink } from '../layout/settings-link.tsx';
+import { SettingsLink } from '../settings/settings-link.tsx';
 
 /** The section of Advanced for each purpose. */
 const SECTIONS = {

@@ -8,7 +8,7 @@ import { showError } from '../../components/toast.tsx';
 import { access as words } from '../../locales/texts.ts';
 import { useLocation } from 'preact-iso';
 import { isFirstRun } from '../../state/first-run.ts';
-import { SettingsLink } from './settings-link.tsx';
+import { SettingsLink } from '../settings/settings-link.tsx';
 
 const sheets = lazyModule(() => import('../accounts/network-sheets.tsx'));
 

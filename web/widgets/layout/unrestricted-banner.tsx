@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { login as words } from '../../locales/texts.ts';
-import { SettingsLink } from './settings-link.tsx';
+import { SettingsLink } from '../settings/settings-link.tsx';
 
 export function UnrestrictedBanner(): VNode | null {
   const { open, machine, user } = session.value ?? {};

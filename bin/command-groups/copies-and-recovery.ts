@@ -159,7 +159,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('empty-trash')
-    .description('Permanently delete the copies of recently deleted songs from all computers')
+    .description('Permanently delete the copies of songs in the trash from all computers')
     .argument('[words...]', 'Only the songs whose title, artist, album or format match')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')

@@ -81,12 +81,12 @@ function declareFolders(program: Command): void {
 
   program
     .command('upload')
-    .description('Add music to your library, on a computer that has an inbox')
+    .description('Add music to your library, on a computer that accepts uploads')
     .argument('[paths...]', 'Files, folders or ZIP archives')
     .option('--list', 'List recent uploads')
     .option('--undo <id>', 'Move the files that an upload added to the trash')
     .option('-y, --yes', "Don't ask for confirmation")
-    .option('--to <computer>', 'Computer to store it on (default: the inbox with the most room)')
+    .option('--to <computer>', 'Computer to store it on (default: the one with the most room for uploads)')
     .option('--no-wait', "Don't wait until it is verified in two places")
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')

@@ -8,7 +8,7 @@ const EXPOSE = "Do not ask, and include other people's private data in an open h
 
 export function declareNetwork(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Network and accounts:');
+  program.commandsGroup('House and people:');
 
   const network = program
     .command('network')

@@ -171,7 +171,7 @@ function trashLines({ trash, trashAtRisk }: StatusJson, colors: Colors): string[
   if (!trash?.songs) return [];
   const { songs, wipedTags = 0, massDeletion, leftOut } = trash;
   return [
-    ...(songs > wipedTags ? [plural(songs - wipedTags, 'recently deleted song')] : []),
+    ...(songs > wipedTags ? [plural(songs - wipedTags, 'deleted song')] : []),
     ...(wipedTags > 0 ? [colors.yellow(wipedTagsText(wipedTags))] : []),
     ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : []),
     ...(leftOut ? [leftOutSongsText(leftOut.songs)] : []),

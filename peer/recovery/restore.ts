@@ -77,7 +77,7 @@ function checkRequest({ to, inPlace, from, house, withDeleted, machine, songs, c
     throw new PeerError('BAD_USAGE', message);
   };
   if ((to === undefined) !== (inPlace === true)) fail('specify either to or inPlace');
-  if (inPlace && (from !== undefined || machine || copyOnly)) fail('inPlace only works for recently deleted songs');
+  if (inPlace && (from !== undefined || machine || copyOnly)) fail('inPlace only works for songs in the trash');
   if (from !== undefined && (machine || songs || copyOnly)) fail('from takes no computer, songs or copyOnly');
   if (from === undefined && (house !== undefined || withDeleted)) fail('house and withDeleted only work with from');
 }
@@ -231,7 +231,7 @@ export class Restore {
     if (plan.files.length > 0) return plan;
     if (!machine) {
       const hint = isFolderMissing() ? `. ${missingFolderHint(self())}` : '';
-      throw new PeerError('NOT_FOUND', `there are no recently deleted songs to restore${hint}`);
+      throw new PeerError('NOT_FOUND', `there are no songs in the trash to restore${hint}`);
     }
     const name = this.#options.nameOf(machine) || shortId(machine);
     throw new PeerError(

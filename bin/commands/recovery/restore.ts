@@ -143,7 +143,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
 
 function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[], { json }: RestoreOptions): void {
   if (json) return print(JSON.stringify(songs));
-  if (songs.length === 0) return print('There are no recently deleted songs.');
+  if (songs.length === 0) return print('There are no songs in the trash.');
   print(deletedSongsText(songs, lookOf(process.stdout)));
   const where = songs.some(({ isUndoneUpload }) => isUndoneUpload) ? '--in-place' : '--to DIR';
   const command = printable([program, 'restore --deleted', ...words.map(quoted), where].join(' '));

@@ -21,7 +21,7 @@ export async function deletedSongs(client: Client, words: readonly string[]): Pr
   if (found.length > 0) return found;
   throw new PeerError(
     'NOT_FOUND',
-    printable(`no recently deleted song matches '${words.join(' ')}'; see: ${program} restore --deleted`),
+    printable(`no song in the trash matches '${words.join(' ')}'; see: ${program} restore --deleted`),
   );
 }
 

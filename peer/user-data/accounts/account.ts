@@ -405,7 +405,7 @@ export const accounts = defineKind({
       sentence: {
         needs: ['account'],
         words: ({ label = 'a music app' }, { deleted }) =>
-          deleted ? `revoked the app password for ${label}` : `created an app password for ${label}`,
+          deleted ? `revoked the password for the music app ${label}` : `created a password for the music app ${label}`,
       },
     }),
     'app-day': register({

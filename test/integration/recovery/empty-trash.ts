@@ -44,7 +44,7 @@ t.test('search terms empty only the songs that match', async (t) => {
   const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
   for (const words of ['', ' ', '*', 'nothing', 'scales', 'diary reeds']) {
     t.equal((await laptop.api.get(`trash?q=${encodeURIComponent(words)}`)).total, 0);
-    t.match(await laptop.run('empty-trash', words), { code: 4, stderr: /no recently deleted song matches/ });
+    t.match(await laptop.run('empty-trash', words), { code: 4, stderr: /no song in the trash matches/ });
   }
   const live = (await songsOf(laptop.peer)).map(({ id }) => id);
   for (const songs of [[], live]) t.equal((await laptop.api.post('trash/remove', { songs })).removed, 0);

@@ -87,7 +87,7 @@ export async function fileSystems(home: Home, trial: Trial): Promise<void> {
   await trial('the inbox refuses uploads without its disk', async () => {
     const mountPoints = disks.map(({ disk }) => disk.path).join(' ');
     await guest.run(`chown anna ${mountPoints}`);
-    await assert.rejects(peer.upload([makeSong('Too late')]), /inbox.*(missing|disk)/);
+    await assert.rejects(peer.upload([makeSong('Too late')]), /for uploads.*(missing|disk)/);
     assert.equal(await guest.run(`find ${mountPoints} -mindepth 1`), '');
   });
 }

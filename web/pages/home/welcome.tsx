@@ -8,6 +8,7 @@ import { setProfile, hasName, profile, session } from '../../api/session.ts';
 import { computers, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button, RoundButton } from '../../components/controls.tsx';
+import { needsComputer } from '../../components/needs-computer.tsx';
 import { showError } from '../../components/toast.tsx';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { number } from '../../locales/format.ts';
@@ -46,7 +47,7 @@ function Sample(): VNode {
       {isPlaying.value ? (
         <audio src={urlOf('GET /api/sample')} controls autoplay />
       ) : (
-        <Button icon="play" onClick={() => (isPlaying.value = true)}>
+        <Button icon="play" {...needsComputer(() => (isPlaying.value = true))}>
           {words.sample}
         </Button>
       )}

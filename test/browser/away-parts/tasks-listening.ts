@@ -59,10 +59,7 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
     await screen.pause();
     await screen.go('/');
     await screen.sees('.go-on button', /^Resume from 1:/);
-    // Only a wide screen shows this button, so it can't be tapped.
-    await screen.driver.evaluate(
-      "[...document.querySelectorAll('.go-on button')].find((one) => one.textContent === 'Start over').click()",
-    );
+    await screen.clickHidden('.go-on button', 'Start over');
     await screen.hears('Blue Plates');
     await screen.pause();
     await screen.sees('.go-on button', /^Resume from 0:/);
@@ -126,6 +123,16 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
     await queueBecomes(screen, 'Harbour Light', 'Harbour Light');
     await screen.tap('.queue button', 'Clear');
     await queueBecomes(screen, 'Harbour Light');
+  },
+
+  async 'play an album next from the menu of its tile'({ screen }) {
+    await screen.go('/albums');
+    await screen.hold('main .tile a', 'Kitchen Window');
+    await screen.choose('Play next');
+    await screen.go('/playing');
+    await queueBecomes(screen, 'Kettle', ...ALBUM, 'Blue Plates', 'Seven Spoons');
+    await screen.tap('.queue button', 'Clear');
+    await queueBecomes(screen, ...ALBUM);
   },
 
   async 'stop with the sleep timer'({ screen }) {

@@ -1,29 +1,9 @@
-// The controls that only appear in a dialog or on some occasions, most of which `fillHouse` brings about.
-import { MIDDLE, STATION } from './tasks-house.ts';
+// The controls that only appear in a dialog or on some occasions, other than those for devices and parties.
+import { STATION } from './tasks-house.ts';
 import { DOWNLOADED, LIKED } from './tasks-library.ts';
-import { NEEDS_COMPUTER, playsQueue, type Scene, secondOf } from './tasks-press.ts';
+import { NEEDS_COMPUTER, playsQueue } from './tasks-press.ts';
+import { isAbsentFromHome, pageNeedsComputer, plays, type Rows } from './tasks-rows.ts';
 import type { Screen } from './tasks-screen.ts';
-
-interface Occasional {
-  /** The page on which both parts begin, in silence. */
-  readonly route: string;
-  atHome(scene: Scene): Promise<unknown>;
-  away(scene: Scene): Promise<unknown>;
-}
-
-const pageNeedsComputer = ({ screen }: Scene) => screen.sees('main .needs-computer p', NEEDS_COMPUTER);
-
-const isAbsentFromHome =
-  (selector: string, name?: string) =>
-  async ({ screen }: Scene): Promise<void> => {
-    await screen.sees('main h2', 'Downloads');
-    await screen.becomes(() => screen.names(selector, name), []);
-  };
-
-async function plays(screen: Screen, selector: string, name: string, title: string): Promise<void> {
-  await screen.tap(selector, name);
-  await screen.hears(title);
-}
 
 async function hearsStation(screen: Screen): Promise<void> {
   // A tone that belongs to no song is named by its frequency.
@@ -31,33 +11,7 @@ async function hearsStation(screen: Screen): Promise<void> {
   await screen.until('the station', () => screen.driver.heard(), isStation);
 }
 
-export const OCCASIONAL: Readonly<Record<string, Occasional>> = {
-  'Play here': {
-    route: '/',
-    async atHome({ screen }) {
-      await plays(screen, '.go-on button', 'Play here', 'Low Tide');
-      await screen.go('/playing');
-      await screen.until(
-        'the song to continue',
-        () => secondOf(screen),
-        (now) => now >= MIDDLE,
-      );
-    },
-    away: isAbsentFromHome('.go-on button', 'Play here'),
-  },
-
-  'Listen along on Home': {
-    route: '/',
-    atHome: ({ screen }) => plays(screen, '.sounding button', 'Listen along', 'Driftwood'),
-    away: isAbsentFromHome('.sounding button', 'Listen along'),
-  },
-
-  'Play this song on Home': {
-    route: '/',
-    atHome: ({ screen }) => plays(screen, '.sounding button', 'Play this song', 'Harbour Light'),
-    away: isAbsentFromHome('.sounding button', 'Play this song'),
-  },
-
+export const OCCASIONAL: Rows = {
   'Play in the versions sheet': {
     route: '/albums/:id',
     async atHome({ screen, library }) {
@@ -129,23 +83,6 @@ export const OCCASIONAL: Readonly<Record<string, Occasional>> = {
       await screen.hears(title);
       await screen.pause();
       await plays(screen, 'main .actions button', 'Play', title);
-    },
-    away: pageNeedsComputer,
-  },
-
-  'Listen along and Resume at a party': {
-    route: '/party',
-    async atHome({ screen, library }) {
-      await plays(screen, '.party-follow button', 'Listen along', 'Seven Spoons');
-      await screen.pause();
-      await plays(screen, '.party-resume button', 'Resume', 'Seven Spoons');
-      const { queue } = (await (await fetch(`${library.peer.httpUrl}/api/party`)).json()) as any;
-      await library.api(`queues/${queue.person}/${queue.id}`, { playing: false, devices: [], profile: undefined });
-      await screen.hears('');
-      await plays(screen, '.party-resume button', 'Resume on this device', 'Seven Spoons');
-      await screen.pause();
-      await library.api('party/end', { profile: undefined });
-      await screen.sees('.party-intro');
     },
     away: pageNeedsComputer,
   },

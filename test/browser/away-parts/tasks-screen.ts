@@ -103,6 +103,13 @@ export class Screen {
     return this.driver.evaluate('window.aimedAt');
   }
 
+  /** Clicks a button that a phone's layout hides, and that therefore can't be tapped. */
+  async clickHidden(selector: string, text: string): Promise<void> {
+    const button = `[...document.querySelectorAll(${JSON.stringify(selector)})]
+      .find((one) => one.textContent === ${JSON.stringify(text)})`;
+    await this.until(`${selector} ${text}`, () => this.driver.evaluate(`((one) => (one?.click(), !!one))(${button})`));
+  }
+
   /** Sends the events of a long press, which drivers with a mouse can't make. */
   async hold(selector: string, name: string): Promise<void> {
     await this.sees(selector, name);

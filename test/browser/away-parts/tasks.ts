@@ -3,11 +3,14 @@ import { readFileSync } from 'node:fs';
 import type { Test } from 'tap';
 import type { Link, LinkState } from './phone-link.ts';
 import { CONTROLS } from './tasks-controls.ts';
+import { DEVICES, PAUSED_ELSEWHERE, pauseElsewhere } from './tasks-devices.ts';
 import { fillHouse } from './tasks-house.ts';
 import { LIKED, type Library } from './tasks-library.ts';
 import { LISTENING, startAlbum } from './tasks-listening.ts';
 import { OCCASIONAL } from './tasks-occasional.ts';
+import { joinParty, PARTY } from './tasks-party.ts';
 import { press, type Scene, unknownControls } from './tasks-press.ts';
+import type { Rows } from './tasks-rows.ts';
 import { type Driver, Screen } from './tasks-screen.ts';
 
 interface State {
@@ -77,15 +80,26 @@ export async function runTasks(t: Test, state: State, library: Library, phone: D
   );
 
   // The phone sees these controls before it leaves again. Otherwise, their absence would prove nothing.
-  await screen.becomes(() => screen.has('.no-answer'), false);
-  await fillHouse(t, library);
-  await screen.go('/');
-  for (const name of ['Play here', 'Listen along', 'Play this song']) await screen.sees('main button', name);
-  await enterState();
-  for (const [title, { route, atHome, away }] of Object.entries(OCCASIONAL))
-    await task(title, async () => {
-      await screen.go(library.pathOf(route));
-      await (scene.isAway ? away : atHome)(scene);
-      await (scene.isAway ? screen.hears('') : screen.pause());
-    });
+  const runRows = async (rows: Rows, prepareAtHome: () => Promise<void>): Promise<void> => {
+    // A stored app that nobody has touched would be replaced by the computer's page when the link returns.
+    await screen.tap('.tabs a', 'Home');
+    link.set('pass');
+    await screen.becomes(() => screen.has('.no-answer'), false);
+    await prepareAtHome();
+    await enterState();
+    for (const [title, { route, atHome, away }] of Object.entries(rows))
+      await task(title, async () => {
+        await screen.go(library.pathOf(route));
+        await (scene.isAway ? away : atHome)(scene);
+        await (scene.isAway ? screen.hears('') : screen.pause());
+      });
+  };
+
+  await runRows(PAUSED_ELSEWHERE, () => pauseElsewhere(scene, 'Driftwood'));
+  await runRows({ ...DEVICES, ...PARTY, ...OCCASIONAL }, async () => {
+    await fillHouse(t, library);
+    await screen.go('/');
+    for (const name of ['Play here', 'Listen along', 'Play this song']) await screen.sees('main button', name);
+    if (scene.isAway) await joinParty(scene);
+  });
 }

@@ -1,4 +1,4 @@
-// Faults that would make emptying part of the trash delete more than was asked for.
+// Faults that would make emptying part of the trash, or undoing an upload, delete more than was asked for.
 import type { Mutation } from '../mutation.ts';
 
 const trace = { file: 'recovery/empty-trash', claim: 'search terms empty only the songs that match' };
@@ -15,6 +15,18 @@ export const TRASH_FAULTS: readonly Mutation[] = [
     why: 'Search terms without any word, such as an unset shell variable, empty the whole trash.',
     patches: [{ file: 'peer/recovery/trash-search.js', find: 'wordsOf(typed).words.length === 0', replace: 'false' }],
     trace,
+  },
+  {
+    name: 'undo-removes-changed-files',
+    why: 'Undoing an upload treats a file that was edited since as its own.',
+    patches: [{ file: 'peer/uploads/undo-plan.js', find: '(await hashOf(path)) === file.sha256', replace: 'true' }],
+    trace: { file: 'uploads/undo', claim: 'files that were there, have changed' },
+  },
+  {
+    name: 'undo-keeps-nothing',
+    why: 'Undoing an upload removes its files without keeping them first.',
+    patches: [{ file: 'peer/uploads/undone.js', find: 'await this.#files.keep(upload, files, signal);', replace: '' }],
+    trace: { file: 'uploads/undo', claim: 'the only files of an upload wait in the trash' },
   },
   {
     name: 'evicts-before-first-scan',

@@ -12,6 +12,7 @@ import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { FilterField } from '../../components/filter-field.tsx';
+import { ComputerNotice } from '../../components/needs-computer.tsx';
 import { askToDelete, EmptyTrashButton } from './empty-trash.tsx';
 import { PutBackButton } from './put-back.tsx';
 import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
@@ -92,6 +93,7 @@ export function DeletedSongs(): VNode {
   return (
     <section id="deleted">
       <p class="soft">{words.deletedMore}</p>
+      <ComputerNotice />
       {trash === undefined && error !== undefined && <LoadError error={error} />}
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
       {trash !== undefined && trash.total > 0 && (

@@ -1,7 +1,7 @@
 // Undoing uploads and putting songs back, through any computer that is on.
 import { putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
-import { met, PROFILE } from '../checks.ts';
+import { checkAfterStep, met, PROFILE } from '../checks.ts';
 import { takeAway } from '../drill.ts';
 import type { Model, Upload } from '../model.ts';
 import { BreachError } from '../rules.ts';
@@ -60,6 +60,7 @@ export const TRASH_ACTIONS = {
       upload.isUndone = true;
       for (const song of songs) model.deleteFile(computer, song);
       await house.rescan(computer);
+      await checkAfterStep(world, { isHurried: true });
       await takeAway(world, computer, 'kill');
       model.computer(computer).state = 'on';
       await house.start(computer);

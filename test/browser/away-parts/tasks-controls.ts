@@ -20,6 +20,8 @@ export interface Control {
   readonly at: string;
   readonly name: string | RegExp;
   readonly isInMenu?: boolean;
+  /** The name of the element to hold, if that menu opens with a long press. */
+  readonly held?: string | RegExp;
   /** Whether it is in a part of the page that only a computer can fill. */
   readonly isOnlyAtHome?: boolean;
   readonly outcome: Outcome;
@@ -46,6 +48,15 @@ const menu = (songs: readonly string[], at = PAGE_MENU): Control[] => [
   { at, isInMenu: true, name: 'Start radio', outcome: RADIO },
 ];
 
+/** The computer chooses a mix's songs, so the test doesn't know them. */
+const playMixNext = (at: string): Control => ({
+  at,
+  isInMenu: true,
+  name: 'Play next',
+  outcome: { kind: 'queues', songs: [] },
+});
+
+const holding = (held: string | RegExp, controls: Control[]): Control[] => controls.map((one) => ({ ...one, held }));
 const atHome = (...controls: Control[]): Control[] => controls.map((one) => ({ ...one, isOnlyAtHome: true }));
 const download = (path: string): string => `.downloads li:has(a[href^="${path}"]) button`;
 
@@ -65,8 +76,17 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
     { at: ACTIONS, name: 'Radio', outcome: RADIO },
   ],
   '/songs': [{ at: '.library-bar button', name: 'Shuffle all', outcome: ANY }, song('Driftwood')],
-  '/playlists': menu(PLAYLIST, 'main .playlist-tiles [aria-haspopup=menu]'),
-  '/songs/:id': [song('Kettle'), ...menu(['Kettle'], 'main .song [aria-haspopup=menu]')],
+  '/playlists': [
+    ...menu(PLAYLIST, 'main .playlist-tiles [aria-haspopup=menu]'),
+    ...holding(/^/, menu(PLAYLIST, 'main .playlist-tiles a[href^="/playlists/"]')),
+  ],
+  '/songs/:id': [
+    song('Kettle'),
+    ...menu(['Kettle'], 'main .song [aria-haspopup=menu]'),
+    song('Kettle'),
+    ...holding(/^/, menu(['Kettle'], '.playing-song')),
+  ],
+  '/albums': holding(/Kitchen Window/, menu(ALBUM, 'main .tile a')),
   '/downloads': [
     ...playAndShuffle(PLAYLIST, download('/playlists')),
     ...playAndShuffle(ALBUM, download('/albums')),
@@ -89,7 +109,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
   '/': [
     { at: '.go-on button', name: /^Resume from/, outcome: { kind: 'resumes' } },
     { at: '.player button', name: 'Play', outcome: { kind: 'resumes' } },
-    ...atHome(song('Kettle')),
+    ...atHome(song('Kettle'), ...holding(/^/, [playMixNext('main a[href^="/mixes/"]')])),
   ],
   '/history': atHome(song('Kettle')),
   '/like/:id': atHome(
@@ -102,7 +122,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
     { at: ACTIONS, name: 'Play', outcome: ANY },
     { at: ACTIONS, name: 'Start radio', outcome: RADIO },
     song(),
-    { at: PAGE_MENU, isInMenu: true, name: 'Play next', outcome: { kind: 'queues', songs: [] } },
+    playMixNext(PAGE_MENU),
   ),
   '/charts': atHome(song('Kettle')),
   '/radio/:id': atHome({ at: ACTIONS, name: 'Play', outcome: RADIO }),

@@ -125,16 +125,6 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
     await queueBecomes(screen, 'Harbour Light');
   },
 
-  async 'play an album next from the menu of its tile'({ screen }) {
-    await screen.go('/albums');
-    await screen.hold('main .tile a', 'Kitchen Window');
-    await screen.choose('Play next');
-    await screen.go('/playing');
-    await queueBecomes(screen, 'Kettle', ...ALBUM, 'Blue Plates', 'Seven Spoons');
-    await screen.tap('.queue button', 'Clear');
-    await queueBecomes(screen, ...ALBUM);
-  },
-
   async 'stop with the sleep timer'({ screen }) {
     await screen.tap('main button', 'Sleep timer');
     await screen.choose('15 minutes');

@@ -73,14 +73,15 @@ async function check({ screen, isAway }: Scene, outcome: Outcome, title: string)
   }
 }
 
-export async function press(scene: Scene, route: string, { at, name, isInMenu, outcome }: Control): Promise<void> {
+export async function press(scene: Scene, route: string, control: Control): Promise<void> {
+  const { at, name, isInMenu, held, outcome } = control;
   const { screen, library } = scene;
   // Starting in silence proves that the control made the sound. The player's own Shuffle only reorders.
   if (route !== '/playing' || name !== 'Shuffle') await screen.pause();
   await screen.go(library.pathOf(route));
   let title = await currentTitle(screen);
   if (isInMenu) {
-    await screen.tap(at);
+    await (held ? screen.hold(at, held) : screen.tap(at));
     await screen.choose(name);
   } else {
     const label = await screen.tap(at, name);

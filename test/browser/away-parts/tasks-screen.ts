@@ -111,7 +111,7 @@ export class Screen {
   }
 
   /** Sends the events of a long press, which drivers with a mouse can't make. */
-  async hold(selector: string, name: string): Promise<void> {
+  async hold(selector: string, name: string | RegExp): Promise<void> {
     await this.sees(selector, name);
     await this.driver.evaluate(`['pointerdown', 'contextmenu', 'pointerup'].forEach((type) =>
       ${elements(selector, name)}[0].dispatchEvent(new PointerEvent(type, { bubbles: true, pointerType: 'touch' })))`);

@@ -13,14 +13,14 @@ import { press, type Scene, unknownControls } from './tasks-press.ts';
 import type { Rows } from './tasks-rows.ts';
 import { type Driver, Screen } from './tasks-screen.ts';
 
-interface State {
+export interface State {
   readonly name: string;
   readonly link: LinkState;
   readonly restarts?: boolean;
 }
 
-export const STATES: readonly State[] = [
-  { name: 'at home', link: 'pass' },
+export const AT_HOME: State = { name: 'at home', link: 'pass' };
+export const AWAY: readonly State[] = [
   { name: 'after leaving with the app open', link: 'refuse' },
   { name: 'when opened with no network', link: 'refuse', restarts: true },
   { name: 'while packets are silently dropped', link: 'drop' },

@@ -66,7 +66,7 @@ function playbackLines({ playback }: StatusJson, { width, colors }: Pick<Printed
   const began = p50 === null || p99 === null ? '' : `, median start ${formatSpan(p50)} (99% within ${formatSpan(p99)})`;
   const sum = bytes.own + bytes.cache + bytes.peers;
   const share = (part: number): string => `${Math.round((100 * part) / sum)}%`;
-  const from = `${formatBytes(sum)}: ${share(bytes.own)} local, ${share(bytes.cache)} from copies, ${share(bytes.peers)} from others`;
+  const from = `${formatBytes(sum)}: ${share(bytes.own)} local, ${share(bytes.cache)} copies, ${share(bytes.peers)} from others`;
   const rates = providers.map(({ id, name, bytesPerSecond }) => `${shortened(printable(name || shortId(id)), PROVIDER_COLUMNS)} ${formatBytes(bytesPerSecond)}/s`);
   const columns = width - LABEL_COLUMNS - widthOf(from) - 2;
   return [

@@ -58,7 +58,7 @@ export const profiles = defineKind({
       sentence: {
         needs: ['profile'],
         words: ({ profile, profileName = profile }, { deleted }) =>
-          `${deleted ? 'deleted' : 'created'} person ${profileName}`,
+          `${deleted ? 'removed' : 'added'} the name ${profileName}`,
       },
     }),
     alias: defineRegister<StoredNames, AliasKey>({

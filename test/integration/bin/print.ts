@@ -189,8 +189,8 @@ t.test('status says what listening was like, once somebody has listened', async 
     for (const line of text.split('\nplayback ')[1]?.split('\nsync')[0]?.split('\n') ?? []) t.ok(widthOf(line) <= width, line);
     return /^playback +([^]*?)\nsync/m.exec(text)?.[1]?.replaceAll(/\n +/g, '\n') ?? '';
   };
-  t.equal(playedOf({}), '1,234 stream requests, median start 3.2 ms (99% within 61 ms), no stalls\n1.2 GB: 50% local, 42% from copies, 8% from others');
-  t.equal(playedOf({ stalls: 2, stalledMs: 1_312, failures: 3, wrongChunks: 1 }), '1,234 stream requests, median start 3.2 ms (99% within 61 ms)\n2 stalls (1.3 s total), 3 failed, 1 corrupt chunk rejected\n1.2 GB: 50% local, 42% from copies, 8% from others');
+  t.equal(playedOf({}), '1,234 stream requests, median start 3.2 ms (99% within 61 ms), no stalls\n1.2 GB: 50% local, 42% copies, 8% from others');
+  t.equal(playedOf({ stalls: 2, stalledMs: 1_312, failures: 3, wrongChunks: 1 }), '1,234 stream requests, median start 3.2 ms (99% within 61 ms)\n2 stalls (1.3 s total), 3 failed, 1 corrupt chunk rejected\n1.2 GB: 50% local, 42% copies, 8% from others');
   const providers = [{ id: 'a'.repeat(32), name: 'attic', bytesPerSecond: 11.2e6 }, { id: 'b'.repeat(32), name: '', bytesPerSecond: 9e5 }, { id: 'c'.repeat(32), name: '\x1b[2J雨'.repeat(9), bytesPerSecond: 5 }];
   t.match(playedOf({ providers: providers.slice(0, 2) }, 120), /8% from others; attic 11\.2 MB\/s, bbbbbbbb 900 kB\/s$/);
   t.match(playedOf({ providers }), /8% from others; attic 11\.2 MB\/s and 2 more$/);
@@ -270,7 +270,7 @@ t.test('an event says in words what was done where, and one of a newer version s
     lineOf({ ...describeEvent({ key, value: deleted ? null : new Uint8Array(1) }), ...facts });
   for (const [key, said, unsaid] of [
     [`forget/${id}`, 'removed the songs from peer 0f', 'restored the songs from peer 0f'],
-    ['profile/nora', 'created profile nora', 'deleted profile nora'],
+    ['profile/nora', 'added the name nora', 'removed the name nora'],
     [`playlist/${id}`, 'updated playlist 0f0f0f0f', 'deleted playlist 0f0f0f0f'],
     [`item/${id}/${half}`, 'added a song to list 0f', 'removed a song from list 0f'],
     [`star/nora b/song/${id}`, 'nora b liked song 0f', 'nora b unliked song 0f'],
@@ -313,7 +313,7 @@ t.test('an event names the song, the playlist and the time of what was done, and
     [{ ...marked, kind: 'session', key: 's', songs: 2, playing: true, at }, undefined, 'nora was playing song cc on device ddeeff00', true],
     [{ ...marked, kind: 'session', key: 's', songs: 2, playing: false, at }, undefined, 'nora paused song cc on device ddeeff00', true],
     [{ ...marked, kind: 'session', key: 's', song: null, songs: 0, playing: false, at }, undefined, 'nora cleared the queue on device ddeeff00', true],
-    [{ kind: 'profile', key: 'profile/nora', profile: 'nora', profileName: 'Nora' }, undefined, 'created profile Nora', false],
+    [{ kind: 'profile', key: 'profile/nora', profile: 'nora', profileName: 'Nora' }, undefined, 'added the name Nora', false],
     [passwordOfNora, undefined, 'set the password for Nora', false],
   ] as const) {
     const line = await lineOf(event as Partial<EventJson>, before);

@@ -5,7 +5,6 @@ import { useRef } from 'preact/hooks';
 import type { ImportJson } from '../../../lib/api/imports.ts';
 import { hasName, isGuest, profile as ownName, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { chooseProfile } from '../../widgets/profiles/account-button.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import '../../components/forms/forms.css';
@@ -121,7 +120,6 @@ export function ImportPage(): VNode {
         </p>
       )}
       {mayImport && <DropZone />}
-      {mayImport && <LoginGate needs="owner" to="importFolders" />}
       {problems.value.map((problem) => (
         <p key={problem} class="setting-fault" role="alert" dir="auto">
           {problem}

@@ -56,7 +56,7 @@ function Merged({ merged }: { readonly merged: MergedJson }): VNode {
   );
 }
 
-export function Backups(): VNode {
+function BackupFiles(): VNode {
   const automatic = useQuery('GET /api/backups', {}, []).value.value;
   const merged = useSignal<MergedJson | undefined>(undefined);
   const picker = useRef<HTMLInputElement>(null);
@@ -69,7 +69,7 @@ export function Backups(): VNode {
     else if (file) restore(fromFile(file));
   };
   return (
-    <CollapsedSection id="backups" title={words.backups} about={words.backupsMore}>
+    <>
       <div class="line wrap">
         <a class="button" href={urlOf('GET /api/backup')} download>
           {words.download}
@@ -93,6 +93,12 @@ export function Backups(): VNode {
           </li>
         ))}
       </ul>
-    </CollapsedSection>
+    </>
   );
 }
+
+export const Backups = (): VNode => (
+  <CollapsedSection id="backups" title={words.backups} about={words.backupsMore}>
+    <BackupFiles />
+  </CollapsedSection>
+);

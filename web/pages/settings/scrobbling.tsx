@@ -111,7 +111,7 @@ function Row(props: Props): VNode {
   );
 }
 
-export function Scrobbling(): VNode {
+function Services(): VNode {
   const [links, edits, name] = [useSignal<readonly ScrobblingJson[]>([]), useSignal(0), profile.value];
   useEffect(() => {
     let isShown = true;
@@ -127,7 +127,7 @@ export function Scrobbling(): VNode {
     (service) => mayChange() || links.value.some((one) => one.service === service),
   );
   return (
-    <CollapsedSection id="scrobbling" title={words.title} about={words.about}>
+    <>
       {services.map((service) => (
         <Row
           key={service}
@@ -137,6 +137,12 @@ export function Scrobbling(): VNode {
         />
       ))}
       {!mayChange() && <LoginGate needs="machine" to="scrobbling" />}
-    </CollapsedSection>
+    </>
   );
 }
+
+export const Scrobbling = (): VNode => (
+  <CollapsedSection id="scrobbling" title={words.title} about={words.about}>
+    <Services />
+  </CollapsedSection>
+);

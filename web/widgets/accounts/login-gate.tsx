@@ -11,8 +11,7 @@ const SECTIONS = {
   folders: 'folders',
   inbox: 'folders',
   network: 'network',
-  restore: 'computers',
-  importFolders: 'logins',
+  restore: 'logins',
 } as const;
 
 interface Props {

@@ -2,7 +2,7 @@
 import type { Locator } from 'playwright-core';
 import { mp3 } from '../../fixtures/audio.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
-import { head, stationServer } from '../../fixtures/station-server.ts';
+import { head, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
@@ -38,7 +38,7 @@ appTest('search finds Liked Songs, mixes and your own playlists, in the app’s 
 });
 
 appTest('a station plays from Search, and then from Recently played until it is removed', async (t, watch) => {
-  const peer = await machineWith(t, [WINDOW]);
+  const peer = await machineWith(t, [WINDOW], { internet: TEST_INTERNET });
   const sound = Buffer.concat(Array<Buffer>(60).fill(await mp3({ frequency: 500 })));
   const { url } = await stationServer(t, {
     '/live'(socket) {

@@ -16,8 +16,14 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   const row = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     rememberLibraryPage(path);
-    const chip = row.current?.querySelector<HTMLElement>('[aria-current]');
-    if (chip) row.current?.scrollTo(chip.offsetLeft - (row.current.clientWidth - chip.offsetWidth) / 2, 0);
+    const nav = row.current as HTMLElement;
+    // The row has no size yet while Now playing, which hides it, is still on the screen.
+    const observer = new ResizeObserver(() => {
+      const chip = nav.querySelector<HTMLElement>('[aria-current]');
+      if (chip) nav.scrollTo(chip.offsetLeft - (nav.clientWidth - chip.offsetWidth) / 2, 0);
+    });
+    observer.observe(nav);
+    return () => observer.disconnect();
   }, [path]);
   return (
     <nav class="shelves" aria-label={words.library} ref={row}>

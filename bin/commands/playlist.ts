@@ -4,6 +4,7 @@ import type { Visibility } from '../../lib/api/playlists.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
+import { comparable, folded } from '../../lib/typed-names.ts';
 import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
@@ -29,9 +30,12 @@ export async function list(options: ProfileOptions & All & { readonly deleted?: 
   const playlists = await client.api('GET /api/playlists', { query: { profile: options.all ? undefined : profile } });
   if (options.json) return void process.stdout.write(`${JSON.stringify(playlists)}\n`);
   const none = options.all ? 'There are no playlists' : `${profile} has no playlists`;
+  const isOwn = ({ owner }: { readonly owner: string }): boolean =>
+    comparable(folded(owner)) === comparable(folded(profile));
+  const ownFirst = playlists.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
   const text =
     playlists.length > 0
-      ? playlistTable(playlists, { ...lookOf(process.stdout), owners: Boolean(options.all) })
+      ? playlistTable(ownFirst, { ...lookOf(process.stdout), owners: Boolean(options.all) })
       : `${none} yet. To create one, run: ${program} playlist create NAME`;
   process.stdout.write(`${text}\n`);
   if (playlists.length === 0 && (await client.api('GET /api/playlists')).length > 0)

@@ -292,7 +292,9 @@ t.test('apps play a playlist that follows rules, cannot edit it, and draw no hid
   await app.ask('star', { id: `so-${b}` });
   const rules = decodeRules({ all: [{ field: 'starred', op: 'is', value: true }] });
   await peer.core.people(({ playlists }) => playlists.create(anna, { name: 'Loved', rules }));
-  const [{ id: playlistId, readonly }] = (await app.ask('getPlaylists')).playlists.playlist;
+  await peer.core.people(({ playlists }) => playlists.create(profileNamed('Aaron'), { name: 'Autumn' }));
+  const [{ id: playlistId, name, readonly }] = (await app.ask('getPlaylists')).playlists.playlist;
+  t.equal(name, 'Loved', 'her own playlists come first');
   t.equal(readonly, true);
   const shown = async (): Promise<string> => titles((await app.ask('getPlaylist', { id: playlistId })).playlist.entry);
   t.equal(await shown(), 'b');

@@ -80,7 +80,7 @@ t.test('the only files of an upload wait in the trash, and return byte for byte 
 
 t.test('files that were there, have changed, or are needed by another upload stay', async (t) => {
   const there = song('Mix', 'There');
-  await mkdir(join(music, 'Kite', 'Mix'));
+  await mkdir(join(music, 'Kite', 'Mix'), { recursive: true });
   await writeFile(join(music, 'Kite', 'Mix', 'There.flac'), there);
   const shared = song('Mix', 'Shared');
   const done = await upload({ ...albumOf('Mix'), 'b.lrc': '[00:00.10]Down', 'c.flac': there, 'd.flac': shared });

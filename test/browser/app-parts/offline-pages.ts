@@ -68,7 +68,7 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await page.getByRole('menuitem', { name: 'Switch person', disabled: true }).waitFor();
   await page.getByRole('menuitem', { name: 'Settings', disabled: false }).tap();
   await phone.go('/alarms');
-  await page.getByRole('heading', { name: 'Not available offline' }).waitFor();
+  await page.getByRole('heading', { name: 'Can’t open this offline' }).waitFor();
   await comeHome();
   await page.getByRole('heading', { name: 'Alarms', exact: true }).waitFor();
 

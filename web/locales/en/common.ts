@@ -54,7 +54,7 @@ export const common = {
   dimmedNeedComputer: 'Dimmed options need one of your computers.',
   noneDownloaded: 'Nothing downloaded here',
   onlyDownloads: 'Only your downloads are shown while you’re offline.',
-  notOffline: 'Not available offline',
+  notOffline: 'Can’t open this offline',
   downloaded: 'Downloaded',
   notDownloaded: 'Not downloaded',
   notDownloadedMore: 'Not downloaded. Connect to your home Wi-Fi to play it.',

@@ -53,7 +53,7 @@ export const common: Texts['common'] = {
   dimmedNeedComputer: 'Las opciones atenuadas necesitan uno de tus ordenadores.',
   noneDownloaded: 'Aquí no hay nada descargado',
   onlyDownloads: 'Sin conexión solo se muestran tus descargas.',
-  notOffline: 'No disponible sin conexión',
+  notOffline: 'No se puede abrir sin conexión',
   downloaded: 'Descargado',
   notDownloaded: 'Sin descargar',
   notDownloadedMore: 'Sin descargar. Conéctate al wifi de casa para escucharlo.',

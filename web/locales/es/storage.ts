@@ -32,8 +32,7 @@ export const copies: Texts['copies'] = {
   save: 'Guardar',
   fullCopy: 'Guardar una copia de cada canción',
   fullCopyMore: (space, free) => `Necesita ${space} más. El disco tiene ${free} libres.`,
-  fullCopyProgress: (here, songs, space) =>
-    `${number(here)} de ${common.songs(songs)} en este ordenador; faltan ${space}.`,
+  fullCopyProgress: (here, songs, space) => `Copiado: ${number(here)} de ${common.songs(songs)}; faltan ${space}.`,
   fullCopyNoSpace: 'El disco no tiene espacio libre suficiente para el resto.',
   fullCopyDone: 'Se han copiado todas las canciones.',
   offsiteSwitch: 'Guardar copias de las canciones de otra ubicación',

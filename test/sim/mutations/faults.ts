@@ -10,6 +10,7 @@ import { STALLED_READS } from './stalled-reads.ts';
 import { TRASH_FAULTS } from './trash.ts';
 import { HUNG_START } from './hung-start.ts';
 import { STAYING_AWAKE } from './staying-awake.ts';
+import { INVITATION_FAULTS } from './invitations.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
 
@@ -538,6 +539,7 @@ export const FAULTS: readonly Mutation[] = [
   ...BACKUP_DISK,
   ...PRIVACY,
   ...PEOPLE,
+  ...INVITATION_FAULTS,
   ...HUNG_START,
   ...MERGING,
   ...STAYING_AWAKE,

@@ -1,0 +1,19 @@
+// Faults that let the wrong person or computer into a private house.
+import type { Mutation } from '../mutation.ts';
+
+const file = 'peer/user-data/accounts/invitations.js';
+
+export const INVITATION_FAULTS: readonly Mutation[] = [
+  {
+    name: 'invitation-outlives-account',
+    why: 'An old invitation gets the private data of someone who had its name in the meantime.',
+    patches: [{ file, find: ' || accounts.countOf(profile) !== record.earlierAccounts', replace: '' }],
+    trace: { file: 'http/invitations', claim: 'an invitation never opens an account that got its name later' },
+  },
+  {
+    name: 'joins-unseen-house',
+    why: 'A computer joins whichever house the code that it is handed belongs to.',
+    patches: [{ file: 'peer/core/networks/join-nearby.js', find: ' || hashOf(network) !== networkHash', replace: '' }],
+    trace: { file: 'http/going-private', claim: 'a computer joins the chosen private one' },
+  },
+];

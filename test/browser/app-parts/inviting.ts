@@ -106,8 +106,8 @@ appTest('an owner invites a person in four taps on a phone, and the link works o
   await button(page, 'Invite a person').tap();
   await dialog.getByLabel('Name').fill('Cleo');
   await button(dialog, 'Create invitation').tap();
-  await dialog.locator('code').waitFor();
-  await button(dialog, 'Close').tap();
+  await dialog.locator('p:focus').waitFor();
+  await page.keyboard.press('Escape');
   await button(page, 'More options: Cleo').tap();
   await page.getByRole('menuitem', { name: 'Revoke invitation' }).tap();
   await button(page, 'More options: Cleo').waitFor({ state: 'detached' });

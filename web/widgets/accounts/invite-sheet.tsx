@@ -1,6 +1,7 @@
 // The dialogs that invite a person: with a single-use link to a private house, or with the address of an open one.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import type { Output } from '../../../lib/api/request.ts';
 import { RANKS, type UserJson } from '../../../lib/api/users.ts';
 import { api } from '../../api/client.ts';
@@ -23,14 +24,20 @@ const GUEST_DAYS = [1, 2, 7, 30];
 /** A link to this house, at an address that a phone can open. */
 function Link({ path, about }: { readonly path: string; readonly about: string }): VNode | null {
   const { value: addresses, error } = useQuery('GET /api/addresses', {}, ['network']).value;
-  if (addresses === undefined && error === undefined) return null;
+  const isReady = addresses !== undefined || error !== undefined;
+  const intro = useRef<HTMLParagraphElement>(null);
+  // The form that had the focus is gone.
+  useEffect(() => intro.current?.focus(), [isReady]);
+  if (!isReady) return null;
   const origin = isRemote.value ? location.origin : (addresses?.[0]?.url ?? originForPhones.value);
   const url = (origin ?? location.origin) + path;
   const isReachable = origin !== undefined && !status.value?.network.away;
   const hasSharedAddress = status.value?.gatewayName && computers.value.length > 1 && server.value !== origin;
   return (
     <div class="invite-link">
-      <p>{about}</p>
+      <p ref={intro} tabIndex={-1}>
+        {about}
+      </p>
       {isReachable ? (
         <QrCode text={url} label={words.qrCode} />
       ) : (

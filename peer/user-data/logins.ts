@@ -19,7 +19,7 @@ import type { WallClock } from '../../lib/time.ts';
 import { wordsOf } from '../../lib/crypto/proquint.ts';
 import type { Account } from './accounts/account.ts';
 import type { AccountId, AppId, LoginId } from './accounts/account-records.ts';
-import type { Invitations } from './accounts/invitations.ts';
+import { Invitations } from './accounts/invitations.ts';
 import type { People } from './user-data.ts';
 
 /** Six words: nobody types them twice. */
@@ -83,7 +83,7 @@ export class Logins {
   }
 
   invitations({ accounts }: People): Invitations {
-    return accounts.invitations(this.#options.network());
+    return new Invitations({ ...accounts.invitationStore, accounts, network: this.#options.network() });
   }
 
   /** Whose login this is, as long as it counts. */

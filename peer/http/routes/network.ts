@@ -2,10 +2,10 @@
 import type { networkRoutes } from '../../../lib/api/network.ts';
 import { checkPassword } from '../../../lib/crypto/passwords.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
-import { joinNearby } from '../../core/networks/join-nearby.ts';
 import type { SameRequest } from '../../core/networks/people/choices.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { People } from '../../user-data/user-data.ts';
+import { joinNearby } from '../auth/join-nearby.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 import { forbidden, manages } from './users.ts';

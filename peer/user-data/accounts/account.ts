@@ -4,7 +4,6 @@
 // After a partition, a removed account stays out, whatever the other side changed. The latest password counts. Of two
 // accounts with one name the first keeps it, and the other one is shown with a number.
 import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
-import type { Network } from '../../../lib/crypto/network-key.ts';
 import { hashPassword, verifyPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
@@ -59,7 +58,6 @@ import {
   type InvitationRecord,
   parseInvitationKey,
 } from './invitation-records.ts';
-import { Invitations } from './invitations.ts';
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;
@@ -86,6 +84,11 @@ export interface NewAccount {
   readonly rank: Rank;
   readonly password: string;
   readonly endsAt?: WallClock | undefined;
+}
+
+export interface InvitationStore {
+  readonly writer: Writer;
+  readonly stored: () => ReadonlyMap<InvitationId, InvitationRecord>;
 }
 
 const DAY_MS = 86_400_000;
@@ -136,8 +139,9 @@ export class Accounts {
     return [...accountNames(this.#shown()).values()].filter((name) => comparable(name) === profile).length;
   }
 
-  invitations(network: Network): Invitations {
-    return new Invitations({ writer: this.#writer, accounts: this, stored: () => this.#shown().invitations, network });
+  /** What invitations.ts works on. */
+  get invitationStore(): InvitationStore {
+    return { writer: this.#writer, stored: () => this.#shown().invitations };
   }
 
   /** Accounts that have ended too. */

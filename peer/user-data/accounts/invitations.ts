@@ -7,9 +7,8 @@ import { hex, randomHalfId } from '../../../lib/ids.ts';
 import { INVITATION_LIFE_MS, INVITATIONS_MAX } from '../../../lib/limits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import type { Writer } from '../base/writer.ts';
 import { encodeResetsOn, type Rank, resetKey } from './account-records.ts';
-import type { Account, Accounts } from './account.ts';
+import type { Account, Accounts, InvitationStore } from './account.ts';
 import {
   encodeInvitation,
   INVITATION_HASH_BYTES,
@@ -31,10 +30,8 @@ export interface NewInvitation {
   readonly owner: Account;
 }
 
-export interface InvitationsOptions {
-  readonly writer: Writer;
+export interface InvitationsOptions extends InvitationStore {
   readonly accounts: Accounts;
-  readonly stored: () => ReadonlyMap<InvitationId, InvitationRecord>;
   readonly network: Network;
 }
 

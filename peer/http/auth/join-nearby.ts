@@ -8,8 +8,8 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { HTTP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Millis } from '../../../lib/time.ts';
-import type { Core } from '../core.ts';
-import { hashOf } from './migration.ts';
+import type { Core } from '../../core/core.ts';
+import { hashOf } from '../../core/networks/migration.ts';
 
 export interface OwnerLogin {
   readonly name: string;

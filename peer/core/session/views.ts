@@ -152,6 +152,7 @@ async function takeName(
       ? await roles.call('users', 'take-name', [name, account]).catch(() => undefined)
       : undefined;
   if (typeof answer === 'string') return answer;
-  if (!isStrict) return account;
+  // The call has waited for an election, so a role that still has no holder is probably switched off everywhere.
+  if (!isStrict || roles.holder('users') === undefined) return account;
   throw new PeerError('ROLE_UNAVAILABLE', 'the computer with the users role is not responding; try again in a moment');
 }

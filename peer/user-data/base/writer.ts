@@ -22,7 +22,7 @@ export interface DeletionTimes {
 }
 
 export interface NameRequest {
-  /** Whether to throw ROLE_UNAVAILABLE, instead of granting the name, if the other computers can't be asked. */
+  /** Whether to wait for the `users` role to have a holder, and to throw ROLE_UNAVAILABLE if that doesn't answer. */
   readonly isStrict?: boolean;
 }
 

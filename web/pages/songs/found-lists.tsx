@@ -15,7 +15,7 @@ import { beginsWords, containsWords } from '../../components/search-matches.ts';
 import { common, home, search as words } from '../../locales/texts.ts';
 import { inLibraryOrder, isMine, mineFirst } from '../../state/playlists/your-library.ts';
 import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
-import { StationButton } from '../stations/station-button.tsx';
+import { StationButton } from '../../widgets/player/station-button.tsx';
 
 /** How many own playlists, and how many stations, are shown. */
 const SHOWN = 6;

@@ -15,7 +15,7 @@ import { openSheet } from '../../components/sheet.tsx';
 import { stationsPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { Directory } from './directory.tsx';
-import { StationButton } from './station-button.tsx';
+import { StationButton } from '../../widgets/player/station-button.tsx';
 import { StationSheet } from './station-sheet.tsx';
 import './stations.css';
 

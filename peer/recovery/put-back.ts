@@ -8,7 +8,6 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Trash } from '../copies/trash.ts';
 import type { Members } from '../members/members.ts';
 import type { Handler } from '../transport/stream/connection.ts';
-import type { MusicUploads } from '../uploads/uploads.ts';
 import { LongRequests } from './long-requests.ts';
 import {
   done,
@@ -22,6 +21,7 @@ import {
   sumOf,
 } from './outcome.ts';
 import type { Restore } from './restore.ts';
+import type { UploadsInTrash } from './undone-uploads.ts';
 
 const PUT_BACK_METHOD = 'put-back';
 /** Computers that share a folder each notice its deletions, at slightly different times. */
@@ -31,7 +31,7 @@ export interface PutBackHost {
   readonly id: PeerId;
   readonly name: string;
   readonly restore: Pick<Restore, 'preparePutBack'>;
-  readonly uploads: Pick<MusicUploads, 'trashed' | 'undone'>;
+  readonly uploads: UploadsInTrash;
   readonly storage: { noticeDisk(): Promise<unknown> };
   session(): Promise<{ readonly catalog: Catalog; readonly members: Members; readonly trash: Trash }>;
 }

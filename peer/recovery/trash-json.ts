@@ -3,15 +3,15 @@ import type { DeletedSongJson, TrashJson } from '../../lib/api/recovery.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { DeletedSong } from '../copies/trash.ts';
-import type { TrashedSong } from '../uploads/trashed.ts';
 import { searchTrash } from './trash-search.ts';
+import type { UndoneSong } from './undone-uploads.ts';
 
 interface Context {
   readonly library: Library;
   readonly isOnline: (peer: PeerId) => boolean;
   readonly search?: string | undefined;
   /** The songs of undone uploads. They replace the deletions that their removal has caused. */
-  readonly uploaded: readonly TrashedSong[];
+  readonly uploaded: readonly UndoneSong[];
   readonly page: <T>(songs: readonly T[]) => readonly T[];
 }
 

@@ -269,6 +269,7 @@ export class Core {
     this.uploads = new MusicUploads({
       core: this,
       music,
+      areOneHouse: (one, other) => one === other || machine.settings.areOneHouse(one, other),
       musicFolders: () => folders().map((path) => resolve(expandHome(path))),
       data: music.caches.data,
       tagEncoding: machine.settings.tagEncoding,
@@ -474,9 +475,9 @@ export class Core {
     });
     const counted = await session.copiesApi.counted({ counting: copies });
     // An undone upload is no accident. The status doesn't wait for other computers, so it uses what they said last.
+    const undone = new Map((await this.uploads.trashed.known()).map(({ id, computer }) => [id, computer]));
     const { massDeletion } = session.trash;
     if (massDeletion) this.uploads.trashed.list().catch(() => undefined);
-    const undone = new Map(this.uploads.trashed.known.map(({ id, computer }) => [id, computer]));
     const deleted = session.trash.songs.filter(({ id }) => !undone.has(id));
     const leftOut = leftOutIn(deleted, clock.wall());
     const database = await machine.health.toJson();

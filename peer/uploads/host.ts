@@ -41,6 +41,8 @@ export interface UploadHost {
     rescan(): void;
     presentRoots(): Promise<readonly string[]>;
   };
+  /** Compares the hashes of two keys. A house has another key after it goes private or gets a new join code. */
+  readonly areOneHouse: (one: string, other: string) => boolean;
   /** Full paths. */
   readonly musicFolders: () => readonly string[];
   readonly data: string;

@@ -26,6 +26,7 @@ export interface InboxOptions {
   readonly data: string;
   readonly clock: Clock;
   readonly library: () => Promise<Pick<PlanOptions, 'catalog' | 'isOnline' | 'tagEncoding' | 'verify'>>;
+  readonly areOneHouse: (one: string, other: string) => boolean;
   readonly onStored: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -116,7 +117,10 @@ export class Inbox {
   unfinished({ network, person, files }: Omit<Offer, 'id' | 'undoKey'>): UploadRecord | undefined {
     if (files.some(({ modifiedMs }) => !modifiedMs)) return undefined;
     return [...this.#open.keys()].find(
-      (other) => other.network === network && other.person === person && isDeepStrictEqual(other.files, files),
+      (other) =>
+        this.#options.areOneHouse(other.network, network) &&
+        other.person === person &&
+        isDeepStrictEqual(other.files, files),
     );
   }
 

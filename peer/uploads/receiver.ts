@@ -73,7 +73,7 @@ export class LocalReceiver implements Receiver {
     const [inbox, network] = [await this.#inbox(), await this.#network()];
     const recent: UploadsJson['recent'][number][] = [];
     for (const { id, person, atMs, results, ...record } of inbox.records.values()) {
-      if (record.state !== 'done' || record.network !== network) continue;
+      if (record.state !== 'done' || !this.#host.areOneHouse(record.network, network)) continue;
       const added = results.filter(isAdded);
       const albums = albumsOf(added, await (await core.session()).catalog.library());
       const songs = albums.reduce((sum, album) => sum + album.songs, 0);
@@ -168,7 +168,8 @@ export class LocalReceiver implements Receiver {
 
   async #find({ id, caller }: UploadRef): Promise<UploadRecord> {
     const record = (await this.#inbox()).records.get(id);
-    if (record?.network !== (await this.#network())) throw new PeerError('NOT_FOUND', 'there is no such upload');
+    if (!record || !this.#host.areOneHouse(record.network, await this.#network()))
+      throw new PeerError('NOT_FOUND', 'there is no such upload');
     if (caller !== null && caller !== (await this.#host.core.person(record.person)).profile)
       throw new PeerError('FORBIDDEN', "that is somebody else's upload");
     return record;

@@ -28,6 +28,8 @@ export interface Result {
   /** Only for a file that was added, since release 0.5. */
   readonly sha256?: string;
   readonly bytes?: number;
+  /** The modification time that the file had when an undo removed it. */
+  readonly changedMs?: number;
   /** leaving: it has a verified copy, and is being removed. kept: it is in the trash. gone: it was deleted for good. */
   readonly undone?: { readonly state: 'leaving' | 'kept' | 'gone'; readonly atMs: number } | undefined;
 }
@@ -37,7 +39,7 @@ export const isKept = ({ undone }: Result): boolean => undone !== undefined && u
 
 export interface UploadRecord {
   readonly id: string;
-  /** The hash of the network. Other networks don't see the upload. */
+  /** The hash of the house's key at the time. Other houses don't see the upload. */
   readonly network: string;
   readonly person: string;
   readonly files: readonly OfferedFile[];

@@ -49,6 +49,8 @@ export interface Undoer {
 /** A song of an undone upload, in the trash. */
 export interface KeptSong extends Omit<DeletedSongJson, 'copy' | 'replaced' | 'tagsOnly' | 'isUndoneUpload'> {
   readonly id: SongId;
+  /** The modification time of the removed file, which tells it from other files of the song. */
+  readonly changedMs: number;
 }
 
 const ACTIONS = ['show', 'finish', 'cancel'] as const;
@@ -104,6 +106,7 @@ function keptSongOf(value: unknown): KeptSong {
     albumArtist: text('albumArtist'),
     format: text('format'),
     bytes: check.count(song.bytes),
+    changedMs: check.count(song.changedMs),
     deletedAtMs: check.count(song.deletedAtMs),
   };
 }

@@ -3,7 +3,9 @@
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
 import { within } from '../recovery/long-requests.ts';
+import type { UndoneSong } from '../recovery/undone-uploads.ts';
 import type { UploadHost } from './host.ts';
 import type { KeptSong, Receiver } from './requests.ts';
 
@@ -12,8 +14,17 @@ const PATIENCE_MS: Millis = 3_000;
 /** An announcement may get lost. */
 const FRESH_MS: Millis = 60_000;
 
-export interface TrashedSong extends KeptSong {
+interface TrashedSong extends KeptSong {
   readonly computer: PeerId;
+}
+
+/** Whether the library has another file of the song than the removed one, which it lists until the next scan. */
+async function isInLibrary({ id, changedMs }: KeptSong, catalog: Catalog): Promise<boolean> {
+  if (!catalog.current?.holders.filesOf(id).length) return false;
+  return (await catalog.holdingsOf(id)).some(
+    ({ forgotten, description: { goneAtMs, excerpt, details } }) =>
+      !forgotten && !excerpt && goneAtMs === undefined && details.changedMs !== changedMs,
+  );
 }
 
 export class TrashedUploads {
@@ -27,33 +38,43 @@ export class TrashedUploads {
     this.#receiverOf = receiverOf;
   }
 
-  /** As last heard, without waiting. */
-  get known(): TrashedSong[] {
-    return [...this.#lists.values()].flat();
+  /** As last heard, without asking. Each song that is not in the library once, from an online computer if possible. */
+  async known(): Promise<UndoneSong[]> {
+    const { catalog } = await this.#host.core.session();
+    const online = await this.#computers();
+    const kept = [...this.#lists.values()].flat();
+    const isHidden = await Promise.all(kept.map((song) => isInLibrary(song, catalog)));
+    const rank = ({ computer }: TrashedSong): number => Number(online.includes(computer));
+    const songs = kept
+      .filter((_, i) => !isHidden[i])
+      .sort((a, b) => rank(a) - rank(b) || a.deletedAtMs - b.deletedAtMs);
+    return [...new Map(songs.map(({ changedMs: _, ...song }) => [song.id, song])).values()];
   }
 
   /** Call this when some computer's list has changed. */
   refresh(): void {
     this.#asked.clear();
     // This only fails while spotify-peer is stopping.
-    this.list().catch(() => undefined);
+    this.#update().catch(() => undefined);
   }
 
-  /** Each song once, from a computer that is online if possible. */
-  async list(): Promise<TrashedSong[]> {
+  async list(): Promise<UndoneSong[]> {
+    await this.#update();
+    return this.known();
+  }
+
+  async #update(): Promise<void> {
     const { members } = await this.#host.core.session();
     const online = await this.#computers();
     for (const peer of this.#asked.keys()) if (!online.includes(peer)) this.#asked.delete(peer);
     for (const peer of this.#lists.keys()) if (!members.knows(peer)) this.#lists.delete(peer);
     await Promise.all(online.map((peer) => this.#ask(peer)));
-    const rank = ({ computer }: TrashedSong): number => Number(online.includes(computer));
-    return [...new Map(this.known.sort((a, b) => rank(a) - rank(b)).map((song) => [song.id, song])).values()];
   }
 
   /** A computer that is offline learns of it from the emptied deletions. @returns those that were in the trash */
   async discard(songs: readonly SongId[] | 'all'): Promise<SongId[]> {
-    const listed = await this.list();
-    const chosen = new Set(songs === 'all' ? listed.map(({ id }) => id) : songs);
+    await this.#update();
+    const chosen = new Set(songs === 'all' ? [...this.#lists.values()].flat().map(({ id }) => id) : songs);
     const online = await this.#computers();
     const discarded: SongId[] = [];
     for (const [peer, list] of this.#lists) {

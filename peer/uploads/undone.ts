@@ -5,7 +5,7 @@ import { dirname, extname } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import { unlink } from '../../storage/gate/fs.ts';
+import { lstat, unlink } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { done, Obstacle, type Outcome } from '../recovery/outcome.ts';
 import { checkWritable, isSharedIn } from '../recovery/writable-folder.ts';
@@ -71,12 +71,14 @@ export class UndoneUploads {
   /** They stay in this computer's trash when it joins another house, as its music stays in its folders. */
   async songs(): Promise<KeptSong[]> {
     return (await this.#uploads()).flatMap(({ results }) =>
-      results.flatMap(({ audio, json, undone, bytes = 0 }) => {
+      results.flatMap(({ audio, json, undone, bytes = 0, changedMs = 0 }) => {
         if (!audio || undone?.state !== 'kept') return [];
         const { song: id, album, albumArtist } = audio;
         const { title, artist, storedAs } = json;
-        const format = extname(storedAs ?? '').slice(1);
-        return { id, title, artist, album, albumArtist, format: format.toLowerCase(), bytes, deletedAtMs: undone.atMs };
+        const format = extname(storedAs ?? '')
+          .slice(1)
+          .toLowerCase();
+        return { id, title, artist, album, albumArtist, format, bytes, changedMs, deletedAtMs: undone.atMs };
       }),
     );
   }
@@ -98,16 +100,19 @@ export class UndoneUploads {
       const atMs = Math.floor(host.clock.wall());
       const leaving = await this.#mark(upload, files, { state: 'leaving', atMs });
       try {
-        const removed: Result[] = [];
+        const times = new Map<Result, number>();
         for (const file of leaving) {
           if (!(await isUnchanged(upload.root, file))) continue;
+          times.set(file, Math.round((await lstat(placeOf(upload, file))).mtimeMs));
           await unlink(placeOf(upload, file));
-          removed.push(file);
         }
+        const removed = [...times.keys()];
         await tidyUp(upload, removed);
         await inbox.rewrite(upload, (file) => {
           if (!leaving.includes(file)) return file;
-          return { ...file, undone: removed.includes(file) ? { state: 'kept', atMs } : undefined };
+          const changedMs = times.get(file);
+          if (changedMs === undefined) return { ...file, undone: undefined };
+          return { ...file, changedMs, undone: { state: 'kept', atMs } };
         });
         const songs = removed.reduce((sum, { audio }) => sum + (audio?.tracks ?? 0), 0);
         return done(songs, added - removed.length);
@@ -147,13 +152,15 @@ export class UndoneUploads {
       for (const file of files) if (!(await this.#files.isIntact(upload, file))) damaged.add(file);
     });
     return async () => {
-      let count = 0;
+      // Several undone uploads may have the same song.
+      const tracks = new Map<SongId, number>();
       await forEach(async (upload, files) => {
         const intact = files.filter((file) => !damaged.has(file));
         await this.#restore(upload, intact);
-        count += intact.reduce((sum, { audio }) => sum + (audio?.tracks ?? 0), 0);
+        for (const { audio } of intact) if (audio) tracks.set(audio.song, audio.tracks);
       }).finally(this.#options.onChange);
       if (damaged.size > 0) throw new Obstacle('damaged');
+      const count = [...tracks.values()].reduce((sum, each) => sum + each, 0);
       return done(count, 0);
     };
   }

@@ -7,7 +7,7 @@ import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { browserOf, closedPeer } from '../../fixtures/closed-house.ts';
+import { addPeople, browserOf, closedPeer } from '../../fixtures/closed-house.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/cue.ts';
 import { failWith } from '../../fixtures/faulty-disk.ts';
@@ -135,6 +135,29 @@ t.test('kept files go when they are deleted from the trash, or after 30 days', a
   t.same(...(await eventually(kept, 0)));
 });
 
+t.test('the trash leaves out undone songs while they are in the library again', async (t) => {
+  const files = albumOf('Wind');
+  const listed = async () => [(await idsOf('Wind')).length, (await nas.peer.core.status()).trash?.songs];
+  const first = await upload(files);
+  await nas.api.album('Wind', 2);
+  await undo(first);
+  t.equal((await idsOf('Wind')).length, 2, 'they are listed without waiting for the scan');
+  await upload(files);
+  t.same(...(await eventually(listed, [0, 0])));
+  t.equal(await kept(), 4);
+
+  await rm(join(music, 'Kite', 'Wind'), { recursive: true });
+  await restart();
+  t.same(...(await eventually(listed, [2, 2])));
+  t.match(await trashOf(), [{ isUndoneUpload: true }, { isUndoneUpload: true }]);
+
+  await upload(files);
+  await eventually(listed, [0, 0]);
+  const before = await hashesIn(music);
+  await nas.api.post('trash/empty', {});
+  t.strictSame([await kept(), await hashesIn(music)], [0, before]);
+});
+
 t.test('a damaged file in the trash is not put back as if it were intact', async (t) => {
   await undo(await upload({ 'a.flac': song('Fog', 'One') }));
   for (const name of await readdir(keptFolder)) await appendFile(join(keptFolder, name), 'x');
@@ -215,3 +238,31 @@ t.test('in a private house, the uploader and owners may undo an upload, which is
   await eventually(async () => trash.massDeletion?.songs, 10);
   t.match((await peer.core.status()).trash, { songs: 10, onlyHere: 10, massDeletion: null });
 });
+
+t.test(
+  'uploads stay with a house that goes private or gets a new join code, and no other house sees them',
+  async (t) => {
+    const { peer, api, music: path } = await computer(t, 'desktop');
+    const { network, uploads } = peer.core;
+    await api.post('inbox', { path });
+    const uploadOf = (album: string) => uploadTo(peer.httpUrl, { 'a.flac': song(album, 'One') }, { profile: 'Anna' });
+    const [one, two] = [await uploadOf('East'), await uploadOf('West')];
+    const recent = async (): Promise<number> => (await uploads.list()).recent.length;
+    const undoAs = async (name: string, { id }: UploadJson) =>
+      (await browserOf(peer, name)).ask(`/api/uploads/${id}/undo`, {});
+
+    await network.close({ newKey: false });
+    await addPeople(peer, { Nora: 'owner', Anna: 'member', Ben: 'member' });
+    t.equal(await recent(), 2);
+    t.match(await undoAs('Ben', one), { status: 403 });
+    t.match(await finished(async () => (await undoAs('Anna', one)).json), { state: 'done', songs: 1 });
+    await network.close({ newKey: true });
+    t.equal(await recent(), 1);
+
+    await network.join('the house of some friends next door');
+    t.equal(await recent(), 0);
+    await t.rejects(uploads.act({ id: two.id, caller: null }, 'show'), { code: 'NOT_FOUND' });
+    await network.back();
+    t.match(await finished(async () => (await undoAs('Nora', two)).json), { state: 'done', songs: 1 });
+  },
+);

@@ -53,6 +53,27 @@ appTest('going private ends with an owner, and the laptop joins without the join
   await dialog.getByText('Your house is now private.').waitFor();
 });
 
+appTest('a computer that was off while the house went private offers to join on its welcome page', async (t, watch) => {
+  const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http: { port: 0 } });
+  const atticHome = await home(t);
+  const before = await startPeerOf(t, atticHome, { name: 'attic' });
+  await asMachine(kitchen, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
+  await until(
+    'the attic has the playlist',
+    SOON_MS,
+    () => asMachine(before, '/api/playlists'),
+    ({ json }) => json.length === 1,
+  );
+  await before.stop();
+  await kitchen.core.network.close({ newKey: false });
+  const attic = await startPeerOf(t, atticHome, { name: 'attic' });
+  const page = await watch.open();
+  await visit(page, attic.loginLink());
+  await page.getByText('We found a private house (kitchen)').waitFor();
+  await button(page, 'Add attic').click();
+  await page.getByRole('dialog').getByLabel('Password').waitFor();
+});
+
 appTest('what an unnamed browser saved belongs to the owner afterwards', async (t, watch) => {
   const peer = await startPeerOf(t, await home(t));
   const { id } = (await asMachine(peer, '/api/playlists', { profile: 'Guest', name: 'Road trip' })).json;

@@ -9,7 +9,6 @@ export const welcome = {
   intro: 'The computers in your house find each other automatically and share one library.',
   privateFound: (names: string): string => `We found a private house (${names}).`,
   privateMore: 'If it’s yours, join it with an owner’s name and password.',
-  join: 'Join this house',
   folder: 'Where is your music?',
   folderMore: 'Your files are never modified, and your other computers keep copies of them.',
   isOpen: 'Anyone on your Wi-Fi can listen until you make your house private in Settings.',

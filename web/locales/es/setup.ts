@@ -9,7 +9,6 @@ export const welcome: Texts['welcome'] = {
   intro: 'Los ordenadores de tu casa se encuentran automáticamente y comparten una sola biblioteca.',
   privateFound: (names) => `Hemos encontrado una casa privada (${names}).`,
   privateMore: 'Si es tuya, únete con el nombre y la contraseña de un propietario.',
-  join: 'Unirse a esta casa',
   folder: '¿Dónde está tu música?',
   folderMore: 'Tus archivos nunca se modifican, y tus otros ordenadores guardan copias.',
   isOpen: 'Cualquiera en tu wifi puede escuchar hasta que hagas privada tu casa en Ajustes.',

@@ -5,14 +5,14 @@ import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { api, urlOf } from '../../api/client.ts';
 import { setProfile, hasName, profile, session } from '../../api/session.ts';
-import { computers, status } from '../../api/status.ts';
+import { computerName, computers, privateNearby, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button, RoundButton } from '../../components/controls.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
 import { showError } from '../../components/toast.tsx';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { number } from '../../locales/format.ts';
-import { openJoin } from '../../widgets/accounts/network-sheets.tsx';
+import { openJoinNearby } from '../../widgets/accounts/network-sheets.tsx';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
@@ -23,6 +23,7 @@ import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import { openRestoreDisk } from './restore-disk-sheet.tsx';
 import './welcome.css';
 import { addDevices as devices, inbox, backups, welcome as words } from '../../locales/later-texts.ts';
+import { access } from '../../locales/texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
 /** A dark house. The lit windows are the computers that are on. */
@@ -57,16 +58,16 @@ function Sample(): VNode {
 }
 
 function PrivateNetwork(): VNode | null {
-  const nearby = status.value?.network.privateNearby ?? [];
-  if (nearby.length === 0 || computers.value.length > 1) return null;
+  const nearby = privateNearby.value;
+  if (nearby.length === 0) return null;
   return (
     <div class="setting-note" role="status">
       <p>
         <strong>{words.privateFound(nearby.map(({ name }) => name).join(', '))}</strong> {words.privateMore}
       </p>
       <LoginGate needs="owner" to="network">
-        <Button icon="key" class="main" onClick={openJoin}>
-          {words.join}
+        <Button icon="key" class="main" onClick={() => openJoinNearby(nearby)}>
+          {access.add(computerName())}
         </Button>
       </LoginGate>
     </div>

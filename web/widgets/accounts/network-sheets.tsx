@@ -165,9 +165,3 @@ function JoinNearbySheet({ nearby }: { readonly nearby: Nearby }): VNode {
 
 /** The list is fixed when the dialog opens, so that the chosen computer can't change while someone is typing. */
 export const openJoinNearby = (nearby: Nearby): void => openSheet(<JoinNearbySheet nearby={nearby} />);
-
-export function openJoin(): void {
-  const nearby = status.value?.network.privateNearby ?? [];
-  if (nearby.length > 0) openJoinNearby(nearby);
-  else openJoinByCode();
-}

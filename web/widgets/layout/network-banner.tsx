@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { command } from '../../../lib/command.ts';
 import { isGuest, session } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { privateNearby, status } from '../../api/status.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { showError } from '../../components/toast.tsx';
 import { access as words } from '../../locales/texts.ts';
@@ -24,12 +24,10 @@ const Banner = ({ title, children }: { readonly title: string; readonly children
 export function NetworkBanner(): VNode | null {
   const { path } = useLocation();
   if (status.value === undefined || isGuest.value) return null;
-  const { network, members, peer: own } = status.value;
+  const { network, peer: own } = status.value;
   const stillOpen = network.joining?.filter(({ state }) => state === 'open') ?? [];
-  // A visitor's private laptop is no reason to nag a whole household.
-  const isAlone = members.length === 0;
-  const nearby = network.privateNearby?.filter(({ peer }) => isAlone || members.some(({ id }) => id === peer)) ?? [];
-  const hasOwnNotice = isAlone && isFirstRun.value && path === '/';
+  const nearby = privateNearby.value;
+  const hasOwnNotice = isFirstRun.value && path === '/';
   const join = (): void => void sheets().then(({ openJoinNearby }) => openJoinNearby(nearby), showError);
   return (
     <>

@@ -94,4 +94,9 @@ appTest('in an open house, only the browser that uploaded an album can undo that
   await button(uploader, 'Move to trash').tap();
   await uploader.getByText('Moved 1 song to the trash').waitFor();
   t.strictSame(await hashesIn(music), {});
+
+  await namesake.goto(`${peer.httpUrl}/recovery`);
+  await namesake.getByText('only a device that manages attic can put songs back').waitFor();
+  await link(namesake, 'Allow this device').tap();
+  await namesake.getByText('You need it to put songs back').waitFor();
 });

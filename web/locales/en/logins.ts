@@ -2,7 +2,7 @@
 export const logins = {
   title: (computer: string): string => `${computer}’s login`,
   needed: (computer: string): string =>
-    `You need it to change the music folders, copies and other settings of ${computer}.`,
+    `You need it to put songs back, and to change the music folders, copies and other settings of ${computer}.`,
   neededByOwner: (computer: string): string =>
     `You need it to choose folders on ${computer}, repair files and use backup files.`,
   askOwner: 'An owner can help.',

@@ -26,6 +26,9 @@ export const recovery = {
     `Put back ${common.songs(songs)}.${missing > 0 ? ` No copy was found of ${common.songs(missing)}.` : ''}`,
   notInTrash: 'These songs are no longer in the trash.',
   ownersOnly: 'Ask an owner to put songs back.',
+  noOwnerYet: (computer: string): string =>
+    `Anyone can use an open house, so only a device that manages ${computer} can put songs back.`,
+  allowDevice: 'Allow this device',
   obstacles: {
     offline: (computer) => `${computer} is offline. Switch it on and try again.`,
     'old-release': (computer) => `${computer} runs an older version of spotify-peer. Update it and try again.`,

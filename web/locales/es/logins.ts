@@ -2,7 +2,8 @@ import type { Texts } from '../en/types.ts';
 
 export const logins: Texts['logins'] = {
   title: (computer) => `La sesión de ${computer}`,
-  needed: (computer) => `La necesitas para cambiar las carpetas de música, las copias y otros ajustes de ${computer}.`,
+  needed: (computer) =>
+    `La necesitas para recuperar canciones y para cambiar las carpetas de música, las copias y otros ajustes de ${computer}.`,
   neededByOwner: (computer) =>
     `La necesitas para elegir carpetas en ${computer}, reparar archivos y usar copias de seguridad.`,
   askOwner: 'Un propietario puede ayudarte.',

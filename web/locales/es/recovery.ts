@@ -25,6 +25,9 @@ export const recovery: Texts['recovery'] = {
     `Has recuperado ${common.songs(songs)}.${missing > 0 ? ` No hay copia de ${common.songs(missing)}.` : ''}`,
   notInTrash: 'Estas canciones ya no están en la papelera.',
   ownersOnly: 'Pide a un propietario que recupere las canciones.',
+  noOwnerYet: (computer) =>
+    `Cualquiera puede usar una casa abierta, así que solo un dispositivo que administre ${computer} puede recuperar canciones.`,
+  allowDevice: 'Autorizar este dispositivo',
   obstacles: {
     offline: (computer) => `${computer} está sin conexión. Enciéndelo y vuelve a intentarlo.`,
     'old-release': (computer) =>

@@ -5,6 +5,7 @@ import type { DeletedSongJson, TrashJson } from '../../../lib/api/recovery.ts';
 import { readTrash } from '../../../lib/api/trash-client.ts';
 import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
+import { computerName } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
@@ -16,7 +17,7 @@ import { ComputerNotice } from '../../components/needs-computer.tsx';
 import { askToDelete, EmptyTrashButton } from './empty-trash.tsx';
 import { PutBackButton } from './put-back.tsx';
 import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
-import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
+import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 
 const TOPICS = ['catalog', 'cache', 'members'] as const;
 
@@ -83,6 +84,15 @@ function RestoreElsewhere({
   return <Button onClick={ask}>{words.restoreElsewhere}</Button>;
 }
 
+function WhoMayPutBack(): VNode {
+  if (!session.value?.open) return <p>{words.ownersOnly}</p>;
+  return (
+    <p>
+      {words.noOwnerYet(computerName())} <SettingsLink section="logins" text={words.allowDevice} />
+    </p>
+  );
+}
+
 export function DeletedSongs(): VNode {
   const [typed, setTyped] = useState('');
   const search = typed.trim();
@@ -98,8 +108,7 @@ export function DeletedSongs(): VNode {
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
       {trash !== undefined && trash.total > 0 && (
         <>
-          {!session.value?.owner &&
-            (session.value?.open ? <LoginGate needs="owner" to="restore" /> : <p>{words.ownersOnly}</p>)}
+          {!session.value?.owner && <WhoMayPutBack />}
           <FilterField label={words.search} value={typed} onInput={setTyped} />
           {session.value?.owner && shown?.total !== 0 && (
             <div class="line wrap">

@@ -11,7 +11,6 @@ const SECTIONS = {
   folders: 'folders',
   inbox: 'folders',
   network: 'network',
-  restore: 'logins',
 } as const;
 
 interface Props {

@@ -53,11 +53,14 @@ function answerOf({ copies, catalog }: StatusJson): string {
   return songs === 0 ? house.noneSafe : house.someSafe(songs, total);
 }
 
-function* vanishedSongs({ trash, copyOnly, verification, peer }: StatusJson): Iterable<Item> {
+function* vanishedSongs({ trash }: StatusJson): Iterable<Item> {
   const action: Action = { kind: 'page', label: words.openTrash, path: '/recovery' };
   if (trash?.massDeletion)
     yield { text: words.vanished(trash.massDeletion.songs, date(trash.massDeletion.atMs)), action };
   if (trash?.wipedTags) yield { text: words.wipedTags(trash.wipedTags), action };
+}
+
+function* songsWithoutOriginal({ copyOnly, verification, peer }: StatusJson): Iterable<Item> {
   // A damaged song also exists only as copies, and repairing it is better than restoring it.
   if (copyOnly?.songs && !verification?.damaged)
     yield { text: words.copyOnly(copyOnly.songs), action: settings(words.restoreFiles, peer, 'copy-only') };
@@ -142,7 +145,8 @@ function* connections({ network, peer, unreachable: cutOff = [] }: StatusJson): 
   }
 }
 
-const CHECKS = [vanishedSongs, badFiles, offlineSongs, backupDisk, missingCopies, connections];
+// Reconnecting a folder brings its originals back, so that advice comes before restoring them.
+const CHECKS = [vanishedSongs, badFiles, songsWithoutOriginal, offlineSongs, backupDisk, missingCopies, connections];
 
 export const assess = (status: StatusJson): Assessment => ({
   answer: answerOf(status),

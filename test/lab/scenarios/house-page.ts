@@ -145,7 +145,7 @@ t.test(
       );
       const since = performance.now();
       await page.locator('.house-roles summary').click();
-      await page.locator('.work li', { hasText: 'Accounts' }).getByText(kitchen.name, { exact: true }).waitFor();
+      await page.locator('.work li', { hasText: 'People' }).getByText(kitchen.name, { exact: true }).waitFor();
       t.comment(`its job is seen elsewhere ${Math.round(performance.now() - since)} ms later`);
       await page.getByRole('heading', { name: '3 online, 1 offline.' }).waitFor();
       await question.getByText(`is offline, so ${LONELY} songs are unavailable.`).waitFor();

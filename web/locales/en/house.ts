@@ -22,7 +22,7 @@ export const jobs = {
   gateway: ['Gateway', 'Serves the web app at the shared address'],
   coordinator: ['Coordinator', 'Assigns the other roles'],
   music: ['Copies', 'Keeps songs on several computers'],
-  users: ['Accounts', 'Keeps account names unique'],
+  users: ['People', 'Keeps people’s names unique'],
   recommendations: ['Mixes', 'Creates everyone’s daily mixes'],
 } as Readonly<Record<'coordinator' | keyof StatusJson['roles'], Role>>;
 

@@ -6,6 +6,7 @@ export const playlists = {
   // All playlists
   ofTheHouse: 'Shared playlists',
   yours: 'Your playlists',
+  yoursAndShared: 'Yours and shared with you',
   smart: 'Smart',
   new: 'New',
   fillsItself: (songs: number): string => `Smart playlist, ${common.songs(songs)}`,

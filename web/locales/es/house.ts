@@ -10,7 +10,7 @@ export const jobs: Texts['jobs'] = {
   gateway: ['Acceso web', 'Sirve la aplicación en la dirección común'],
   coordinator: ['Coordinación', 'Asigna las demás funciones'],
   music: ['Copias', 'Mantiene las canciones en varios ordenadores'],
-  users: ['Cuentas', 'Evita nombres de cuenta repetidos'],
+  users: ['Personas', 'Evita que se repitan los nombres'],
   recommendations: ['Mixes', 'Crea los mixes diarios de cada persona'],
 };
 

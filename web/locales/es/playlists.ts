@@ -5,6 +5,7 @@ import { number, plural } from './intl.ts';
 export const playlists: Texts['playlists'] = {
   ofTheHouse: 'Listas compartidas',
   yours: 'Tus listas',
+  yoursAndShared: 'Tuyas y compartidas contigo',
   smart: 'Inteligente',
   new: 'Nueva',
   fillsItself: (songs) => `Lista inteligente, ${common.songs(songs)}`,

@@ -83,7 +83,7 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
   const { pinned, folders, loose, hidden } = arranged(all, filter);
   return (
     <section>
-      <h2 class="unseen">{words.yours}</h2>
+      <h2 class="unseen">{words.yoursAndShared}</h2>
       {[pinned, folders, loose, hidden].every(({ length }) => length === 0) && <NoMatches text={filter} />}
       <Tiles playlists={pinned} />
       {folders.map(({ name, playlists }) => (

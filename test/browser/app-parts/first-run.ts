@@ -142,7 +142,7 @@ appTest('a new computer offers to join the private network that it finds', async
   const attic = await startPeerOf(t, await home(t), { name: 'attic', http });
   await page.goto(attic.loginLink());
   await page.getByText('We found a private house (kitchen)').waitFor();
-  await page.getByRole('button', { name: /^Add / }).first().click();
+  await button(page, 'Add attic').click();
   await button(page, 'Use a join code instead').click();
   await page.getByRole('textbox', { name: 'Join code or passphrase' }).fill(code ?? '');
   await button(page, 'Join').click();

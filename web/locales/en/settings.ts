@@ -33,7 +33,7 @@ export const settings = {
   ownData: 'Your data',
   uploads: 'Uploads',
   trash: 'Trash',
-  log: 'Event log',
+  log: 'Activity',
 };
 
 export const apps = {

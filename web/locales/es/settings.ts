@@ -34,7 +34,7 @@ export const settings: Texts['settings'] = {
   ownData: 'Tus datos',
   uploads: 'Subidas',
   trash: 'Papelera',
-  log: 'Registro de eventos',
+  log: 'Actividad',
 };
 
 export const apps: Texts['apps'] = {

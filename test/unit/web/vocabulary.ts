@@ -80,7 +80,7 @@ const argumentLists = (length: number): unknown[][] =>
   length === 0 ? [[]] : argumentLists(length - 1).flatMap((list) => SAMPLES.map((sample) => [...list, sample]));
 
 /** What a function returns for every combination of the samples that it accepts. */
-function results(text: (...args: unknown[]) => unknown): unknown[] {
+function results(text: (...args: unknown[]) => unknown): string[] {
   // Later parameters repeat the first three, which keeps the number of calls small.
   const all = argumentLists(Math.min(text.length, 3)).flatMap((args) => {
     try {
@@ -89,7 +89,7 @@ function results(text: (...args: unknown[]) => unknown): unknown[] {
       return [];
     }
   });
-  return [...new Set(all)].filter((result) => typeof result === 'string');
+  return [...new Set(all)].filter((result): result is string => typeof result === 'string');
 }
 
 function render(path: string, text: unknown): [path: string, text: string][] {

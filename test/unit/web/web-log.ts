@@ -110,7 +110,7 @@ t.test('events that belong together are one sentence, with names', async (t) => 
     event('election', { coordinator: KITCHEN, before: ATTIC, reason: 'left', ...peers }),
     event('handover', { role: 'users', from: ATTIC, to: KITCHEN, why: 'left', ...peers }),
   ];
-  t.same(told(...lost), ['attic signed off. kitchen took over: coordinator, accounts']);
+  t.same(told(...lost), ['attic signed off. kitchen took over: coordinator, people']);
   t.same(told(event('election', { coordinator: KITCHEN, before: null, reason: 'first', ...peers })), [
     'kitchen took on a role: coordinator',
   ]);

@@ -132,6 +132,8 @@ export class Restore {
       this.#begin([], () => new RestoreJob(options));
       const job = this.#job as RestoreJob;
       await job.finished;
+      // Whoever asked gets the outcome. As the latest restore, it would stay on this computer's pages.
+      if (this.#job === job) this.#job = undefined;
       const { state, restored, existing, missing, problems } = job.progress;
       const counts = done(restored + existing, missing + unlisted);
       const offline = problems.find(({ reason }) => reason === 'offline')?.computers[0];

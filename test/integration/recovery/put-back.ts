@@ -73,6 +73,7 @@ t.test('an album returns to its own computer and folder, beside a file that took
   t.strictSame(await hashesIn(second), { ...whole, ...taken, [tail(' (2)')]: whole[tail('')] });
   t.strictSame([await hashesIn(folders.music), await hashesIn(hall.music)], [first, {}]);
   t.same(...(await eventually(async () => (await hall.api.get('trash')).total, 0)));
+  t.equal(await attic.api.get('restore'), null, 'no report stays on the pages of that computer');
 });
 
 t.test(

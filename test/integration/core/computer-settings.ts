@@ -87,8 +87,10 @@ t.test('a real process follows the speaker setting, and ends with stop', async (
     const { peer, run } = await computer(t, 'headless');
     t.capture(peer.core, 'lanUrls', () => [`http://localhost:${peer.httpPort}`]);
     const { stdout, stderr } = await run('login');
-    t.match(stderr, /http:\/\/localhost:/);
-    for (const [link = ''] of [stdout, stderr].map((text) => /http\S+/.exec(text) ?? ['']))
+    const [named = '', numeric = ''] = stderr.match(/http:\S+/g) ?? [];
+    t.match(named, /^http:\/\/sp-\w+\.local:/, "the computer's own name comes first");
+    t.match(numeric, /^http:\/\/localhost:/);
+    for (const link of [/http\S+/.exec(stdout)?.[0] ?? '', numeric])
       t.equal((await fetch(link, { redirect: 'manual' })).status, 303);
   });
 

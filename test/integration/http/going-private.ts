@@ -57,7 +57,7 @@ t.test("a computer joins the chosen private one with its own login and an owner'
   const path = '/api/network/join-nearby';
   const body = { peer: kitchen.core.id, ...ANNA };
   const refusal = async (change: object): Promise<string> =>
-    (await asMachine(laptop, path, { ...body, ...change })).json.error.code;
+    (await asMachine(laptop, path, { ...body, ...change })).json.error?.code;
 
   t.equal((await new Browser(laptop.httpUrl).ask(path, body)).status, 403, "it needs the laptop's login");
   t.equal(await refusal({ password: 'a wrong one' }), 'FORBIDDEN');

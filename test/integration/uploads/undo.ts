@@ -125,7 +125,13 @@ t.test('an undo that cannot keep or remove every file removes none', async (t) =
 });
 
 t.test('kept files go when they are deleted from the trash, or after 30 days', async (t) => {
-  for (const album of ['Hail', 'Snow']) await undo(await upload(albumOf(album)));
+  for (const album of ['Hail', 'Snow']) {
+    const done = await upload(albumOf(album));
+    await nas.api.album(album, 2);
+    await undo(done);
+    // If the scan only saw the files go after the clock has skipped, their deletion would start another 30 days.
+    await nas.api.album(album, 0);
+  }
   t.match(await nas.run('empty-trash', 'hail'), { code: 0, stdout: /Removed 2 songs/ });
   t.equal(await kept(), 4);
   await clock.skip(29 * DAY_MS);
@@ -133,6 +139,7 @@ t.test('kept files go when they are deleted from the trash, or after 30 days', a
   t.equal((await idsOf('Snow')).length, 2);
   await clock.skip(2 * DAY_MS);
   t.same(...(await eventually(kept, 0)));
+  t.same(await trashOf(), []);
 });
 
 t.test('the trash leaves out undone songs while they are in the library again', async (t) => {

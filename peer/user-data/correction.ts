@@ -168,9 +168,9 @@ class CorrectionsOfPeople {
     if (cover) words.push({ field: 'cover', value: cover.cover });
     if (words.length === 0) throw new PeerError('BAD_USAGE', 'specify what to edit');
     return this.#writer.inTurn('corrections', async () => {
-      await this.#writer.checkSongs(songs);
-      const at = this.#writer.wall();
       const recordings = await this.#writer.settledRecordings();
+      this.#writer.checkSongs(songs);
+      const at = this.#writer.wall();
       const changes: Change[] = [];
       for (const track of songs) {
         const { id: song, madeFor } = recordings.correctionTarget(track);

@@ -150,8 +150,10 @@ t.test(
     t.equal(await onOld.logIn('Nora', password), 200);
     const onCurrent = onOld.at(current.http);
     const read = async (browser: Browser, path: string): Promise<any> => (await browser.ask(`/api/${path}`)).json;
-    const write = async (browser: Browser, path: string, body: object): Promise<void> =>
-      void t.equal((await browser.ask(`/api/${path}`, body)).status, 200, path);
+    const write = async (browser: Browser, path: string, body: object): Promise<void> => {
+      const { status, json } = await browser.ask(`/api/${path}`, body);
+      t.equal(status, 200, `${path} on ${browser === onOld ? SECOND : 'the current version'}: ${JSON.stringify(json)}`);
+    };
     await until(
       'the current version accepts a login from the release',
       SOON_MS,

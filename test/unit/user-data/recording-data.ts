@@ -195,3 +195,23 @@ t.test('undoing an edit reaches every encoding of the track, but not another alb
   t.match(await people.corrections.undo(anna, [FLAC]), { undone: 1 });
   t.same([...(await read()).corrections.all().keys()], [DELUXE]);
 });
+
+t.test('every command that names a song waits for a catalog that is still loading', async (t) => {
+  let isLoaded = false;
+  const { people } = peopleInMemory({
+    knowsSong: () => isLoaded,
+    catalogSettled: async () => void (isLoaded = true),
+  });
+  const { id } = await people.playlists.create(anna, { name: 'Empty', songs: [] });
+  const commands = {
+    edit: () => people.corrections.correct(anna, [MP3], { album: 'New' }),
+    like: () => people.stars.star(anna, [song(MP3)]),
+    bookmark: () => people.bookmarks.save(anna, MP3, { positionMs: 1_000 }),
+    create: () => people.playlists.create(anna, { name: 'Evening', songs: [MP3] }),
+    add: () => people.playlists.add(id, { songs: [MP3] }),
+  };
+  for (const [name, command] of Object.entries(commands)) {
+    isLoaded = false;
+    await t.resolves(command(), name);
+  }
+});

@@ -16,6 +16,8 @@ export interface HouseholdOptions {
   readonly isForgotten: (peer: PeerId) => boolean;
   /** Whether this private network used to be the open network of the same name. */
   readonly wasOpen: () => boolean;
+  /** The network that this computer was in before this one. */
+  readonly previous: () => Network | undefined;
   /** The hash of the other key that a computer is using right now, if any. */
   readonly otherKeyOf: (peer: PeerId) => string | undefined;
 }
@@ -71,6 +73,12 @@ export class Household {
   addOrigins(): void {
     const { self, network, known, origins } = this.#options;
     if (network.open) this.add(...[...origins().keys()].filter((peer) => peer !== self && known.nameOf(peer)));
+  }
+
+  /** Whether a computer is still in the network that this one has left. */
+  isInPreviousNetwork(peer: PeerId): boolean {
+    const previous = this.#options.previous();
+    return previous !== undefined && this.#options.otherKeyOf(peer) === hex(networkHash(previous));
   }
 
   /** The computers of the former open network, for as long as any of them has not joined this private one. */

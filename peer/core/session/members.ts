@@ -28,6 +28,7 @@ export function openMembers(
     ...context,
     origins: () => replica.origins,
     isForgotten: (peer) => later().catalog.isForgotten(peer),
+    previous: () => settings.networkBefore,
     wasOpen: () => settings.areOneHouse(hex(networkHash(openNetwork(network.name))), hex(networkHash(network))),
     otherKeyOf: (peer) => neighbours.nearby.networkOf(peer),
   });

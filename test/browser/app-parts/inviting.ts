@@ -51,6 +51,27 @@ appTest('going private ends with an owner, and the laptop joins without the join
   t.strictSame(await userOf(other), { name: 'Ana', rank: 'owner' });
   await other.locator('main').getByRole('link', { name: 'Road trip' }).waitFor();
   await dialog.getByText('Your house is now private.').waitFor();
+
+  await other.goto(`${laptop.httpUrl}/settings/advanced#network`);
+  await button(other, 'Make open').click();
+  await button(otherDialog, 'Make open').click();
+  await otherDialog.waitFor({ state: 'detached' });
+  for (const [peer, tab] of [
+    [laptop, other],
+    [kitchen, page],
+  ] as const) {
+    await until(
+      'each computer notices that the other has another key',
+      SOON_MS,
+      () => peer.core.session(),
+      ({ neighbours }) => neighbours.nearby.namesakes.length > 0,
+    );
+    const loaded = tab.waitForResponse('**/api/status');
+    await tab.goto(`${peer.httpUrl}/playlists`);
+    await loaded;
+    await tab.locator('main').getByRole('link', { name: 'Road trip' }).waitFor();
+    t.strictSame(await tab.locator('.network-banner').allTextContents(), [], 'no banner urges going private again');
+  }
 });
 
 appTest('a computer that was off while the house went private offers to join on its welcome page', async (t, watch) => {

@@ -24,8 +24,10 @@ const Banner = ({ title, children }: { readonly title: string; readonly children
 export function NetworkBanner(): VNode | null {
   const { path } = useLocation();
   if (status.value === undefined || isGuest.value) return null;
-  const { network, peer: own } = status.value;
-  const stillOpen = network.joining?.filter(({ state }) => state === 'open') ?? [];
+  const { network, members, peer: own } = status.value;
+  // An open computer that is still listed as a member has just been made open on purpose.
+  const stillOpen =
+    network.joining?.filter(({ peer, state }) => state === 'open' && !members.some(({ id }) => id === peer)) ?? [];
   const nearby = privateNearby.value;
   const hasOwnNotice = isFirstRun.value && path === '/';
   const join = (): void => void sheets().then(({ openJoinNearby }) => openJoinNearby(nearby), showError);

@@ -1,4 +1,4 @@
-// One of the demo's computers: a peer in a process of its own.
+// Runs a demo computer as a child process, so that it can be killed to simulate a power cut.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ export class DemoComputer implements Switchable {
   readonly name: Machine;
   readonly music: string;
   readonly data: string;
-  /** These two are empty until the first start. */
+  /** `id` and `http` are empty until the first start. */
   id = '';
   http = '';
   readonly #options: DemoComputerOptions;
@@ -42,7 +42,7 @@ export class DemoComputer implements Switchable {
   async start(): Promise<void> {
     if (this.#hasEnded) throw new PeerError('CLOSED', 'the demo has ended');
     const { network, control } = this.#options;
-    // It comes back at the same address, so that the pages it served can be reloaded.
+    // A restarted computer reuses its port, so that the pages it served can be reloaded.
     const http = this.http ? new URL(this.http).port : '0';
     const options = Object.entries({ data: this.data, name: this.name, network, port: '0', http });
     const args = ['start', this.music, ...options.flatMap(([option, value]) => [`--${option}`, value]), '--json'];
@@ -64,12 +64,12 @@ export class DemoComputer implements Switchable {
     throw new PeerError('NO_PEER', `the demo computer '${this.name}' failed to start`);
   }
 
-  /** The process gets no chance to say goodbye, or to hand over its roles. */
+  /** Kills the process, so that it can't announce that it is leaving or hand over its roles. */
   cutPower(): Promise<void> {
     return this.#kill('SIGKILL');
   }
 
-  /** Stops it cleanly, and for good. */
+  /** Shuts the computer down cleanly and prevents it from being restarted. */
   end(): Promise<void> {
     this.#hasEnded = true;
     return this.#kill('SIGTERM');

@@ -15,7 +15,7 @@ export interface Switchable {
 
 export class DemoPower implements DemoControl {
   readonly #computers: readonly Switchable[];
-  /** Two pages may press their buttons at the same moment. */
+  /** Serialises power changes, because two pages may request them at the same time. */
   readonly #changes = new SerialQueue();
 
   constructor(computers: readonly Switchable[]) {
@@ -26,7 +26,7 @@ export class DemoPower implements DemoControl {
     return { computers: this.#computers.map(({ id, name, isOn }) => ({ id, name, isOn })) };
   }
 
-  /** Repeating a request changes nothing. A page does repeat it when the computer that it asked is the one to go. */
+  /** This is idempotent, because a page retries its request if the computer that received it loses power. */
   setPower(id: string, isOn: boolean): Promise<DemoJson> {
     return this.#changes.run(async () => {
       const computer = this.#computers.find((one) => one.id === id);

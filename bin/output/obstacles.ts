@@ -1,4 +1,4 @@
-// Why songs could not be put back, or an upload could not be undone.
+// Error messages that explain why songs could not be put back, or an upload could not be undone.
 import type { ObstacleReason, TrashOutcomeJson } from '../../lib/api/trash-outcome.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { printable } from './text.ts';
@@ -17,7 +17,7 @@ const TEXTS: Readonly<Record<ObstacleReason, (computer: string) => string>> = {
   failed: (computer) => `${computer} could not finish; check its disk and try again`,
 };
 
-/** @throws PeerError if it was stopped */
+/** @throws PeerError if the outcome reports an obstacle */
 export function checkOutcome({ obstacle }: TrashOutcomeJson): void {
   if (obstacle) throw new PeerError('CANCELLED', printable(TEXTS[obstacle.reason](obstacle.computer)));
 }

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dataFolder } from '../options/data-folder.ts';
 
-/** Only the Debian package installs one. */
+/** The desktop entry, which only the Debian package installs. */
 const ENTRY = '/usr/share/applications/spotify-peer.desktop';
 
 /** The entry runs `spotify-peer open`, which finds only the peer of the default data folder. */

@@ -45,7 +45,7 @@ const user = { ...personName, description: 'Name or ID' };
 const label = string({ minLength: 1, maxLength: 4 * LABEL_CHARACTERS_MAX, description: 'Name of the app or device' });
 export const password = string({ maxLength: 1_000 });
 
-/** What an owner decides about a new account. */
+/** The options of a new account: its rank and, for a guest, when it expires. */
 export const accountChoices = {
   rank: { ...choice(RANKS), description: `${RANKS.join(', ')}. Default: member.` },
   days: integer({ minimum: 1, maximum: DAYS_MAX, description: 'Days until a guest account expires. Default: never.' }),

@@ -41,7 +41,7 @@ export interface PeerOptions extends StartRequest {
   readonly isInAppMenu?: boolean;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
-  /** Only the computers of `spotify-peer demo` have one. */
+  /** The demo's power switch. It is only set for computers that `spotify-peer demo` starts. */
   readonly demo?: DemoControl | undefined;
   readonly version: string;
   readonly log: Log;

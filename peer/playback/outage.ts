@@ -20,7 +20,7 @@ const speakersOf = (activities: Iterable<Activity>): ReadonlySet<DeviceId> =>
 const speakersWithout = (off: PeerId, activities: Activities): ReadonlySet<DeviceId> =>
   speakersOf([...activities].flatMap(([computer, activity]) => (computer === off ? [] : [activity])));
 
-/** Its own speaker, and those that no other computer sees. */
+/** The speakers that become unavailable without `off`: its own, and any that no other computer can reach. */
 export function strandedSpeakers(off: PeerId, activities: Activities): readonly DeviceId[] {
   const left = speakersWithout(off, activities);
   return [...speakersOf(activities.values())].filter((speaker) => !left.has(speaker));

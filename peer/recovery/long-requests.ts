@@ -4,7 +4,7 @@ import type { Millis } from '../../lib/time.ts';
 import { done, type Outcome } from './outcome.ts';
 
 const WAIT_MS: Millis = 5_000;
-/** A result that nobody has fetched by then must not answer a new request. */
+/** How long an unfetched result is kept. It expires so that a new request doesn't get a stale result. */
 const RESULT_KEPT_MS: Millis = 10_000;
 
 /** @returns undefined if the promise takes longer */

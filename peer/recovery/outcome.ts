@@ -1,4 +1,4 @@
-// How putting songs back or undoing an upload ends, and what can stand in its way.
+// The results of putting songs back or undoing an upload, and the errors that can prevent either.
 import { OBSTACLES, type ObstacleReason, type TrashOutcomeJson } from '../../lib/api/trash-outcome.ts';
 import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
@@ -9,7 +9,7 @@ import type { Members } from '../members/members.ts';
 
 export type Outcome = TrashOutcomeJson;
 
-/** Another computer answers when it has written the files. A dead connection is noticed much sooner. */
+/** The timeout is long because a computer only responds after writing the files. Dead connections fail sooner. */
 export const OUTCOME_TIMEOUT_MS: Millis = 24 * 3_600_000;
 
 const NAME_CHARACTERS_MAX = 1_024;
@@ -32,7 +32,7 @@ const REASONS: Readonly<Record<string, ObstacleReason>> = {
 
 export class Obstacle extends Error {
   readonly reason: ObstacleReason;
-  /** Only if it is not the computer that does the work. */
+  /** The computer that caused the obstacle, unless it is the one doing the work. */
   readonly computer: string | undefined;
 
   constructor(reason: ObstacleReason, computer?: string) {

@@ -19,7 +19,7 @@ export async function ownFilesIn(plan: Plan, self: PeerId, catalog: Pick<Catalog
   return { files: plan.files.filter((planned) => own.has(planned) || !withOwn.has(planned.audio)) };
 }
 
-/** Songs without a copy are no obstacle to the others. @throws Obstacle, and the system's errors */
+/** A song without a copy doesn't prevent the others from being put back. @throws Obstacle, and the system's errors */
 export async function checkPutBack({ plan, session, destinationsOf, nameOf }: RestoreJobOptions): Promise<void> {
   const { catalog, sharing } = await session();
   const folders = new Map<string, string>();

@@ -132,7 +132,7 @@ export class Restore {
       this.#begin([], () => new RestoreJob(options));
       const job = this.#job as RestoreJob;
       await job.finished;
-      // Whoever asked gets the outcome. As the latest restore, it would stay on this computer's pages.
+      // The job is cleared because the caller gets its outcome. Otherwise the app would keep showing it.
       if (this.#job === job) this.#job = undefined;
       const { state, restored, existing, missing, problems } = job.progress;
       const counts = done(restored + existing, missing + unlisted);

@@ -1,4 +1,4 @@
-// What the trash needs to know about undone uploads.
+// The interface through which the trash accesses undone uploads.
 import type { DeletedSongJson } from '../../lib/api/recovery.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Outcome } from './outcome.ts';
@@ -10,9 +10,9 @@ export interface UndoneSong extends Omit<DeletedSongJson, 'copy' | 'replaced' | 
 }
 
 export interface UploadsInTrash {
-  /** Those on all computers. */
+  /** The songs of undone uploads on all computers. */
   readonly trashed: { list(): Promise<readonly UndoneSong[]>; refresh(): void };
-  /** Those on this computer. */
+  /** The undone uploads that this computer stores. */
   readonly undone: {
     songs(): Promise<readonly { readonly id: SongId }[]>;
     preparePutBack(songs: readonly SongId[]): Promise<() => Promise<Outcome>>;

@@ -29,7 +29,7 @@ export async function writableFolder(typed: string): Promise<string> {
   }
 }
 
-/** Tries a folder below `root`, or else the closest one around it that exists. @throws the system's errors */
+/** Checks that a folder below `root`, or its nearest existing parent, is writable. @throws the system's errors */
 export async function checkWritable(folder: string, { root }: { readonly root: string }): Promise<void> {
   let existing = folder;
   while (existing.length > root.length && !(await exists(existing))) existing = dirname(existing);

@@ -91,7 +91,7 @@ export class KeptFiles {
     );
     for (const name of await namesIn(this.#folder)) {
       const path = join(this.#folder, name);
-      // Without its record, which may only be unreadable just now, nothing says that a copy may go.
+      // A copy without an upload record is kept, because the record may only be temporarily unreadable.
       const isKnown = name.endsWith('.part') || uploads.some(({ id }) => name.startsWith(id));
       if (isKnown && !used.has(path)) await rm(path, { force: true });
     }

@@ -56,7 +56,7 @@ export class LocalReceiver implements Receiver {
   readonly #inbox: () => Promise<Inbox>;
   readonly #signal: AbortSignal;
   readonly #options: ReceiverOptions;
-  /** By results, because an undo replaces them, and what was verified before it no longer counts. */
+  /** Keyed by an upload's results, so that an undo, which replaces them, invalidates earlier verification. */
   readonly #safeties = new WeakMap<readonly Result[], Safety>();
   /** Keeps the pieces of a file in the order in which they arrived. */
   readonly #lookups = new SerialQueue();
@@ -105,7 +105,7 @@ export class LocalReceiver implements Receiver {
       undoKey: hex(randomBytes(ID_BYTES)),
     };
     const record = mayCreate ? await inbox.create(offer) : inbox.unfinished(offer);
-    // Whoever continues an upload knows its files' exact times, which nobody else is shown.
+    // The undo key is safe to return: resuming requires the files' exact times, which only the uploader knows.
     return record ? { ...(await this.#toJson(record)), ...(record.undoKey && { undoKey: record.undoKey }) } : null;
   }
 

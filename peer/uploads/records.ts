@@ -25,7 +25,7 @@ export interface Result {
   };
   /** The content id of a cover or of lyrics. */
   readonly companion?: string | undefined;
-  /** Only for a file that was added, since release 0.5. */
+  /** The file's hash. It is only recorded for files that the upload added, and only since release 0.5. */
   readonly sha256?: string;
   readonly bytes?: number;
   /** The modification time that the file had when an undo removed it. */

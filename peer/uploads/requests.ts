@@ -37,12 +37,12 @@ export interface UploadRef {
   readonly caller: string | null;
 }
 
-/** Who asks to undo an upload, as far as the computer that serves them has checked. */
+/** The person who wants to undo an upload, as authenticated by the computer that received the request. */
 export interface Undoer {
   readonly isOwner: boolean;
-  /** Only in a private house. */
+  /** Identifies the uploader in a private house. */
   readonly profile: string | null;
-  /** Only in an open house. */
+  /** Identifies the uploader in an open house. */
   readonly undoKey: string | null;
 }
 
@@ -71,7 +71,7 @@ export interface Receiver {
   kept(): Promise<KeptSong[]>;
   /** Deletes songs of undone uploads for good. */
   discard(songs: readonly SongId[]): Promise<void>;
-  /** The songs that other uploads than this person's checks found in the library since then, and so didn't store. */
+  /** The songs that uploads since `sinceMs` skipped as duplicates. It ignores repeated uploads by `person`. */
   knownSongs(person: string, sinceMs: number): Promise<FileId[]>;
 }
 

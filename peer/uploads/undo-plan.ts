@@ -12,14 +12,14 @@ const stemOf = (result: Result): string => pathOf(result).replace(/\.[^./]*$/, '
 export const isAdded = ({ json, undone }: Result): boolean => json.outcome === 'added' && !undone;
 export const hasSongs = ({ results }: UploadRecord): boolean => results.some((each) => each.audio && isAdded(each));
 
-/** A file that is named after one of its upload's songs belongs to that song, and any other to the songs around it. */
+/** A file named after a song belongs to that song. Any other file belongs to the songs in or below its folder. */
 export function belongsTo(file: Result, songs: readonly Result[], { results }: UploadRecord): boolean {
   const isNamesake = (song: Result): boolean => song.audio !== undefined && stemOf(song) === stemOf(file);
   if (results.some(isNamesake)) return songs.some(isNamesake);
   return songs.some((song) => pathOf(song).startsWith(`${posix.dirname(pathOf(file))}/`));
 }
 
-/** A link on the way may lead out of the music folder, so it counts as a change. */
+/** A symbolic link in the path counts as a change, because it may lead out of the music folder. */
 export async function isUnchanged(root: string, file: Result): Promise<boolean> {
   const path = join(root, pathOf(file));
   if (!(await statsOf(path))?.isFile() || (await realpath(path)) !== join(await realpath(root), pathOf(file)))

@@ -68,7 +68,7 @@ export class UndoneUploads {
     return this.#drop((file) => isSongIn(chosen, file));
   }
 
-  /** They stay in this computer's trash when it joins another house, as its music stays in its folders. */
+  /** Lists the songs of undone uploads. Like this computer's music, they stay with it when it joins another house. */
   async songs(): Promise<KeptSong[]> {
     return (await this.#uploads()).flatMap(({ results }) =>
       results.flatMap(({ audio, json, undone, bytes = 0, changedMs = 0 }) => {
@@ -216,7 +216,7 @@ export class UndoneUploads {
     this.#options.onChange();
   }
 
-  /** Covers and the like go with the last song that they belong to. */
+  /** Deletes the chosen songs, and any covers or other files that no remaining song needs. */
   async #drop(isChosen: (song: Result) => boolean): Promise<void> {
     const goes = (file: Result): boolean => file.undone?.state === 'kept' && isChosen(file);
     if (!(await this.#uploads()).some(({ results }) => results.some(goes))) return;

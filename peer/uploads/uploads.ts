@@ -50,9 +50,9 @@ async function* piecesOf(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
 }
 
 export class MusicUploads {
-  /** Those on this computer. */
+  /** The undone uploads that this computer stores. */
   readonly undone: UndoneUploads;
-  /** Those on all computers. */
+  /** The songs of undone uploads on all computers. */
   readonly trashed: TrashedUploads;
   readonly #undoing = new LongRequests();
   readonly #host: UploadHost;

@@ -38,7 +38,7 @@ export interface LoginsOptions {
 }
 
 export interface NewLogin {
-  /** Every computer of the network accepts it. */
+  /** The login token, which every computer of the network accepts. */
   readonly token: string;
   readonly account: Account;
 }

@@ -95,7 +95,7 @@ export class Model {
   readonly songs = new Map<string, Song>();
   readonly computers = new Map<string, Computer>();
   readonly networks: Network[] = [];
-  /** By album. */
+  /** The uploads by album. */
   readonly uploads = new Map<string, Upload>();
   /** The holdings after the latest step, without those that the current step has destroyed. */
   holdings: readonly Holding[] = [];

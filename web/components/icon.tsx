@@ -16,7 +16,7 @@ const DRAWINGS = {
     '<path d="M3 5h7.5v14H3zM13.5 5H21v14h-7.5z"/><circle cx="6.75" cy="14" r="1.2"/><circle cx="17.25" cy="14" r="1.2"/>',
   upload: '<path d="M12 16V5M7.5 9 12 4.5 16.5 9M5 20h14"/>',
   file: '<path d="M6 3h8l4 4v14H6zM13.5 3v4.5H18"/>',
-  /** Only for creating something new. */
+  /** The plus sign is reserved for creating something new. */
   plus: '<path d="M12 5v14M5 12h14"/>',
   play: '<path fill="currentColor" d="M7 4.5v15L20 12z"/>',
   pause: '<path fill="currentColor" d="M6 5h4v14H6zM14 5h4v14h-4z"/>',

@@ -18,7 +18,7 @@ interface Options extends DataOptions {
 type Upload = UploadsJson['recent'][number];
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
-/** An upload's ID starts with that of its computer, so only its end tells it from others. */
+/** An upload's ID starts with its computer's ID, so the short form uses the last characters. */
 const shortIdOf = ({ id }: Upload): string => id.slice(-8);
 const albumsOf = ({ albums }: Upload): string => albums.map(({ title }) => title || 'Unknown album').join(', ');
 

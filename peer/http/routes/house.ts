@@ -52,7 +52,7 @@ async function houseNow(caller: Caller): Promise<HouseJson> {
   }));
 }
 
-/** What happens to roles, listeners, speakers and alarms when a computer is switched off. */
+/** Predicts how switching off a computer would affect roles, listeners, speakers and alarms. */
 async function houseWithout(caller: Caller, off: PeerId): Promise<OutageJson> {
   const { core } = caller;
   const { members } = await core.session();

@@ -21,7 +21,7 @@ const toJson = ({ id, name, rank, days, owner, expiresAt }: Invitation): Invitat
   expiresAtMs: expiresAt,
 });
 
-/** A computer's own login is not enough, because an invitation lasts only as long as its owner. */
+/** Requires an owner's account, not a computer's login, because an invitation is tied to its creator's account. */
 function ownerOf(visitor: Visitor, people: People): Account {
   if (visitor.kind === 'person' && visitor.account.rank === 'owner') return visitor.account;
   if (people.accounts.all().some(({ rank }) => rank === 'owner')) throw forbidden(visitor, people);

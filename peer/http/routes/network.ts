@@ -56,7 +56,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     });
     const wasOpen = core.open;
     const network = await core.network.close({ newKey, ...options });
-    // An earlier account that returned later would take this name, and the profile with it.
+    // No owner is created while accounts are held back, because a restored one would take its name and profile.
     if (wasOpen && network.heldBack) return network;
     await core.people(async (people) => {
       await people.settled();

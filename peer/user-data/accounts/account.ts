@@ -139,7 +139,7 @@ export class Accounts {
     return [...accountNames(this.#shown()).values()].filter((name) => comparable(name) === profile).length;
   }
 
-  /** What invitations.ts works on. */
+  /** Gives invitations.ts access to the stored invitations. */
   get invitationStore(): InvitationStore {
     return { writer: this.#writer, stored: () => this.#shown().invitations };
   }

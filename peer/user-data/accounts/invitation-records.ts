@@ -15,12 +15,12 @@ import type { AccountId, AccountKeyParts, Rank } from './account-records.ts';
 export type InvitationId = string & { readonly __brand: 'InvitationId' };
 
 export interface InvitationRecord {
-  /** Of the link's secret, keyed with the network's key. */
+  /** The hash of the link's secret, keyed with the network's key. */
   readonly hash: Uint8Array;
-  /** The hash of that key. Accounts pass to a house's next key, and invitations must not. */
+  /** The hash of the network's key. Unlike accounts, invitations must not survive a change of key. */
   readonly network: Uint8Array;
   readonly name: string;
-  /** Whom the name meant when the invitation was created. */
+  /** The profile that had this name when the invitation was created. */
   readonly profile: Profile;
   /** How many accounts that profile had had by then. */
   readonly earlierAccounts: number;

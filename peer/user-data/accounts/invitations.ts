@@ -40,7 +40,7 @@ const DAY_MS = 86_400_000;
 
 const deletion = ({ id }: Pick<Invitation, 'id'>): Change => ({ key: invitationKey(id), value: null });
 
-/** The same for every reason, so that a stranger learns nothing from it. */
+/** Every invalid invitation gets the same error, so that it reveals nothing to a stranger. */
 const notValid = (): PeerError =>
   new PeerError('NOT_FOUND', 'this invitation was used, has expired or was revoked; ask an owner for a new one');
 

@@ -1,4 +1,4 @@
-// The navigation leaves the room to the music.
+// Tests that the navigation leaves most of the screen for music.
 import type { Locator, Page } from 'playwright-core';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';

@@ -1,7 +1,7 @@
 // Opens the pages and collapsed sections of Settings as a person does.
 import type { Page } from 'playwright-core';
 
-/** From any page of Settings. */
+/** Switches tabs from any page of Settings. */
 export const openTab = (page: Page, name: 'You' | 'House' | 'Advanced'): Promise<void> =>
   page.locator('.settings-tabs').getByRole('link', { name }).click();
 

@@ -10,7 +10,7 @@ interface Row {
   away(scene: Scene): Promise<unknown>;
 }
 
-/** By title. They run in order, and each builds on the last one. */
+/** The rows by title. They run in order, and each builds on the previous one. */
 export type Rows = Readonly<Record<string, Row>>;
 
 export const pageNeedsComputer = ({ screen }: Scene) => screen.sees('main .needs-computer p', NEEDS_COMPUTER);

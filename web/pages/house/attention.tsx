@@ -38,7 +38,7 @@ function SongsOnlyOn({ peer }: { readonly peer: string }): VNode {
   );
 }
 
-/** Undefined if this browser has no address for that computer. */
+/** Returns a computer's web address, or undefined if this browser doesn't know it. */
 function addressOf(id: string): string | undefined {
   const [current] = machines.value;
   // The list has no ids until it has loaded.

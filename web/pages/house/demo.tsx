@@ -21,7 +21,7 @@ type Holders = ReadonlyMap<Job, Computers[number] | undefined>;
 interface Step {
   readonly text: string;
   readonly label: string;
-  /** Undefined while the button has to wait. */
+  /** The button's action, or undefined while it is disabled. */
   readonly act: (() => void) | undefined;
 }
 

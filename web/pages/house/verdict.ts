@@ -8,7 +8,7 @@ export interface Facts {
   readonly room: Pick<Room, 'isOnline' | 'isUnreachable' | 'name' | 'only'>;
   /** Whether no other computer is online. */
   readonly isLast: boolean;
-  /** These two are undefined until they have been checked. */
+  /** `outage` and `vanishing` are undefined until they have loaded. */
   readonly outage: OutageJson | undefined;
   readonly vanishing: Pick<NonNullable<SafeJson['vanishing']>, 'scanning' | 'total'> | undefined;
 }
@@ -21,7 +21,7 @@ export interface Verdict {
 export function verdictOf({ room, isLast, outage, vanishing }: Facts): Verdict {
   const { name, only } = room;
   const keepOn = (reasons: readonly string[]): Verdict => ({ tone: 'no', text: words.keepOn(name, reasons) });
-  // It may be playing music for others, which can't be seen from here.
+  // An unreachable computer may still be playing music for others.
   if (room.isUnreachable) return { tone: 'no', text: words.unreachable(name) };
   if (!room.isOnline)
     return only > 0 ? { tone: 'no', text: words.isMissed(name, only) } : { tone: 'neutral', text: words.isOff(name) };

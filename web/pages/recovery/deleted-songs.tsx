@@ -65,7 +65,7 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
   );
 }
 
-/** For songs whose own computer or folder is gone for good. */
+/** Offers to restore songs to another folder, for when their own computer or folder no longer exists. */
 function RestoreElsewhere({
   trash,
   isSearch,

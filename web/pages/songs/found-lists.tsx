@@ -41,7 +41,7 @@ const listOf = ({ id, name, owner, cover, covers }: PlaylistJson): List => ({
   cover: cover ?? covers?.[0],
 });
 
-/** @param suggested the playlists that the computer has found, which may be despite a typo */
+/** @param suggested the playlists that the computer's search has found, including fuzzy matches */
 export function useFoundLists(query: string, suggested: readonly PlaylistJson[] = []): FoundLists {
   const isAway = lacksComputer();
   const playlists = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value;

@@ -57,7 +57,7 @@ async function renew({ id, name }: UserJson, password: string): Promise<void> {
 
 interface NameInputProps {
   readonly value: string;
-  /** The name whose data belongs to whoever is typing. */
+  /** The user's own name, which needs no warning. */
   readonly own?: string;
   /** Shown for a name whose playlists and likes the new account would get. */
   readonly warning: (name: string) => string;

@@ -11,7 +11,7 @@ import { common, profiles as words } from '../../locales/texts.ts';
 import { devices } from '../../state/player/devices.ts';
 import { openProfileSheet } from './profile-sheet.tsx';
 
-/** Kept up to date, so that the menu opens without waiting for a computer. */
+/** This is fetched in advance, so that the menu opens without waiting for a computer. */
 let hasAlarms = false;
 
 const refreshAlarms = oneAtATime(async () => {
@@ -32,7 +32,7 @@ export function openPersonMenu(event: MouseEvent): void {
   if (!isGuest.value && (hasSpeaker || hasAlarms))
     items.push({ icon: 'alarm', text: common.alarmsPage, act: () => navigate('/alarms') });
   items.push({ icon: 'settings', text: common.settingsPage, worksOffline: true, act: () => navigate('/settings') });
-  // It comes last because it removes the downloads, and the first item has the focus.
+  // Log out comes last because it removes the downloads, and the first item has the focus.
   if (user) items.push({ icon: 'door', text: words.logOut, act: logOut });
   openMenu(event, displayName(profile.value), items);
 }

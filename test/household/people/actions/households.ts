@@ -61,7 +61,7 @@ async function addAccount(world: World, computer: string, profile: Profile, want
   const owner = world.model.householdOf(computer).profiles.find(({ account }) => account === 'owner');
   const body = { name: profile.name, password: passwordOf(profile), rank: owner ? wanted : ('owner' as const) };
   const visitor = await visit(world, computer, owner);
-  // Households use both ways, without a random choice that would change the stories.
+  // The name's length decides who is invited, because a random choice would change the seeded stories.
   if (owner && profile.name.length % 2 === 1) {
     const { path } = await visitor.api('POST /api/invitations', { body: { name: body.name, rank: body.rank } });
     const invited = new Visitor(world.house.peer(computer).httpUrl);

@@ -201,6 +201,7 @@ t.test('every command that names a song waits for a catalog that is still loadin
   const { people } = peopleInMemory({
     knowsSong: () => isLoaded,
     catalogSettled: async () => void (isLoaded = true),
+    onError: (error) => t.error(error),
   });
   const { id } = await people.playlists.create(anna, { name: 'Empty', songs: [] });
   const commands = {
@@ -212,6 +213,6 @@ t.test('every command that names a song waits for a catalog that is still loadin
   };
   for (const [name, command] of Object.entries(commands)) {
     isLoaded = false;
-    await t.resolves(command(), name);
+    await t.resolves(command() as Promise<unknown>, name);
   }
 });

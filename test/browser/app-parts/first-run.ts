@@ -68,7 +68,8 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await heardTo(page, 1);
   await page.getByText('Add another computer').waitFor();
   await button(page, 'Go to my library').click();
-  await page.getByRole('heading', { name: 'Recently added' }).waitFor();
+  // The file has no album tag, so Home lists the song itself.
+  await page.locator('main section', { hasText: 'Recently added' }).getByText('Morning').waitFor();
   t.equal(await page.evaluate('scrollY'), 0);
 
   await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
@@ -144,7 +145,7 @@ appTest('a new computer offers to join the private network that it finds', async
   await page.getByText('We found a private house (kitchen)').waitFor();
   await button(page, 'Add attic').click();
   await button(page, 'Use a join code instead').click();
-  await page.getByRole('textbox', { name: 'Join code or passphrase' }).fill(code ?? '');
+  await page.getByRole('textbox', { name: 'Join code' }).fill(code ?? '');
   await button(page, 'Join').click();
   await page.getByText(/songs? in your library/).waitFor();
 

@@ -20,6 +20,7 @@ import './home.css';
 import { othersListening, ListeningNow } from './listening-now.tsx';
 import { ErrorBoundary, lazy } from 'preact-iso';
 import { showError } from '../../components/toast.tsx';
+import { NewSongs } from './new-songs.tsx';
 import { Shortcuts } from './shortcuts.tsx';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
 import { SourceTile, withAlbums } from './recent-sources.tsx';
@@ -125,6 +126,7 @@ export function Home() {
           <AlbumShelf albums={newest} />
         </section>
       )}
+      {newest?.length === 0 && playedAlbums?.length === 0 && <NewSongs />}
       {!soundsOnTop.current && <ListeningNow />}
       <Favourites />
       {random?.length !== 0 && (

@@ -6,7 +6,7 @@ import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts'
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
-import { heardTo, PHONE, secondOf, visit } from './visitor.ts';
+import { chooseInPersonMenu, heardTo, PHONE, secondOf, visit } from './visitor.ts';
 
 appTest('a corrected name keeps its likes and its music, on all devices', async (t, watch) => {
   const where = await home(t);
@@ -25,8 +25,7 @@ appTest('a corrected name keeps its likes and its music, on all devices', async 
   await page.locator('.song-title', { hasText: 'Lantern' }).dblclick();
   await heardTo(page, 1);
 
-  await page.getByRole('button', { name: /^Ana\b/ }).click();
-  await page.getByRole('dialog').getByRole('link').click();
+  await chooseInPersonMenu(page, 'Settings');
   const enter = async (name: string, choice: string) => {
     await page.getByLabel('Your name').fill(name);
     await page.keyboard.press('Enter');

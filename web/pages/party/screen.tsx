@@ -4,7 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { artistOf, titleOf } from '../../components/names.ts';
+import { artistOf, headingClass, titleOf } from '../../components/names.ts';
 import { SongLyrics } from '../../widgets/player/lyrics.tsx';
 import { queueSync } from '../../state/player/now.ts';
 import { act } from './act.ts';
@@ -43,7 +43,7 @@ export function PartyScreen() {
         <p class="party-state" role="status">
           {isPaused ? partyWords.paused : words.plays}
         </p>
-        <h1 class="huge" dir="auto">
+        <h1 class={`huge ${headingClass(titleOf(playing))}`} dir="auto">
           {titleOf(playing)}
         </h1>
         <p class="soft" dir="auto">

@@ -65,6 +65,8 @@ async function takeHouse(browser, device) {
   const tomas = await playingPage(browser, { ...device, address: others[0], person: 'Tomás', song: 'Slack Water' });
   const ines = await playingPage(browser, { ...device, address });
   await ines.locator('.side a[href="/house"]').click();
+  // Only the demo has this panel, and it would push the house out of the picture.
+  await ines.locator('.demo').evaluate((panel) => (panel.style.display = 'none'));
   // Skips songs that are already on this machine, because they show no transfer.
   for (let songs = 0; songs < SONGS_TRIED && (await ines.locator('.wires.broad g').count()) === 0; songs += 1) {
     await ines.locator('.player').getByRole('button', { name: 'Next', exact: true }).click();
@@ -90,10 +92,13 @@ try {
     executablePath: await findChromium(),
     args: ['--no-sandbox', '--autoplay-policy=no-user-gesture-required'],
   });
+  // The house comes first, while there are still songs to transfer.
+  await takeHouse(browser, { viewport: { width: 1280, height: 800 }, colorScheme: 'dark' });
   const large = await playingPage(browser, { address, viewport: { width: 1280, height: 800 } });
+  await large.mouse.move(0, 0);
+  await large.evaluate('scrollTo(0, 0)');
   await take(large, 'web-app.webp');
   await large.close();
-  await takeHouse(browser, { viewport: { width: 1280, height: 800 }, colorScheme: 'dark' });
   const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
   const small = await playingPage(browser, { address, ...phone });
   await small.getByRole('link', { name: 'Open Now playing' }).click();

@@ -40,7 +40,7 @@ appTest('a corrected name keeps its likes and its music, on all devices', async 
   await like(false);
   await row.waitFor({ state: 'detached' });
 
-  await enter('Ben', 'Start a new profile');
+  await enter('Ben', 'Add a new person');
   await page.getByText('Switched to Ben').waitFor();
   t.has((await asMachine(peer, '/api/profiles')).json[0], { id: 'ana', name: 'Anna' });
 });

@@ -463,6 +463,15 @@ const registerOf = (what: PlayOrSkip, did: string) =>
     unit: (once) => prefixOf(what, once),
     put: (heard, { profile, song }, winners) =>
       setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile))),
+    add: (heard, { profile, song }, operation) => {
+      const [at] = timesHeard([operation], heard.histories.get(profile)) ?? [];
+      if (at === undefined) return true;
+      const times = heard[what].get(profile)?.get(song) ?? [];
+      const previous = times.findLastIndex((time) => time <= at);
+      if (times[previous] === at) return false;
+      setTimes(heard[what], { profile, song }, times.toSpliced(previous + 1, 0, at));
+      return true;
+    },
     facts: (value) => {
       const { at, listenedMs } = decodePlay(value);
       return { listenedMs, ...(at >= UNDATED_BEFORE && { at }) };

@@ -6,21 +6,29 @@ import { decode, encode } from '../../lib/codec.ts';
 import { idToBytes, type PeerId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX } from '../../lib/limits.ts';
 import { covers, EMPTY_VECTOR, type Vector, vectorFromTuples, vectorToTuples } from '../../lib/protocol/vector.ts';
+import type { RegisterId } from '../../storage/operation-batch.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 
 export interface SummaryOptions {
-  readonly store: Pick<OperationStore, 'keysBeyond' | 'saveSummary' | 'summary'>;
+  readonly store: Pick<OperationStore, 'registersBeyond' | 'saveSummary' | 'summary'>;
   /** How far the log of each machine has arrived here, and is shown. */
   readonly vectors: () => ReadonlyMap<PeerId, Vector>;
 }
 
 export interface Summary {
   readonly bytes: Uint8Array;
-  /** Keys that were written after the summary, a few hundred at a time. */
+  /** Keys that were written after the summary, a few hundred at a time. They include the pieces of a download that was
+   *  interrupted while it was being merged. */
   readonly since: AsyncIterable<readonly string[]>;
+  /** The machines whose writes the summary may include. */
+  readonly origins: readonly PeerId[];
 }
 
 const check = checker('BAD_OPERATION');
+
+async function* keysOf(registers: AsyncIterable<readonly RegisterId[]>): AsyncGenerator<string[]> {
+  for await (const some of registers) yield some.map(({ key }) => key);
+}
 
 export class Summaries {
   readonly #options: SummaryOptions;
@@ -42,7 +50,11 @@ export class Summaries {
     }
     const now = vectors();
     if (![...counted].every(([origin, vector]) => covers(now.get(origin) ?? EMPTY_VECTOR, vector))) return undefined;
-    return { bytes: check.bytes(bytes, { atMost: SUMMARY_BYTES_MAX }), since: store.keysBeyond(counted) };
+    return {
+      bytes: check.bytes(bytes, { atMost: SUMMARY_BYTES_MAX }),
+      since: keysOf(store.registersBeyond(counted)),
+      origins: [...counted.keys()],
+    };
   }
 
   /** Saves a summary, unless it is too large. @param pack runs in the same moment in which the vectors are read */

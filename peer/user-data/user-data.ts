@@ -6,10 +6,12 @@ import type { UserDataChange } from '../../lib/api/events.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
-import type { Operation } from '../../lib/protocol/operation.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
+import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { KindName } from '../../lib/user-data-kinds.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import type { RegisterChange } from '../replication/transaction.ts';
 import { firstAccountName } from './accounts/account-names.ts';
 import { Directory } from './base/directory.ts';
 import { Changes } from './changes.ts';
@@ -43,6 +45,8 @@ export interface PeopleOptions extends Pick<
   readonly open?: boolean;
   /** Counts that earlier starts saved. Without them each start counts everything. */
   readonly summaries?: Summaries;
+  /** Times the saving of summaries. Default: the system's. */
+  readonly clock?: Pick<Clock, 'after'>;
   readonly onError: (error: unknown) => void;
   /** Called after the shown data changed, with the kinds that did.
    *  @param changes whose data it was; undefined after everything was loaded */
@@ -58,8 +62,10 @@ type Shown = { [Name in KindName]: ReturnType<(typeof KINDS)[Name]['empty']> };
 /** With more changed units than this, a kind with a summary is read again as a whole. Its units are key ranges, and one
  *  long read is quicker than many short ones. */
 const MANY_STALE = 2_000;
-/** Changed units after which a summary is saved again. After a kill, the next start has about this many to count. */
-const SAVE_AFTER_UNITS = 1_000;
+/** Changes after which a summary is saved again, so that a start after a kill has few to count. */
+const SAVE_AFTER_CHANGES = 1_000;
+/** Saving waits for a pause this long, so that a restore or a join writes the summary once. */
+const QUIET_MS: Millis = 5_000;
 /** Rows merged before the event loop gets its turn. */
 const ROWS_PER_TURN = 512;
 /** Changed keys that are read and merged together: a few milliseconds of work. */
@@ -101,10 +107,13 @@ class PeopleIndex {
   version = 0;
   /** Changed units that have to be read again, by kind. */
   readonly #stale: ReadonlyMap<KindName, Stale>;
-  /** The machines that have written registers of each kind. Complete for kinds without a summary. */
+  /** New keys that can be added to their units, by kind. */
+  readonly #added = new Map<KindName, Operation[]>();
+  /** The machines that may have written registers of each kind. */
   readonly #writers: ReadonlyMap<KindName, Set<PeerId>>;
-  /** How many units changed since the summary of their kind was saved. */
+  /** The number of changes that the saved summary of each kind lacks. */
   readonly #unsaved = new Map<KindName, number>();
+  #cancelSave: (() => void) | undefined;
   readonly #queue = new SerialQueue();
 
   constructor(options: PeopleOptions) {
@@ -124,14 +133,17 @@ class PeopleIndex {
     });
   }
 
-  /** Schedules the units of changed registers to be read again. */
-  refresh(changed: readonly Operation[]): void {
+  /** Schedules changed registers to be shown.
+   *  @param changes the same registers, with their previous values. Without these, each unit is read again. */
+  refresh(changed: readonly Operation[], changes: readonly RegisterChange[] = []): void {
     let isStale = false;
-    for (const operation of changed) {
+    for (const [i, operation] of changed.entries()) {
       const place = REGISTERS.get(kindOf(operation.key));
       const unit = place && unitOf(operation.key);
       if (place === undefined || unit === undefined) continue;
-      this.#stale.get(place.kind)?.set(unit, operation);
+      const isNew = changes[i] !== undefined && changes[i].before === undefined;
+      if (isNew && place.register.add) this.#addedOf(place.kind).push(operation);
+      else this.#stale.get(place.kind)?.set(unit, operation);
       this.#writers.get(place.kind)?.add(operation.origin);
       isStale = true;
     }
@@ -149,9 +161,8 @@ class PeopleIndex {
 
   /** Saves the summaries, so that the next start need not count again. */
   async close(): Promise<void> {
-    await this.#enqueue(async () => {
-      for (const [name, kind] of this.#kinds) if (this.#unsaved.get(name)) await this.#saveSummary(name, kind);
-    });
+    await this.#enqueue(() => this.#saveSummaries(1));
+    this.#cancelSave?.();
   }
 
   async #reindex(): Promise<void> {
@@ -159,13 +170,38 @@ class PeopleIndex {
     const changes = new Changes();
     for (const [name, kind] of this.#kinds) {
       const stale = this.#staleOf(name);
-      if (stale.size === 0) continue; // an earlier task has read them
+      const added = this.#addedOf(name).splice(0);
+      if (stale.size + added.length === 0) continue; // an earlier task has read them
       changed.add(name);
+      for (const { key } of added) changes.addKey(key);
+      await this.#add(name, added);
       for (const operation of stale.values()) if (operation) changes.addKey(operation.key);
       if (kind.summary && needsFullRead(stale)) await this.#readAll(name, kind);
       else await this.#readStale(name, kind, this.shown[name]);
     }
     if (changed.size > 0) this.#options.onChange(changed, changes.all());
+  }
+
+  /** Adds new keys to their units, which takes one read for hundreds of keys however large the units are. If a key has
+   *  been overwritten since, or another machine has it too, its unit becomes stale instead. */
+  async #add(name: KindName, added: readonly Operation[]): Promise<void> {
+    for (let start = 0; start < added.length; start += KEYS_PER_READ) {
+      const some = added.slice(start, start + KEYS_PER_READ);
+      const writers = [...(this.#writers.get(name) ?? [])];
+      const held = await this.#options.store.held(
+        some.flatMap(({ key }) => writers.map((origin) => ({ key, origin }))),
+      );
+      for (const [i, operation] of some.entries()) {
+        const { key } = operation;
+        const [only, other] = held.slice(i * writers.length, (i + 1) * writers.length).filter(Boolean);
+        const register = REGISTERS.get(kindOf(key))?.register;
+        const parts = only && !other && compareStamps(only, operation) === 0 && register?.parts(key);
+        if (!parts || !register?.add?.(this.shown[name], parts, operation))
+          this.#staleOf(name).set(unitOf(key) as string, operation);
+      }
+      this.version += 1;
+      this.#noteUnsaved(name, some.length);
+    }
   }
 
   /** Reads the changed units of a kind. Units that change meanwhile are read by the next task. */
@@ -178,9 +214,7 @@ class PeopleIndex {
       return this.#mergeKeys(name, operations, data);
     }
     for (const [unit] of units) for await (const winners of this.#units(name, unit)) this.#put(data, winners);
-    const unsaved = (this.#unsaved.get(name) ?? 0) + units.length;
-    this.#unsaved.set(name, unsaved);
-    if (unsaved >= SAVE_AFTER_UNITS) await this.#saveSummary(name, kind);
+    this.#noteUnsaved(name, units.length);
   }
 
   /** Merges changed registers with what the other machines hold under the same keys. That takes one read for hundreds
@@ -208,11 +242,14 @@ class PeopleIndex {
   async #readAll(name: KindName, kind: Kind<unknown, unknown>): Promise<void> {
     // units that change from here on are read again afterwards
     this.#staleOf(name).clear();
+    this.#added.delete(name);
     const data = kind.empty();
     for (const first of Object.keys(kind.registers))
       for await (const winners of this.#units(name, `${first}/`)) this.#put(data, winners);
     this.#show(name, data);
-    if (kind.summary) await this.#saveSummary(name, kind);
+    if (!kind.summary) return;
+    this.#noteUnsaved(name, SAVE_AFTER_CHANGES);
+    await this.#saveSummary(name, kind);
   }
 
   /** Restores a kind from its summary, and reads the units that changed since.
@@ -224,6 +261,7 @@ class PeopleIndex {
       const summary = await this.#summaries.read(name);
       if (!summary) return false;
       const data = kind.summary.unpack(summary.bytes);
+      for (const origin of summary.origins) this.#writers.get(name)?.add(origin);
       for await (const keys of summary.since) {
         for (const key of keys) if (REGISTERS.get(kindOf(key))?.kind === name) stale.set(unitOf(key) ?? '', undefined);
         if (stale.size > MANY_STALE) return false;
@@ -240,10 +278,25 @@ class PeopleIndex {
     }
   }
 
+  #noteUnsaved(name: KindName, changes: number): void {
+    const unsaved = (this.#unsaved.get(name) ?? 0) + changes;
+    this.#unsaved.set(name, unsaved);
+    if (unsaved < SAVE_AFTER_CHANGES || !this.#summaries) return;
+    const { clock = systemClock } = this.#options;
+    const save = (): void => void this.#enqueue(() => this.#saveSummaries(SAVE_AFTER_CHANGES));
+    this.#cancelSave?.();
+    this.#cancelSave = clock.after(QUIET_MS, save, { ref: false });
+  }
+
+  async #saveSummaries(unsavedMin: number): Promise<void> {
+    for (const [name, kind] of this.#kinds)
+      if ((this.#unsaved.get(name) ?? 0) >= unsavedMin) await this.#saveSummary(name, kind);
+  }
+
   /** Saves the summary of a kind, with the place in the logs up to which it counts. Nothing is saved while some changes
    *  are unread: they would lie before that place, and never be counted. */
   async #saveSummary(name: KindName, { summary }: Kind<unknown, unknown>): Promise<void> {
-    if (!summary || !this.#summaries || this.#staleOf(name).size > 0) return;
+    if (!summary || !this.#summaries || this.#staleOf(name).size + this.#addedOf(name).length > 0) return;
     this.#unsaved.set(name, 0);
     await this.#summaries.save(name, () => summary.pack(this.shown[name]));
   }
@@ -263,6 +316,12 @@ class PeopleIndex {
 
   #staleOf(name: KindName): Stale {
     return this.#stale.get(name) as Stale;
+  }
+
+  #addedOf(name: KindName): Operation[] {
+    const added = this.#added.get(name) ?? [];
+    this.#added.set(name, added);
+    return added;
   }
 
   /** Reads the registers of a key range, unit by unit. The rows of a unit are adjacent. */

@@ -68,6 +68,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     hasOlderPeers: async () => (await queueSupport.lacking(members.online())).length > 0,
     store,
     summaries: new Summaries({ store, vectors: () => replica.origins }),
+    clock,
     knowsSong: (song) => catalog.recordings.playable(song) !== undefined,
     formerAlbums: (album) => catalog.formerAlbums(album),
     albumOrArtist: (id) => catalog.albumOrArtist(id),
@@ -116,7 +117,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     changed: (changes, winners) => {
       recordDeletedPlaylists(winners, { people, replica }).catch(trouble('cannot record a deleted playlist'));
       catalog.refresh(winners);
-      people.refresh(winners);
+      people.refresh(winners, changes);
       playlistDeletions.refresh(changes);
       recordDeletions(changes, { ...context, catalog }).catch(trouble('cannot record deleted songs'));
     },

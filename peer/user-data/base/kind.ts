@@ -1,6 +1,6 @@
 // The contract between a kind of data (star, playlist, play, …) and the rest of the program. Each kind is declared in
 // lib/user-data-kinds.ts, and its implementation is listed in ../kinds.ts.
-import type { Value } from '../../../lib/protocol/operation.ts';
+import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from './merge.ts';
 import type { Writer } from './writer.ts';
@@ -35,6 +35,9 @@ export interface Register<Data, Parts extends object = object> {
   readonly affectsAll?: boolean;
   /** Updates one unit in `data`. `winners` has all values of the unit, in no order. */
   put(data: Data, parts: Parts, winners: Winners): void;
+  /** Adds a key that has only ever had this value, so that the rest of its unit need not be read. Only for kinds with
+   *  a summary. @returns false if `data` may include it already, in which case the unit is read */
+  add?(data: Data, parts: Parts, operation: Operation): boolean;
   /** Facts that the event log shows beside the parts of the key. Throws on values of newer versions. */
   facts?(value: Value, parts: Parts): Facts;
   readonly sentence?: Sentence;

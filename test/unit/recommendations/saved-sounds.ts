@@ -32,7 +32,7 @@ function diskOf() {
         },
       },
       summaries: {
-        read: async () => disk.summary && { bytes: disk.summary, since: since() },
+        read: async () => disk.summary && { bytes: disk.summary, origins: [], since: since() },
         save: async (_, pack) => void Object.assign(disk, { summary: pack(), savedAt: log.length }),
       },
     });

@@ -1,6 +1,6 @@
-// Measures the cost of an idle peer, for this build and for the last release side by side: alone, and in a house of three.
+// Measures the cost of an idle peer, for this build and for release 0.4 side by side: alone, and in a house of three.
 // Each house runs in a network namespace with a LAN of its own, so this needs Linux, `unshare` and `ip`.
-//   node build/bench/idle.js [songs of the large library] [seconds]
+//   node build/bench/idle.js [seconds]
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -10,16 +10,14 @@ import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { fileURLToPath } from 'node:url';
-import { type NetworkId, randomId } from '../lib/ids.ts';
-import { releasedProgram, SECOND } from '../test/fixtures/released.ts';
-import type { Row } from './catalog-rows.ts';
-import { foreignLogs, writeForeignLogs } from './foreign-songs.ts';
+import { FOURTH, releasedProgram } from '../test/fixtures/released.ts';
 import { writeSongs } from './songs.ts';
 
 const PROGRAM = fileURLToPath(new URL('../program/spotify-peer.js', import.meta.url));
 // Keeps the program away from this computer's system bus.
 process.env['SPOTIFY_PEER_ALLOW_SLEEP'] = '1';
-const OWN_SONGS = 300;
+/** On a busy machine, audio analysis pauses after its first songs and would resume during the measurement. */
+const OWN_SONGS = 2;
 const IN_NAMESPACE = '--in-namespace';
 /** Audio analysis begins a minute after the scan, and has to be over before anything is measured. */
 const SETTLE_MS = 80_000;
@@ -37,8 +35,6 @@ interface House {
   readonly program: string;
   readonly size: number;
   readonly music: string;
-  /** Songs of peers that are offline, which the first peer knows of. */
-  readonly foreignSongs: number;
   readonly seconds: number;
 }
 
@@ -72,14 +68,9 @@ async function scanned(peer: ChildProcess): Promise<void> {
 }
 
 /** @returns the cost per minute */
-async function measureHouse({ program, size, music, foreignSongs, seconds }: House): Promise<Cost> {
+async function measureHouse({ program, size, music, seconds }: House): Promise<Cost> {
   for (const command of LAN) execFileSync('ip', command.split(' '));
   const data = mkdtempSync(join(tmpdir(), 'bench-idle-'));
-  if (foreignSongs > 0) {
-    const rowOf = (i: number): Row => [`Song ${i}`, `Artist ${i >> 6}`, `Album ${i >> 4}`, '', (i % 16) + 1, 1];
-    const rows = Array.from({ length: foreignSongs }, (_, i) => rowOf(i));
-    await writeForeignLogs(join(data, '0'), { network: 'home', id: randomId<NetworkId>(), logs: foreignLogs(rows, 3) });
-  }
   const peers = Array.from({ length: size }, (_, i) => {
     const ports = i === 0 ? [] : ['--port', '0', '--http', '127.0.0.1:0'];
     const roles = size === 1 ? [] : ['--roles', ROLES[i] as string];
@@ -114,24 +105,22 @@ function report(title: string, cost: Cost, baseline: Cost): void {
   console.log(`${title}: CPU ms ${figure('cpuMs')}, wake-ups ${figure('wakeUps')}, packets ${figure('packets')}`);
 }
 
-async function compare(foreignSongs: number, seconds: number): Promise<void> {
+async function compare(seconds: number): Promise<void> {
   const music = mkdtempSync(join(tmpdir(), 'bench-idle-music-'));
   const measure = (house: Partial<House>): Promise<Cost> =>
-    measureInNamespace({ program: PROGRAM, size: 1, music, foreignSongs: 0, seconds, ...house });
+    measureInNamespace({ program: PROGRAM, size: 1, music, seconds, ...house });
   try {
     writeSongs(music, OWN_SONGS, () => ({ soundBytes: 2_000 }));
-    const program = releasedProgram(SECOND);
-    const [alone, aloneBefore, three, threeBefore, large] = await Promise.all([
+    const program = releasedProgram(FOURTH);
+    const [alone, aloneBefore, three, threeBefore] = await Promise.all([
       measure({}),
       measure({ program }),
       measure({ size: 3 }),
       measure({ size: 3, program }),
-      measure({ foreignSongs }),
     ]);
     console.log(`idle with ${OWN_SONGS} songs, per minute`);
-    report(`alone, against ${SECOND}`, alone, aloneBefore);
-    report(`three peers together, against ${SECOND}`, three, threeBefore);
-    report(`alone with ${foreignSongs} more songs, against this build without them`, large, alone);
+    report(`alone, against ${FOURTH}`, alone, aloneBefore);
+    report(`three peers together, against ${FOURTH}`, three, threeBefore);
   } finally {
     rmSync(music, { recursive: true, force: true });
   }
@@ -139,4 +128,4 @@ async function compare(foreignSongs: number, seconds: number): Promise<void> {
 
 const [first, second] = process.argv.slice(2);
 if (first === IN_NAMESPACE) console.log(JSON.stringify(await measureHouse(JSON.parse(second as string) as House)));
-else await compare(Number(first ?? 200_000), Number(second ?? 60));
+else await compare(Number(first ?? 45));

@@ -1,9 +1,11 @@
 // The clock of the house: the same time on every machine, so that several rooms can play in step. No machine is the
 // master. Each one compares its clock with those of some others and moves towards their mean. If clocks are far apart,
 // the latest one counts, so that two houses that meet agree at once, and a machine that slept catches up.
+import { LRUCache } from 'lru-cache';
 import { checker } from '../../lib/check.ts';
 import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/following-clock.ts';
 import type { PeerId } from '../../lib/ids.ts';
+import { MEMBERS_MAX } from '../../lib/limits.ts';
 import { type Clock, type Millis, untilNextMultiple } from '../../lib/time.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import { UnsupportedBackoff } from './compat/unsupported-backoff.ts';
@@ -16,7 +18,7 @@ const ALONE_MS: Millis = 30_000;
 /** Between looks for other machines while there are none. They share the process's one wake-up per second. */
 const ALONE_PAUSE_MS: Millis = 1_000;
 const PATIENCE_MS: Millis = 2_000;
-/** On a quiet network one question is this exact. */
+/** A comparison ends once its bounds are this close to the closest that the path to that machine has ever allowed. */
 const EXACT_MS: Millis = 0.5;
 /** Any bounds are this close, so a comparison ends after its first question. */
 const ONE_QUESTION_MS: Millis = Number.MAX_VALUE;
@@ -48,6 +50,8 @@ export class HouseClock {
   /** True once this clock has the time of a house. Until then it changes no other clock that has. */
   #isSettled = false;
   readonly #backoff = new UnsupportedBackoff();
+  /** The shortest round trip to each machine. No number of questions brings the bounds closer than that. */
+  readonly #roundTrips = new LRUCache<PeerId, Millis>({ max: MEMBERS_MAX });
   #turn = 0;
   #isAlone = false;
   #stop: (() => void) | undefined;
@@ -130,12 +134,19 @@ export class HouseClock {
     };
     try {
       const rough = this.#isSettled && members.isDistant(peer) ? await this.#compareRoughly(ask) : undefined;
-      const lead = rough ?? (await compare(() => this.now(), ask, EXACT_MS));
+      const lead = rough ?? (await this.#compareExactly(peer, ask));
       return lead && { ...lead, isSettled };
     } catch (error) {
       this.#backoff.refused(peer, error, this.#options.clock.now());
       return undefined;
     }
+  }
+
+  async #compareExactly(peer: PeerId, ask: () => Promise<Millis>): Promise<ClockOffset | undefined> {
+    const shortestMs = this.#roundTrips.get(peer);
+    const bounds = await compare(() => this.now(), ask, (shortestMs ?? 0) + EXACT_MS);
+    if (bounds) this.#roundTrips.set(peer, Math.min(shortestMs ?? Infinity, Math.max(0, bounds.most - bounds.least)));
+    return bounds;
   }
 
   /** A full comparison with a distant machine would cost 7 MB an hour, and nobody hears two LANs at once. So it gets one

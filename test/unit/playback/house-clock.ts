@@ -72,6 +72,8 @@ class World {
   readonly machines: Machine[] = [];
   readonly #due = new Set<{ readonly at: number; readonly run: () => void }>();
   now = 0;
+  /** How long the next message takes on the LAN. */
+  delayMs = (): number => this.random() * DELAY_MS_MAX;
 
   constructor(seed: number) {
     this.random = seededRandom(seed);
@@ -92,7 +94,7 @@ class World {
   async ask(from: Machine, peer: PeerId, method: string): Promise<unknown> {
     const isFar = this.machines.some(({ id, isAbroad }) => id === peer && isAbroad !== from.isAbroad);
     const travel = (): Promise<void> =>
-      new Promise((arrive) => this.after((isFar ? TUNNEL_MS : 0) + this.random() * DELAY_MS_MAX, arrive));
+      new Promise((arrive) => this.after((isFar ? TUNNEL_MS : 0) + this.delayMs(), arrive));
     await travel();
     const to = this.machines.find(({ id, place }) => id === peer && place === from.place);
     if (to === undefined) throw new PeerError('CONNECTION_LOST', 'it left');
@@ -218,6 +220,24 @@ t.test('a laptop abroad is asked rarely, stays close without a jump at home, and
   laptop.sleptMs += MINUTE;
   await world.pass(15 * SECOND);
   t.ok(world.spread() < TUNNEL_MS + DELAY_MS_MAX, `${world.spread()} ms apart after sleep`);
+});
+
+t.test('a steady network takes few questions, and no accuracy is lost once it gets jittery', async (t) => {
+  const world = new World(8);
+  world.delayMs = () => 2 + world.random() * 0.4;
+  const machines = [0, 40, -70].map((aheadMs) => world.add({ aheadMs }));
+  const questionsPerComparison = async (): Promise<number> => {
+    const [first] = machines as [Machine];
+    first.asked = 0;
+    const spreads = await world.spreads(MINUTE);
+    t.ok(part(spreads, 0.95) < 1, `${part(spreads, 0.95)} ms apart`);
+    // Each of the two others compares six times a minute.
+    return first.asked / 12;
+  };
+  await world.pass(4 * MINUTE);
+  t.ok((await questionsPerComparison()) < 3);
+  world.delayMs = () => 2 + world.random() * DELAY_MS_MAX;
+  t.ok((await questionsPerComparison()) > 18);
 });
 
 t.test('a system clock that jumps moves nothing', async (t) => {

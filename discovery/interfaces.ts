@@ -67,7 +67,7 @@ export const interfaceTowards = (interfaces: readonly Interface[], address: stri
 /** An IPv4 address as a number. */
 export const numberOf = (address: string): number => address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
 
-export function isOnLink({ address, netmask }: Interface, other: string): boolean {
+export function isOnLink({ address, netmask }: Pick<Interface, 'address' | 'netmask'>, other: string): boolean {
   const mask = numberOf(netmask);
   return (numberOf(address) & mask) === (numberOf(other) & mask);
 }

@@ -1,7 +1,7 @@
 // Lists the subnets that this computer is attached to, one for each network interface.
-import { BlockList, isIP } from 'node:net';
+import { BlockList, isIPv4 } from 'node:net';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
-import { isLinkLocal, numberOf, type ReadInterfaces } from './interfaces.ts';
+import { isLinkLocal, isOnLink, numberOf, type ReadInterfaces } from './interfaces.ts';
 
 export interface Subnet {
   readonly interface: string;
@@ -51,8 +51,9 @@ function subnetOf(name: string, entries: readonly NetworkInterfaceInfo[]): Subne
   if (primary === undefined) return [];
   // Subnets are listed every second, and most of these lists are only compared with the previous one.
   let prefixes: BlockList | undefined;
+  // Every datagram is checked, and a BlockList allocates a native object each time, so IPv4 is compared as numbers.
   const contains = (host: string): boolean =>
-    (prefixes ??= prefixesOf(usable)).check(host, isIP(host) === 6 ? 'ipv6' : 'ipv4');
+    isIPv4(host) ? ipv4.some((entry) => isOnLink(entry, host)) : (prefixes ??= prefixesOf(usable)).check(host, 'ipv6');
   const { address, mac } = primary;
   const addresses = entries.map((entry) => entry.address);
   return [{ interface: name, cidr: cidrOf(primary), addresses, address, lease: `${address} ${mac}`, contains }];

@@ -1,6 +1,7 @@
 // The scanner with music folders that hang, fail or are pulled.
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { mock } from 'node:test';
 import t, { type Test } from 'tap';
 import { systemClock } from '../../../../lib/time.ts';
 import { blockDevices } from '../../../../storage/gate/block-devices.ts';
@@ -10,7 +11,7 @@ import { isPresent } from '../../../../storage/gate/presence.ts';
 import { AWAY, ScanPool } from '../../../../storage/scanner/pool.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
-import { failWith, stall } from '../../../fixtures/faulty-disk.ts';
+import { countCalls, failWith, stall } from '../../../fixtures/faulty-disk.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 import { eventually } from '../../../fixtures/listener.ts';
 
@@ -22,9 +23,9 @@ function house(t: Test) {
     usb: { '3.flac': song(400) },
   });
   const [nas, usb, files, lost] = [join(top, 'nas'), join(top, 'usb'), new MemoryFileStore(), [] as string[]];
-  const open = (folders = [nas, usb]) => {
+  const open = (folders = [nas, usb], clock = systemClock) => {
     const onLost = ({ path }: { path: string }) => void lost.push(basename(path));
-    const scanner = new Scanner({ folders, files, clock: systemClock, onFound() {}, onChanged() {}, onLost });
+    const scanner = new Scanner({ folders, files, clock, onFound() {}, onChanged() {}, onLost });
     t.teardown(() => scanner.close());
     return scanner;
   };
@@ -59,6 +60,29 @@ t.test('a hung folder is named, holds up no other, and is scanned when it return
   resume();
   await eventually(async () => scanner.progress.songs, 5);
   t.strictSame([missing(scanner), lost], [[], []]);
+});
+
+t.test('while a folder is missing, the others are not walked until it is time for the hourly scan', async (t) => {
+  const { nas, usb, open } = house(t);
+  rmSync(usb, { recursive: true });
+  mock.timers.enable({ apis: ['setTimeout'] });
+  t.teardown(() => mock.timers.reset());
+  let skippedMs = 0;
+  const scanner = open([nas, usb], { ...systemClock, now: () => systemClock.now() + skippedMs });
+  await scanner.start();
+  const album = countCalls(join(nas, 'a'));
+  t.teardown(album.stop);
+  const skip = async (minutes: number) => {
+    for (let i = 0; i < minutes; i++) {
+      skippedMs += 60_000;
+      mock.timers.tick(60_000);
+      scanner.checkPlaces();
+      await isPresent(nas);
+    }
+  };
+  await skip(59);
+  t.strictSame([missing(scanner), album.calls], [['usb'], 0]);
+  while (album.calls === 0) await skip(1);
 });
 
 async function startWhileHanging(t: Test, hung: string) {

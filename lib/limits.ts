@@ -351,11 +351,20 @@ export const HTTP_EVENT_QUEUE_BYTES_MAX = 64 * KiB;
 export const HTTP_PICTURE_SIDE_MAX = 4_096;
 /** Pixels of a picture that is decoded. A scan of a record sleeve has 50 million, and a tiny file can claim any number. */
 export const HTTP_PICTURE_PIXELS_MAX = 8_192 * 8_192;
-/** Memory for all the pictures being decoded at one time. It fits a typical progressive JPEG of 6,000 pixels square,
- *  which takes an idle peer to about 270 MB. */
+/** Memory for the picture that is being decoded. It fits a typical progressive JPEG of 6,000 pixels square. */
 export const PICTURE_DECODING_BYTES_MAX = 120 * MiB;
-/** Small pictures in memory: those of a thousand albums. */
-export const HTTP_SMALL_PICTURES_BYTES = 16 * MiB;
+/** Time to decode one picture. The largest take a few seconds, and ten times as long on a busy core. */
+export const PICTURE_DECODING_MS = 60_000;
+/** Whole covers that are being read or shrunk: one is read while the other is decoded. */
+export const COVERS_AT_ONCE = 2;
+/** A thumbnail that is stored, or taken from another computer. A JPEG of 2,000 pixels fits. */
+export const THUMBNAIL_BYTES_MAX = 2 * MiB;
+/** Thumbnails on disk: those of 4,000 albums, in the sizes of grids and lists. */
+export const THUMBNAILS_STORED_BYTES = 256 * MiB;
+/** Thumbnails that other computers are asked for at once: at most half a megabyte is ahead of a song's first chunk. */
+export const THUMBNAIL_REQUESTS_AT_ONCE = 4;
+/** The wait for a thumbnail or its original, once its turn has come. A sleeping disk spins up in that time. */
+export const THUMBNAIL_TIMEOUT_MS = 15_000;
 /** Former network ids whose app passwords still work. A computer changes id once or twice, and each extra password
  *  makes guessing a little easier. */
 export const FORMER_NETWORK_IDS_MAX = 16;

@@ -4,7 +4,6 @@ import type { Api } from '../../lib/api/index.ts';
 import type { RouteName } from '../../lib/api/request.ts';
 import type { InputPart, ResponseOf, Validated } from '../../lib/api/route.ts';
 import type { Core } from '../core/core.ts';
-import type { Thumbnails } from '../library/thumbnails.ts';
 import type { Access } from './auth/access.ts';
 import type { PersonLogins } from './auth/login.ts';
 import type { OpenResponses } from './auth/open-responses.ts';
@@ -24,7 +23,6 @@ export interface RouteContext {
   readonly playUrls: PlayUrls;
   readonly events: EventStreams;
   readonly logStreams: LogStreams;
-  readonly thumbnails: Thumbnails;
   readonly version: string;
 }
 

@@ -3,6 +3,8 @@
 import { coverId } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
+import { LimitedQueue } from '../../lib/limited-queue.ts';
+import { COVERS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Song, SongFile } from '../../storage/library/song-view.ts';
@@ -13,6 +15,7 @@ import { bestLyrics, lyricsInTags } from '../../storage/scanner/tags/tag-lyrics.
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { TagReader } from '../sharing/tag-reader.ts';
+import type { ChunkLink } from '../transport/paths.ts';
 
 /**
  * Songs of one cover that are looked at for a file that can be had: one picture may stand for thousands of recordings.
@@ -25,6 +28,7 @@ export interface PicturesOptions {
   readonly self: PeerId;
   readonly catalog: Pick<Catalog, 'library' | 'song' | 'songStartingWith'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
+  readonly linkTo: (peer: PeerId) => ChunkLink | undefined;
   readonly companions: Pick<CompanionReader, 'read'>;
   readonly tags: Pick<TagReader, 'read'>;
   /** Covers that people chose, which belong to no file. */
@@ -33,13 +37,49 @@ export interface PicturesOptions {
 
 export class Pictures {
   readonly #options: PicturesOptions;
+  /** Whole covers are megabytes each, and share the disk and the network with audio. */
+  readonly #originals = new LimitedQueue(COVERS_AT_ONCE);
 
   constructor(options: PicturesOptions) {
     this.#options = options;
   }
 
   /** @returns the picture as it was saved, or null when no machine that is here can give it */
-  async cover(id: string, signal: AbortSignal): Promise<Uint8Array | null> {
+  cover(id: string, signal: AbortSignal): Promise<Uint8Array | null> {
+    return this.#originals.run(async () => (signal.aborted ? null : this.#cover(id, signal)));
+  }
+
+  /** Like `cover`, but the picture counts towards the limit on covers in memory until `use` has finished. */
+  withCover<T>(id: string, use: (picture: Uint8Array) => Promise<T>): Promise<T | null> {
+    return this.#originals.run(async () => {
+      const picture = await this.#cover(id, AbortSignal.timeout(THUMBNAIL_TIMEOUT_MS));
+      return picture && use(picture);
+    });
+  }
+
+  /** Whether this computer provides a file of that song with that cover. */
+  async holds(id: string, song: SongId): Promise<boolean> {
+    const { self, catalog } = this.#options;
+    const files = (await catalog.song(song))?.files ?? [];
+    return files.some(({ description, providers }) => description.details.cover?.id === id && providers.includes(self));
+  }
+
+  /** The online computers that have a cover, nearby ones first. There are none if this computer has it too. */
+  async holdersOf(id: string): Promise<readonly { readonly link: ChunkLink; readonly song: SongId }[]> {
+    const { self, linkTo } = this.#options;
+    const songs = new Map<PeerId, SongId>();
+    for (const { song } of await this.#filesWithCover(id))
+      for (const { providers } of this.#reachable(song, ({ details }) => details.cover?.id === id))
+        for (const peer of providers) songs.set(peer, song.id);
+    if (songs.has(self)) return [];
+    const holders = [...songs].flatMap(([peer, song]) => {
+      const link = linkTo(peer);
+      return link ? { link, song } : [];
+    });
+    return holders.sort((a, b) => Number(a.link.distant ?? false) - Number(b.link.distant ?? false));
+  }
+
+  async #cover(id: string, signal: AbortSignal): Promise<Uint8Array | null> {
     for (const { song, file } of await this.#filesWithCover(id)) {
       const picture = await this.#use(song, () => this.#picture(id, file, signal));
       if (picture !== undefined) return picture;

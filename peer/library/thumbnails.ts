@@ -1,41 +1,105 @@
-// Caches covers in the sizes that clients ask for. A cover that cannot be shrunk is sent whole.
-import { LRUCache } from 'lru-cache';
-import { HTTP_SMALL_PICTURES_BYTES } from '../../lib/limits.ts';
-import { type PictureDecoder, pictureDecoder } from './picture-decoder.ts';
+// Covers in the sizes that clients ask for: from this computer's disk, else from a computer that has the cover, else
+// made from the original. A cover that cannot be shrunk is sent whole.
+import { PeerError } from '../../lib/errors.ts';
+import { LimitedQueue } from '../../lib/limited-queue.ts';
+import { PIECE_BYTES_MAX, THUMBNAIL_REQUESTS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
+import type { ThumbnailStore } from '../../storage/cache/thumbnail-store.ts';
+import type { ByteHandler } from '../sharing/server.ts';
+import { parseThumbnailParams, requestThumbnail, type ThumbnailSpec } from '../sharing/thumbnail-request.ts';
+import { unlessAborted } from '../sharing/waiting.ts';
+import type { Pictures } from './artwork.ts';
+import type { PictureDecoder } from './picture-decoder.ts';
+import { looksComplete } from './picture-structure.ts';
+import { pictureTypeOf } from './picture-type.ts';
+
+export interface ThumbnailsOptions {
+  /** Part of each stored name, so that what one network's computers sent never shows in another network. */
+  readonly network: string;
+  readonly store: Pick<ThumbnailStore, 'keep' | 'read'>;
+  readonly pictures: Pick<Pictures, 'holdersOf' | 'holds' | 'withCover'>;
+  readonly decoder: Pick<PictureDecoder, 'shrink'>;
+  readonly onSent: (bytes: number) => void;
+}
+
+interface Made {
+  readonly picture: Uint8Array;
+  /** False for an original that this computer couldn't decode. */
+  readonly isThumbnail: boolean;
+}
 
 export class Thumbnails {
-  readonly #decoder: PictureDecoder;
-  readonly #made = new LRUCache<string, Uint8Array>({
-    maxSize: HTTP_SMALL_PICTURES_BYTES,
-    sizeCalculation: (bytes) => bytes.byteLength,
-  });
-  readonly #making = new Map<string, Promise<Uint8Array | null>>();
+  readonly #options: ThumbnailsOptions;
+  readonly #requests = new LimitedQueue(THUMBNAIL_REQUESTS_AT_ONCE);
+  readonly #getting = new Map<string, Promise<Uint8Array | null>>();
+  /** Other computers wait only for these, so that two computers never wait for each other. */
+  readonly #making = new Map<string, Promise<Made | null>>();
 
-  constructor(decoder: PictureDecoder = pictureDecoder) {
-    this.#decoder = decoder;
+  constructor(options: ThumbnailsOptions) {
+    this.#options = options;
   }
 
-  /** @param side longest side in pixels @param read gets the whole picture
-   *  @param options.jpeg as for `PictureDecoder.shrink` @returns null if `read` does */
-  async get(
-    id: string,
-    side: number,
-    read: () => Promise<Uint8Array | null>,
-    { jpeg = false } = {},
-  ): Promise<Uint8Array | null> {
-    const key = `${id} ${side} ${jpeg}`;
-    const known = this.#made.get(key) ?? this.#making.get(key);
-    if (known !== undefined) return known;
-    const making = this.#make(side, jpeg, read).finally(() => this.#making.delete(key));
-    this.#making.set(key, making);
-    const small = await making;
-    if (small !== null) this.#made.set(key, small);
-    return small;
+  /** Clients that want the same thumbnail share the work, so it goes on when one of them disconnects.
+   *  @param side longest side in pixels @param options.jpeg as for `PictureDecoder.shrink`
+   *  @returns null if no online computer has the cover */
+  get(cover: string, side: number, { jpeg = false } = {}): Promise<Uint8Array | null> {
+    const spec = { cover, side, jpeg };
+    const name = this.#nameOf(spec);
+    return shared(this.#getting, name, async () => {
+      const found = (await this.#options.store.read(name)) ?? (await this.#fromHolder(spec));
+      return found ?? (await this.#make(spec))?.picture ?? null;
+    });
   }
 
-  async #make(side: number, jpeg: boolean, read: () => Promise<Uint8Array | null>): Promise<Uint8Array | null> {
-    const whole = await read();
-    // A browser may still be able to show a picture that the decoder refuses.
-    return whole && this.#decoder.shrink(whole, side, { jpeg }).catch(() => whole);
+  /** Answers other computers, for the covers that they could fetch whole from this one. */
+  readonly handle: ByteHandler = async (params, { signal }) => {
+    const { pictures, onSent } = this.#options;
+    const { song, offset, ...spec } = parseThumbnailParams(params);
+    const made = (await pictures.holds(spec.cover, song)) ? await unlessAborted(this.#make(spec), signal) : null;
+    if (!made?.isThumbnail) throw new PeerError('NOT_FOUND', 'this computer cannot make that thumbnail');
+    const bytes = made.picture.subarray(offset, offset + PIECE_BYTES_MAX);
+    return { bytes, sent: (failure) => void (failure || onSent(bytes.byteLength)) };
+  };
+
+  #nameOf({ cover, side, jpeg }: ThumbnailSpec): string {
+    return `${this.#options.network}-${cover}-${side}${jpeg ? '-jpeg' : ''}`;
   }
+
+  /** Holders are asked one after the other. Asking a second while the first is decoding would double the work. */
+  async #fromHolder(spec: ThumbnailSpec): Promise<Uint8Array | undefined> {
+    const { pictures, store } = this.#options;
+    if ((await pictures.holdersOf(spec.cover)).length === 0) return undefined;
+    return this.#requests.run(async () => {
+      const signal = AbortSignal.timeout(THUMBNAIL_TIMEOUT_MS);
+      // A computer may have gone offline during the wait.
+      for (const { link, song } of await pictures.holdersOf(spec.cover)) {
+        const picture = await requestThumbnail(link, { ...spec, song }, signal).catch(() => undefined);
+        if (!picture || !looksComplete(picture) || (spec.jpeg && pictureTypeOf(picture) !== 'image/jpeg')) continue;
+        await store.keep(this.#nameOf(spec), picture);
+        return picture;
+      }
+      return undefined;
+    });
+  }
+
+  #make(spec: ThumbnailSpec): Promise<Made | null> {
+    const { pictures, decoder, store } = this.#options;
+    const name = this.#nameOf(spec);
+    return shared(this.#making, name, async () => {
+      const stored = await store.read(name);
+      if (stored) return { picture: stored, isThumbnail: true };
+      return pictures.withCover(spec.cover, async (whole) => {
+        // A browser may still be able to show a picture that the decoder refuses.
+        const small = await decoder.shrink(whole, spec.side, { jpeg: spec.jpeg }).catch(() => undefined);
+        if (small) await store.keep(name, small);
+        return { picture: small ?? whole, isThumbnail: small !== undefined };
+      });
+    });
+  }
+}
+
+/** Joins the running job of that name, or starts it. */
+function shared<T>(running: Map<string, Promise<T>>, name: string, job: () => Promise<T>): Promise<T> {
+  const result = running.get(name) ?? job().finally(() => running.delete(name));
+  running.set(name, result);
+  return result;
 }

@@ -1,4 +1,5 @@
 // Describes how songs sound, in a child process at the lowest priority.
+import { constants } from 'node:os';
 import { PeerError } from '../../lib/errors.ts';
 import { HelperProcess, ProcessFailure } from '../../lib/helper-process.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
@@ -29,7 +30,8 @@ export class SoundReader {
   /** Tests replace these options. */
   constructor(options: { readonly script?: URL; readonly idleMs?: Millis; readonly hangMs?: Millis } = {}) {
     const { script = new URL('./sound-process.js', import.meta.url), idleMs, hangMs = HANG_MS } = options;
-    this.#helper = new HelperProcess({ script, idleMs, hangMs, heapMibMax: HEAP_MIB_MAX, isLowPriority: true });
+    const priority = constants.priority.PRIORITY_LOW;
+    this.#helper = new HelperProcess({ script, idleMs, hangMs, heapMibMax: HEAP_MIB_MAX, priority });
   }
 
   /** The process id while it is running. */

@@ -1,7 +1,12 @@
 // Opens the exchange of audio, tags and artwork with other computers, in both directions.
-import type { FileId, PayloadId, PeerId } from '../../../lib/ids.ts';
+import { join } from 'node:path';
+import { networkHash } from '../../../lib/crypto/network-key.ts';
+import { type FileId, hex, type PayloadId, type PeerId } from '../../../lib/ids.ts';
+import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
 import { CompanionFiles } from '../../../storage/companion-files.ts';
 import { Pictures } from '../../library/artwork.ts';
+import { PictureDecoder } from '../../library/picture-decoder.ts';
+import { Thumbnails } from '../../library/thumbnails.ts';
 import { CompanionReader } from '../../sharing/companion-reader.ts';
 import { EdgeReader } from '../../sharing/edge-reader.ts';
 import { FileReader } from '../../sharing/file-reader.ts';
@@ -10,6 +15,8 @@ import { COMPANION_METHOD } from '../../sharing/requests.ts';
 import { chunkHandlers } from '../../sharing/server.ts';
 import { Sources } from '../../sharing/sources.ts';
 import { TagReader } from '../../sharing/tag-reader.ts';
+import { THUMBNAIL_METHOD } from '../../sharing/thumbnail-request.ts';
+import type { ChunkLink } from '../../transport/paths.ts';
 import { VERIFY_METHOD, verifyHandler } from '../../verification/verify-request.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
@@ -25,16 +32,15 @@ export interface Sharing {
   readonly files: FileReader;
   readonly companions: CompanionReader;
   readonly pictures: Pictures;
+  readonly pictureDecoder: PictureDecoder;
+  readonly thumbnails: Thumbnails;
 }
 
 export function openSharing(context: SessionContext & MemberParts & Views): Sharing {
   const { self, clock, log, machine, cache, catalog, people, members, neighbours, shutdown, trouble } = context;
   const { local, originals, guard, stats, sent } = machine;
-  const sources = new Sources({
-    self,
-    linkTo: (peer) => neighbours.paths.chunkLink(peer),
-    songOf: (id) => catalog.song(id),
-  });
+  const linkTo = (peer: PeerId): ChunkLink | undefined => neighbours.paths.chunkLink(peer);
+  const sources = new Sources({ self, linkTo, songOf: (id) => catalog.song(id) });
   members.on('links', () => sources.changed());
   const onError = trouble('cannot look up which computers have the song being played');
   shutdown.addFirst(catalog.onChange(() => void sources.refresh().catch(onError)));
@@ -64,9 +70,20 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
     self,
     catalog,
     sources,
+    linkTo,
     companions,
     tags,
     chosen: (id) => people.corrections.cover(id),
+  });
+  const pictureDecoder = new PictureDecoder();
+  const store = new ThumbnailStore(join(machine.caches.data, 'thumbnails'));
+  shutdown.add(() => Promise.all([pictureDecoder.close(), store.close()]));
+  const thumbnails = new Thumbnails({
+    network: hex(networkHash(context.network)),
+    store,
+    pictures,
+    decoder: pictureDecoder,
+    onSent: (bytes) => stats.gaveOthers(bytes),
   });
 
   const chunks = chunkHandlers({
@@ -84,8 +101,21 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
     },
   });
   const handlers = new Map([[VERIFY_METHOD, verifyHandler({ files: machine.files, cache: cache.chunks, originals })]]);
-  for (const [method, handler] of [...chunks, [COMPANION_METHOD, companions.handle] as const])
+  const artwork = [
+    [COMPANION_METHOD, companions.handle],
+    [THUMBNAIL_METHOD, thumbnails.handle],
+  ] as const;
+  for (const [method, handler] of [...chunks, ...artwork])
     handlers.set(method, async (params, asker) => ({ kind: 'bytes', ...(await handler(params, asker)) }));
   neighbours.serve(handlers);
-  return { sources, payloads, edges, files: new FileReader({ payloads, edges }), companions, pictures };
+  return {
+    sources,
+    payloads,
+    edges,
+    files: new FileReader({ payloads, edges }),
+    companions,
+    pictures,
+    pictureDecoder,
+    thumbnails,
+  };
 }

@@ -1,7 +1,6 @@
 // Routes for covers and lyrics.
 import type { artworkRoutes } from '../../../lib/api/artwork.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { Millis } from '../../../lib/time.ts';
 import { pictureTypeOf } from '../../library/picture-type.ts';
 import { goneSignal } from '../audio.ts';
 import type { Handlers, RouteCall } from '../route.ts';
@@ -9,27 +8,24 @@ import type { Handlers, RouteCall } from '../route.ts';
 /** A cover's id is the hash of its content, so nothing else is ever at its address. */
 const FOR_EVER = 'private, max-age=31536000, immutable';
 
-const SMALL_TIMEOUT_MS: Millis = 15_000;
-
 /** @param options.size longest side in pixels; by default, the original size @throws PeerError NOT_FOUND */
 export async function coverOf(
-  { core, thumbnails, reply }: Pick<RouteCall<unknown>, 'core' | 'thumbnails' | 'reply'>,
+  { core, reply }: Pick<RouteCall<unknown>, 'core' | 'reply'>,
   id: string,
   { size, jpeg }: { readonly size: number | undefined; readonly jpeg?: boolean },
 ): Promise<{ readonly picture: Uint8Array; readonly type: string }> {
-  const { pictures } = (await core.session()).sharing;
-  // Other clients may wait for the same small picture. So it is made even if this client disconnects.
+  const { pictures, thumbnails } = (await core.session()).sharing;
   const picture = await (size === undefined
     ? pictures.cover(id, goneSignal(reply))
-    : thumbnails.get(id, size, () => pictures.cover(id, AbortSignal.timeout(SMALL_TIMEOUT_MS)), { jpeg }));
+    : thumbnails.get(id, size, { jpeg }));
   const type = picture === null ? undefined : pictureTypeOf(picture);
   if (picture === null || type === undefined) throw new PeerError('NOT_FOUND', 'no online computer has this cover');
   return { picture, type };
 }
 
 export const artworkHandlers: Handlers<typeof artworkRoutes> = {
-  'GET /api/covers/:id': async ({ params: { id }, query: { size }, core, thumbnails, reply }) => {
-    const { picture, type } = await coverOf({ core, thumbnails, reply }, id, { size });
+  'GET /api/covers/:id': async ({ params: { id }, query: { size }, core, reply }) => {
+    const { picture, type } = await coverOf({ core, reply }, id, { size });
     return reply.headers({ 'cache-control': FOR_EVER, 'content-type': type }).send(picture);
   },
 

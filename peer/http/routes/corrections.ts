@@ -1,7 +1,6 @@
 // Routes for corrections: tags and covers that people put right for the whole house.
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
 import { CHOSEN_COVER_BYTES_MAX, VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { pictureDecoder } from '../../library/picture-decoder.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, withSongs, written } from '../shared.ts';
 import type { WrittenJson } from '../../../lib/api/fields.ts';
@@ -50,7 +49,7 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   },
 
   'POST /api/corrections': async ({ body: { profile: _, songs: ids, cover, ...fields }, who, core }) => {
-    const picture = cover === undefined ? undefined : await coverFrom(cover);
+    const picture = cover === undefined ? undefined : await coverFrom(core, cover);
     return written(core.people(({ corrections }) => corrections.correct(who, ids, { ...fields, picture })));
   },
 
@@ -60,11 +59,12 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
 
 /** Checks that a cover decodes, and shrinks it to what the web app needs if this computer can.
  *  @throws PeerError BAD_FILE, TOO_LARGE */
-export async function coverFrom(base64: string): Promise<Uint8Array> {
+export async function coverFrom(core: Core, base64: string): Promise<Uint8Array> {
+  const { pictureDecoder } = (await core.session()).sharing;
   const picture = Buffer.from(base64, 'base64');
   let small: Uint8Array = picture;
   for (const pixels of COVER_PIXELS) {
-    small = await pictureDecoder.shrink(picture, pixels, { verify: true });
+    small = (await pictureDecoder.shrink(picture, pixels, { verify: true })) ?? picture;
     if (small.byteLength <= CHOSEN_COVER_BYTES_MAX) break;
   }
   return small;

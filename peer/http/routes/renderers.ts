@@ -21,9 +21,9 @@ export const rendererHandlers: Handlers<typeof rendererRoutes> = {
     return (await createRendererPaths(core, playUrls, request)).paths;
   },
 
-  'GET /play/:key/cover.jpg': async ({ params, core, playUrls, thumbnails, request, reply }) => {
+  'GET /play/:key/cover.jpg': async ({ params, core, playUrls, request, reply }) => {
     const id = found(playUrls.coverOf(params.key, addressOf(request)), 'cover URL, or it has expired');
-    const { picture, type } = await coverOf({ core, thumbnails, reply }, id, { size: COVER_SIDE, jpeg: true });
+    const { picture, type } = await coverOf({ core, reply }, id, { size: COVER_SIDE, jpeg: true });
     return reply.headers({ ...DLNA_IMAGE_HEADERS, ...RENDERER_CORS, 'content-type': type }).send(picture);
   },
 };

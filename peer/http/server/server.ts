@@ -8,7 +8,6 @@ import type { HttpAddress } from '../../../lib/http-address.ts';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../../lib/limits.ts';
 import { type Clock, systemClock } from '../../../lib/time.ts';
 import type { Core } from '../../core/core.ts';
-import { Thumbnails } from '../../library/thumbnails.ts';
 import { Access } from '../auth/access.ts';
 import { secureCookies } from '../auth/cookies.ts';
 import { PersonLogins } from '../auth/login.ts';
@@ -73,7 +72,6 @@ export async function openHttp({
   const events = new EventStreams(core);
   const logStreams = new LogStreams(core.eventLog);
   const playUrls = new PlayUrls(clock);
-  const thumbnails = new Thumbnails();
   const context: RouteContext = {
     core,
     access,
@@ -83,7 +81,6 @@ export async function openHttp({
     events,
     logStreams,
     playUrls,
-    thumbnails,
     version,
   };
   const fail = (error: unknown, reply: FastifyReply): FastifyReply => {

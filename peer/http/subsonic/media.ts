@@ -2,9 +2,7 @@
 import type { LyricsJson } from '../../../lib/api/artwork.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
-import type { Millis } from '../../../lib/time.ts';
 import { pictureTypeOf } from '../../library/picture-type.ts';
-import { Thumbnails } from '../../library/thumbnails.ts';
 import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import type { Content } from './response.ts';
@@ -16,7 +14,6 @@ import { cueLinesOf } from './lyrics-cues.ts';
 import { NO_COVER, placeholder } from './placeholder.ts';
 import { contentsOfPlaylist, coverOfPlaylist } from './playlists.ts';
 
-const COVER_TIMEOUT_MS: Millis = 15_000;
 const A_DAY = 'max-age=86400';
 /** A cover's id is the hash of its picture. */
 const FOR_EVER = 'max-age=31536000, immutable';
@@ -59,8 +56,6 @@ async function download(call: Call): Promise<null> {
 
 // --- covers
 
-const small = new Thumbnails();
-
 /** Resolves an id to a cover id. Apps also request covers by the ids of songs, albums, artists and playlists. */
 async function resolveCoverId(call: Call, shown: string): Promise<string | null> {
   const { peer } = call;
@@ -88,10 +83,10 @@ async function sendCover(call: Call): Promise<null> {
   const shown = parameters.text('id');
   const size = parameters.maybeWhole('size') || undefined;
   const id = shown === NO_COVER ? null : await resolveCoverId(call, shown);
-  const { pictures } = (await peer.session()).sharing;
-  const read = (): Promise<Uint8Array | null> => pictures.cover(id ?? '', AbortSignal.timeout(COVER_TIMEOUT_MS));
-  const picture =
-    id === null ? null : await (size === undefined ? read() : small.get(id, size, read)).catch(() => null);
+  const { pictures, thumbnails } = (await peer.session()).sharing;
+  const read = (cover: string): Promise<Uint8Array | null> =>
+    size === undefined ? pictures.cover(cover, goneSignal(reply)) : thumbnails.get(cover, size);
+  const picture = id === null ? null : await read(id).catch(() => null);
   const type = picture === null ? undefined : pictureTypeOf(picture);
   const isMeant = picture !== null && type !== undefined;
   // The placeholder for a cover on an offline machine isn't cached, because the cover will be available again.

@@ -1,12 +1,12 @@
 // Uploaded covers: which ones are refused, and how decoding is kept within its memory budget.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import t from 'tap';
-import { PictureDecoder, pictureDecoder } from '../../../peer/library/picture-decoder.ts';
+import { PictureDecoder } from '../../../peer/library/picture-decoder.ts';
 import { jpegSamplesPerPixel } from '../../../peer/library/picture-structure.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { replace } from '../../fixtures/replace.ts';
+import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -33,8 +33,12 @@ function bmp(side: number): Buffer {
 t.test('intact covers are accepted and broken ones refused, with and without sharp', withSharp, async (t) => {
   const formats = ['jpeg', 'png', 'webp', 'gif', 'avif'];
   const intact = [...(await Promise.all(formats.map((format) => picture(format, 200)))), bmp(20)];
-  for (const decoder of [pictureDecoder, new PictureDecoder(async () => undefined)]) {
-    const verify = (bytes: Uint8Array): Promise<Uint8Array> => decoder.shrink(bytes, 1_000, { verify: true });
+  const withoutSharp = join(temporaryFolder(t), 'without-sharp.mjs');
+  await writeFile(withoutSharp, "process.on('message', () => process.send({ kind: 'no-decoder' }));");
+  for (const decoder of [new PictureDecoder(), new PictureDecoder(pathToFileURL(withoutSharp))]) {
+    t.teardown(() => decoder.close());
+    const verify = async (bytes: Uint8Array): Promise<Uint8Array> =>
+      (await decoder.shrink(bytes, 1_000, { verify: true })) ?? bytes;
     for (const [i, file] of intact.entries()) {
       const format = formats[i] ?? 'bmp';
       t.equal(await verify(file), file, format);
@@ -48,36 +52,6 @@ t.test('intact covers are accepted and broken ones refused, with and without sha
 t.test('the chroma subsampling of a JPEG is read from its frame header', withSharp, async (t) => {
   t.equal(jpegSamplesPerPixel(await picture('jpeg', 16, { progressive: true })), 1.5);
   t.equal(jpegSamplesPerPixel(await picture('jpeg', 16, { chromaSubsampling: '4:4:4' })), 3);
-});
-
-t.test('small pictures are decoded two at a time, and large ones alone', async (t) => {
-  const whole = Buffer.from('\x89PNG\r\n\x1a\n', 'latin1');
-  const mostAtOnce = async (side: number): Promise<number> => {
-    let [running, most] = [0, 0];
-    const fake = {
-      metadata: async () => ({
-        format: 'png',
-        width: side,
-        height: side,
-        channels: 3,
-        depth: 'uchar',
-        isProgressive: true,
-      }),
-      rotate: () => fake,
-      resize: () => fake,
-      toFormat: () => fake,
-      toBuffer: async () => {
-        most = Math.max(most, (running += 1));
-        await setImmediate();
-        running -= 1;
-        return whole;
-      },
-    };
-    const decoder = new PictureDecoder(async () => (() => fake) as never, 8);
-    await Promise.all([1, 2, 3, 4].map(() => decoder.shrink(whole, 500)));
-    return most;
-  };
-  t.same([await mostAtOnce(1_000), await mostAtOnce(3_000)], [2, 1]);
 });
 
 t.test('the API takes large scans, and refuses what is too large or not a picture', withSharp, async (t) => {
@@ -108,9 +82,4 @@ t.test('the API takes large scans, and refuses what is too large or not a pictur
     413,
     'too much memory',
   );
-
-  let shared = 0;
-  replace(t, pictureDecoder, 'shrink', async (whole: Uint8Array) => ((shared += 1), whole));
-  await upload(await picture('png', 10));
-  t.equal(shared, 1, 'uploads go through the queue that thumbnails use');
 });

@@ -1,0 +1,79 @@
+// The child process that decodes and shrinks pictures, with the optional package `sharp`.
+import { HTTP_PICTURE_PIXELS_MAX, PICTURE_DECODING_BYTES_MAX } from '../../lib/limits.ts';
+import { decodingBytes, type PictureHeader } from './picture-memory.ts';
+
+const QUALITY = 82;
+
+export interface ShrinkRequest {
+  readonly whole: Uint8Array;
+  readonly side: number;
+  readonly verify: boolean;
+  readonly jpeg: boolean;
+}
+
+export type ShrinkReply =
+  | { readonly kind: 'shrunk'; readonly picture: Uint8Array }
+  | { readonly kind: 'too-large'; readonly width: number; readonly height: number }
+  | { readonly kind: 'unchanged' | 'unreadable' | 'no-decoder' };
+
+/** The part of `sharp` that is used here. Where the package is missing, its own types are missing too. */
+interface Picture {
+  metadata(): Promise<PictureHeader>;
+  rotate(): Picture;
+  resize(size: {
+    readonly width: number;
+    readonly height: number;
+    readonly fit: 'inside';
+    readonly withoutEnlargement: true;
+  }): Picture;
+  toFormat(format: string, options: { readonly quality: number }): Picture;
+  toBuffer(): Promise<Uint8Array>;
+}
+interface Sharp {
+  (bytes: Uint8Array, options: { readonly limitInputPixels: false; readonly failOn: 'error' }): Picture;
+  cache(kept: false): void;
+  concurrency(threads: number): void;
+}
+
+// @ts-ignore: where the package is missing its types are too
+const importSharp = (): Promise<{ readonly default: Sharp }> => import('sharp');
+
+const loading = importSharp().then(
+  ({ default: sharp }) => {
+    sharp.cache(false);
+    sharp.concurrency(1);
+    return sharp;
+  },
+  () => undefined,
+);
+
+async function shrink({ whole, side, verify, jpeg }: ShrinkRequest): Promise<ShrinkReply> {
+  const sharp = await loading;
+  if (sharp === undefined) return { kind: 'no-decoder' };
+  // The pixels are counted below, for a clearer message. Mere warnings are ignored, as they are in browsers.
+  const picture = sharp(whole, { limitInputPixels: false, failOn: 'error' });
+  const header = await picture.metadata();
+  const { width, height, format, hasAlpha } = header;
+  const fits = Math.max(width, height) <= side;
+  if (fits && !verify && !jpeg) return { kind: 'unchanged' };
+  if (width * height > HTTP_PICTURE_PIXELS_MAX || decodingBytes(whole, header, side) > PICTURE_DECODING_BYTES_MAX)
+    return { kind: 'too-large', width, height };
+  // Old apps don't support WebP, and JPEG has no transparency.
+  const other = hasAlpha ? 'png' : 'jpeg';
+  const small = await picture
+    .rotate()
+    .resize({ width: side, height: side, fit: 'inside', withoutEnlargement: true })
+    .toFormat(jpeg ? 'jpeg' : format === 'webp' ? 'webp' : other, { quality: QUALITY })
+    .toBuffer();
+  const isBetter = jpeg || (!fits && small.byteLength < whole.byteLength);
+  return isBetter ? { kind: 'shrunk', picture: small } : { kind: 'unchanged' };
+}
+
+const reply = (message: ShrinkReply): void => void process.send?.(message);
+
+process.on('message', (request: ShrinkRequest) => {
+  shrink(request).then(reply, () => reply({ kind: 'unreadable' }));
+});
+process.on('disconnect', () => process.exit());
+// A terminal and service managers send these to every process. The peer ends this one in its own time.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});

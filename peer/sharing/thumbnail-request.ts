@@ -1,0 +1,53 @@
+// The request for a thumbnail, which saves fetching the whole cover. A cover's id can't verify a thumbnail, so the
+// computer that has the cover is trusted, and only the form of its answer is checked.
+import { checker } from '../../lib/check.ts';
+import { idToBytes, type SongId } from '../../lib/ids.ts';
+import { PIECE_BYTES_MAX, THUMBNAIL_BYTES_MAX, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
+import type { ChunkLink } from '../transport/paths.ts';
+
+export const THUMBNAIL_METHOD = 'thumbnail';
+
+export interface ThumbnailSpec {
+  readonly cover: string;
+  /** Longest side in pixels. */
+  readonly side: number;
+  /** Whether it has to be a baseline JPEG. */
+  readonly jpeg: boolean;
+}
+
+export interface ThumbnailRequest extends ThumbnailSpec {
+  /** A song that has this cover. */
+  readonly song: SongId;
+}
+
+const check = checker('BAD_MESSAGE');
+
+/** @throws PeerError BAD_MESSAGE */
+export function parseThumbnailParams(params: unknown): ThumbnailRequest & { readonly offset: number } {
+  const [cover, song, side, jpeg, offset] = check.list(params, 5);
+  return {
+    cover: check.id(cover),
+    song: check.id<SongId>(song),
+    side: check.count(side, 1),
+    jpeg: jpeg === true,
+    offset: check.count(offset),
+  };
+}
+
+/** Asks for one piece at a time, so that little is ahead of audio on the connection.
+ *  @returns undefined if the answer is too large @throws PeerError UNSUPPORTED from release 0.4 and earlier */
+export async function requestThumbnail(
+  link: ChunkLink,
+  { cover, song, side, jpeg }: ThumbnailRequest,
+  signal: AbortSignal,
+): Promise<Uint8Array | undefined> {
+  const pieces: Uint8Array[] = [];
+  for (let offset = 0; offset < THUMBNAIL_BYTES_MAX; offset += PIECE_BYTES_MAX) {
+    const params = [idToBytes(cover), idToBytes(song), side, jpeg, offset];
+    const piece = await link.requestBytes(THUMBNAIL_METHOD, params, { signal, timeoutMs: THUMBNAIL_TIMEOUT_MS });
+    if (piece.byteLength > PIECE_BYTES_MAX) return undefined;
+    pieces.push(piece);
+    if (piece.byteLength < PIECE_BYTES_MAX) return Buffer.concat(pieces);
+  }
+  return undefined;
+}

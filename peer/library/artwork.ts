@@ -6,6 +6,7 @@ import type { PeerId, SongId } from '../../lib/ids.ts';
 import { LimitedQueue } from '../../lib/limited-queue.ts';
 import { COVERS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { collectYoungGarbage } from '../../lib/young-garbage.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Song, SongFile } from '../../storage/library/song-view.ts';
 import { pictureIn } from '../../storage/scanner/tags/details.ts';
@@ -29,7 +30,7 @@ export interface PicturesOptions {
   readonly catalog: Pick<Catalog, 'library' | 'song' | 'songStartingWith'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
   readonly linkTo: (peer: PeerId) => ChunkLink | undefined;
-  readonly companions: Pick<CompanionReader, 'read'>;
+  readonly companions: Pick<CompanionReader, 'read' | 'readOnce'>;
   readonly tags: Pick<TagReader, 'read'>;
   /** Covers that people chose, which belong to no file. */
   readonly chosen: (id: string) => Promise<Uint8Array | null>;
@@ -46,14 +47,22 @@ export class Pictures {
 
   /** @returns the picture as it was saved, or null when no machine that is here can give it */
   cover(id: string, signal: AbortSignal): Promise<Uint8Array | null> {
-    return this.#originals.run(async () => (signal.aborted ? null : this.#cover(id, signal)));
+    return this.#inTurn(async () => (signal.aborted ? null : this.#cover(id, signal)));
   }
 
   /** Like `cover`, but the picture counts towards the limit on covers in memory until `use` has finished. */
   withCover<T>(id: string, use: (picture: Uint8Array) => Promise<T>): Promise<T | null> {
-    return this.#originals.run(async () => {
+    return this.#inTurn(async () => {
       const picture = await this.#cover(id, AbortSignal.timeout(THUMBNAIL_TIMEOUT_MS));
       return picture && use(picture);
+    });
+  }
+
+  #inTurn<T>(task: () => Promise<T>): Promise<T> {
+    return this.#originals.run(() => {
+      // The previous cover has left several copies of itself behind.
+      collectYoungGarbage();
+      return task();
     });
   }
 
@@ -103,7 +112,7 @@ export class Pictures {
 
   async #picture(id: string, file: FileDescription, signal: AbortSignal): Promise<Uint8Array | undefined> {
     const { companions, tags } = this.#options;
-    if (file.details.cover?.place === 'folder') return companions.read(id, file, signal);
+    if (file.details.cover?.place === 'folder') return companions.readOnce(id, file, signal);
     const picture = pictureIn((await tags.read(file, signal)).parsed);
     return picture !== undefined && coverId(picture) === id ? picture : undefined;
   }

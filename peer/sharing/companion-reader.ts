@@ -52,7 +52,14 @@ export class CompanionReader {
    * @returns the whole verified companion
    * @throws PeerError SONG_UNAVAILABLE, CANCELLED
    */
-  async read(
+  async read(id: string, file: FileDescription, signal: AbortSignal, reach?: Reach): Promise<Uint8Array> {
+    const bytes = await this.readOnce(id, file, signal, reach);
+    this.#lately.set(id, bytes);
+    return bytes;
+  }
+
+  /** Like `read`, but leaves nothing in memory: a page shows many covers, and reads each of them once. */
+  async readOnce(
     id: string,
     description: FileDescription,
     signal: AbortSignal,
@@ -64,7 +71,6 @@ export class CompanionReader {
       (stop) => this.#fetch(id, file, stop, reach),
       signal,
     );
-    this.#lately.set(id, bytes);
     // Its machine may not return. A song of this machine's cache keeps its cover.
     await skipIfSlow(this.#options.storeFolder, this.#options.store.keep(description, id, bytes));
     return bytes;

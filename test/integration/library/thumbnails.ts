@@ -103,10 +103,10 @@ t.test('a computer without copies gets thumbnails from the holder, and keeps the
 
   const pid = there.pictureDecoder.pid;
   let [inMemory, most] = [0, 0];
-  const { read } = there.companions;
-  replace(t, there.companions, 'read', (...args) => {
+  const { readOnce } = there.companions;
+  replace(t, there.companions, 'readOnce', (...args) => {
     most = Math.max(most, (inMemory += 1));
-    return read.apply(there.companions, args);
+    return readOnce.apply(there.companions, args);
   });
   replace(t, there.pictureDecoder, 'shrink', async () => {
     await until(

@@ -1,6 +1,7 @@
 // The web app as a player. Each part also runs on its own.
 import './app-parts/listening.ts';
 import './app-parts/playback.ts';
+import './app-parts/quiet.ts';
 import './app-parts/audiobooks.ts';
 import './app-parts/next.ts';
 import './app-parts/explicit.ts';

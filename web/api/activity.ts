@@ -1,26 +1,39 @@
-// Polls who is listening and what is being transferred between computers, once a second while the page is visible.
-import { effect, signal } from '@preact/signals';
+// Who is listening, and what is being transferred between computers.
+import { computed, effect, signal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
 import type { HouseJson } from '../../lib/api/house.ts';
 import { api } from './client.ts';
+import { changes } from './live.ts';
+import { oneAtATime } from './one-at-a-time.ts';
 import { hasAccess } from './session.ts';
+import { isVisible, pollWhileVisible } from './visibility.ts';
 
-const EVERY_MS = 1_000;
+/** A computer reuses its answer for almost a second, so an earlier request could miss the change. */
+const AFTER_CHANGE_MS = 1_000;
 
 export const activity = signal<HouseJson>([]);
 
-let timer: ReturnType<typeof setTimeout> | undefined;
+const isWanted = computed(() => isVisible.value && hasAccess.value);
 
-async function look(): Promise<void> {
-  clearTimeout(timer);
-  if (document.hidden || !hasAccess.peek()) return;
+const refresh = oneAtATime(async () => {
+  if (!isWanted.peek()) return;
   const now = await api('GET /api/house').catch((): HouseJson => []);
-  // Most seconds nothing happens, and nothing has to be drawn.
+  // An unchanged answer must not redraw the page.
   if (JSON.stringify(now) !== JSON.stringify(activity.peek())) activity.value = now;
-  clearTimeout(timer);
-  timer = setTimeout(() => void look(), EVERY_MS);
-}
-
-document.addEventListener('visibilitychange', () => void look());
-effect(() => {
-  if (hasAccess.value) void look();
 });
+
+isWanted.subscribe(refresh);
+
+effect(() => {
+  for (const topic of ['playing', 'members', 'privacy', 'profiles'] as const) void changes[topic].value;
+  const timer = setTimeout(refresh, AFTER_CHANGE_MS);
+  return () => clearTimeout(timer);
+});
+
+/** Polls while a page shows transfers or what music apps are playing, because no event announces those. */
+export function useActivityPolling(everyMs: number): void {
+  useEffect(() => {
+    refresh();
+    return pollWhileVisible(refresh, everyMs);
+  }, [everyMs]);
+}

@@ -4,6 +4,7 @@
 import { computed, signal } from '@preact/signals';
 import type { ApiEvent } from '../../lib/api/events.ts';
 import { isPlayerTab } from './this-device.ts';
+import { isVisible } from './visibility.ts';
 
 /** An event, or the result of an attempt to connect. */
 export type StreamUpdate = ApiEvent | 'connected' | 'forbidden' | 'unreachable';
@@ -23,9 +24,6 @@ const post = (message: Message): void => tabs.postMessage(message);
 const tieBreaker = Math.random();
 /** If two tabs hold a stream, the one with the lower rank lets go. */
 const rank = (): number => Number(isPlayerTab.peek()) + tieBreaker;
-
-const isVisible = signal(!document.hidden);
-document.addEventListener('visibilitychange', () => (isVisible.value = !document.hidden));
 
 /** Whether this tab needs events. A hidden tab doesn't, unless it is the player, which others may control. */
 export const needsEvents = computed(() => isVisible.value || isPlayerTab.value);

@@ -4,6 +4,7 @@ import type { AlarmJson } from '../../../lib/api/alarms.ts';
 import { changes } from '../../api/live.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { openSheet } from '../../components/sheet.tsx';
@@ -65,10 +66,7 @@ function OwnAlarms() {
   const query = { profile: profile.value };
   const { value, error } = useQuery('GET /api/alarms', { query }, ['alarms', 'playing', 'members']).value;
   useEffect(() => void refreshRings(), [changes.playing.value]);
-  useEffect(() => {
-    const timer = setInterval(() => document.hidden || (changes.alarms.value += 1), REFRESH_MS);
-    return () => clearInterval(timer);
-  }, []);
+  useEffect(() => pollWhileVisible(() => (changes.alarms.value += 1), REFRESH_MS), []);
   return (
     <div class="alarms">
       <div class="line wrap">

@@ -5,6 +5,7 @@ import { type Listener, type Room, rooms } from '../../api/rooms.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
+import { useActivityPolling } from '../../api/activity.ts';
 import { Button } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { showError } from '../../components/toast.tsx';
@@ -19,6 +20,8 @@ import { lacksComputer } from '../../components/needs-computer.tsx';
 
 /** The Your house page shows the rest. */
 const SHOWN = 3;
+/** How late the song of a music app may appear. Other players cause events. */
+const MUSIC_APPS_MS = 10_000;
 
 const playToo = (id: string): Promise<void> =>
   playWhenLoaded(api('GET /api/songs/:id', { params: { id } }).then((song) => ({ songs: [song], isShuffled: false })));
@@ -81,6 +84,7 @@ export const othersListening = computed<readonly Elsewhere[]>(() =>
 
 /** Renders nothing while nobody else listens. */
 export function ListeningNow() {
+  useActivityPolling(MUSIC_APPS_MS);
   const others = othersListening.value.slice(0, SHOWN);
   if (others.length === 0 || lacksComputer()) return null;
   return (

@@ -3,16 +3,14 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { command } from '../../../lib/command.ts';
 import { openSession, session } from '../../api/session.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { access as words } from '../../locales/texts.ts';
 
 const RETRY_MS = 3_000;
 
 export function Refused(): VNode {
   // The library appears by itself once someone has trusted the network.
-  useEffect(() => {
-    const timer = setInterval(() => void openSession().catch(console.warn), RETRY_MS);
-    return () => clearInterval(timer);
-  }, []);
+  useEffect(() => pollWhileVisible(() => openSession().catch(console.warn), RETRY_MS), []);
   const reason = session.value?.refused;
   const needsClosing = reason === 'internet' || reason === 'tunnel';
   return (

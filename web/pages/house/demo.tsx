@@ -8,6 +8,7 @@ import { machines } from '../../api/machines.ts';
 import { type Job, JOBS, rooms } from '../../api/rooms.ts';
 import { refreshStatus } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { demo as words, jobs as jobNames } from '../../locales/later-texts.ts';
@@ -70,10 +71,7 @@ export function Demo({ computers: listed }: { readonly computers: Computers }): 
   useEffect(() => void (pending.value || (pressed.value = undefined)), [listed]);
   const computers = pressed.value ?? listed;
   const off = computers.find(({ isOn }) => !isOn);
-  useEffect(() => {
-    const timer = off && setInterval(refreshStatus, WATCH_MS);
-    return () => clearInterval(timer);
-  }, [off?.id]);
+  useEffect(() => off && pollWhileVisible(refreshStatus, WATCH_MS), [off?.id]);
 
   const holders = holdersAmong(computers);
   const setPower = (computer: string, isOn: boolean): void => {

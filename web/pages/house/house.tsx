@@ -3,8 +3,10 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
+import { useActivityPolling } from '../../api/activity.ts';
 import { type Room, rooms, wires } from '../../api/rooms.ts';
 import { refreshStatus, status } from '../../api/status.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Person } from '../../components/person.tsx';
 import { house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -19,6 +21,8 @@ import { SwitchOff, useOutage } from './switch-off.tsx';
 
 /** No event announces a change in the connections between other computers. */
 const RECHECK_MS = 30_000;
+/** Sending a song to another computer only takes seconds. */
+const ACTIVITY_MS = 1_000;
 
 function Safety({ now }: { readonly now: StatusJson }): VNode {
   const { answer, notes, items } = assess(now);
@@ -61,11 +65,10 @@ function Scene({ now, serving }: { readonly now: StatusJson; readonly serving: R
   const room = all.find(({ id }) => id === chosen.value) ?? serving;
   const outage = useOutage(room.id);
   const demo = useDemo();
+  useActivityPolling(ACTIVITY_MS);
   useEffect(() => {
-    const recheck = (): void => void (document.hidden || refreshStatus());
-    recheck();
-    const timer = setInterval(recheck, RECHECK_MS);
-    return () => clearInterval(timer);
+    refreshStatus();
+    return pollWhileVisible(refreshStatus, RECHECK_MS);
   }, []);
   return (
     <div class="house-page">

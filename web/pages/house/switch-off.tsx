@@ -11,6 +11,7 @@ import type { Room } from '../../api/rooms.ts';
 import { computers } from '../../api/status.ts';
 import { device } from '../../api/this-device.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Icon } from '../../components/icon.tsx';
 import { displayName } from '../../components/names.ts';
 import { switchOff as words } from '../../locales/later-texts.ts';
@@ -34,8 +35,7 @@ export function useOutage(id: string): OutageJson | undefined {
   useSignalEffect(() => {
     void [wanted.value, activity.value, changes.members.value, changes.userData.value];
     untracked(ask);
-    const timer = setInterval(() => document.hidden || ask(), RECHECK_MS);
-    return () => clearInterval(timer);
+    return pollWhileVisible(ask, RECHECK_MS);
   });
   return answer.value?.id === id ? answer.value.outage : undefined;
 }

@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { api, ApiError } from '../../api/client.ts';
 import { hasAccess, setProfile, refreshMachines, profile } from '../../api/session.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { Logo } from '../../widgets/layout/logo.tsx';
 import { PartyPage } from './party-page.tsx';
@@ -47,12 +48,9 @@ async function enter(name: string, key: string): Promise<void> {
 function GuestView() {
   useEffect(() => {
     void knock();
-    const timer = setInterval(() => {
-      if (isLetIn.peek() && !document.hidden) void look();
-    }, LOOK_MS);
     // The link to the next party only differs after the #.
     addEventListener('hashchange', () => location.reload());
-    return () => clearInterval(timer);
+    return pollWhileVisible(() => isLetIn.peek() && look(), LOOK_MS);
   }, []);
   const wasIn = useRef(false);
   wasIn.current ||= isLetIn.value === true;

@@ -7,6 +7,7 @@ import { command } from '../../../lib/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { date } from '../../locales/format.ts';
@@ -54,8 +55,7 @@ function Controls({ damaged }: { readonly damaged: number }): VNode {
     // The computer may be restarting, and the next poll tells.
     const poll = (): void => void apiHere('GET /api/verify').then(show, console.warn);
     poll();
-    const timer = isRunning ? setInterval(poll, POLL_MS) : undefined;
-    return () => clearInterval(timer);
+    return isRunning ? pollWhileVisible(poll, POLL_MS) : undefined;
   }, [isRunning]);
 
   if (job && isRunning) {

@@ -7,6 +7,7 @@ import type { ScrobblingJson } from '../../../lib/api/scrobbling.ts';
 import { api } from '../../api/client.ts';
 import { profile, session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
@@ -118,10 +119,14 @@ function Services(): VNode {
     const refresh = async (): Promise<void> => {
       const all = await api('GET /api/scrobbling', { query: { profile: name } }).catch(() => undefined);
       if (isShown && all) links.value = all;
-      if (all?.length !== 0) setTimeout(() => isShown && refresh(), REFRESH_MS);
+      if (all?.length === 0) stop();
     };
+    const stop = pollWhileVisible(refresh, REFRESH_MS);
     void refresh();
-    return () => void (isShown = false);
+    return () => {
+      isShown = false;
+      stop();
+    };
   }, [name, edits.value]);
   const services = SCROBBLE_SERVICES.filter(
     (service) => mayChange() || links.value.some((one) => one.service === service),

@@ -9,6 +9,7 @@ import { needsLogin } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { store, stored } from '../../api/stored.ts';
 import { keepTime } from '../../api/time.ts';
+import { isVisible } from '../../api/visibility.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { showToast } from '../../components/toast.tsx';
 import { errorText } from '../../locales/error-text.ts';
@@ -221,22 +222,31 @@ effect(() => {
   store('volume', String(volume.value));
 });
 
-setInterval(() => {
-  if (state.peek() === 'idle') {
-    conversion.value = undefined;
-    return;
-  }
+function showProgress(): void {
+  if (!isVisible.peek() || state.peek() === 'idle') return;
+  position.value = Math.max(0, engine.position);
+  buffered.value = engine.buffered;
+  const [format, before] = [engine.conversion, conversion.peek()];
+  if (format?.codec !== before?.codec || format?.kbps !== before?.kbps) conversion.value = format;
+}
+
+/** Runs in a hidden page too, where plays are still counted and rooms stay in sync. */
+function followEngine(): void {
   if (state.peek() === 'playing' && playsHere.peek() && !current.peek()?.isStation) {
     heard.look(engine.position);
     if (isPrimary(activeDevices.peek(), device)) queueSync.correct(engine.position);
   }
   reportSyncError(engine.keepStep());
-  if (document.hidden) return;
-  position.value = Math.max(0, engine.position);
-  buffered.value = engine.buffered;
-  const [format, before] = [engine.conversion, conversion.peek()];
-  if (format?.codec !== before?.codec || format?.kbps !== before?.kbps) conversion.value = format;
-}, LOOK_MS);
+  showProgress();
+}
+
+const isIdle = computed(() => state.value === 'idle');
+effect(() => {
+  if (isIdle.value) return void (conversion.value = undefined);
+  const timer = setInterval(followEngine, LOOK_MS);
+  return () => clearInterval(timer);
+});
+isVisible.subscribe(showProgress);
 
 // Somebody may open the page anew, from the machine that has taken over. It may not know the place yet.
 handover.subscribe((isNew) => isNew && !queueSync.isDetached && keep());

@@ -1,5 +1,6 @@
 // Watches the speaker that this page's music is on, and reports its problems.
 import { computed, effect, signal } from '@preact/signals';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { showToast } from '../../components/toast.tsx';
 import { activeDevices } from './shared-queue.ts';
 import { refreshDevices, devices, nameOfDevice, speakerProblem } from './devices.ts';
@@ -26,11 +27,7 @@ effect(() => {
   speakerProblem.value = problem.includes(name) ? problem : `${name}: ${problem}`;
 });
 
-effect(() => {
-  if (!isWatching.value) return;
-  const timer = setInterval(() => document.hidden || refreshDevices(), POLL_MS);
-  return () => clearInterval(timer);
-});
+effect(() => (isWatching.value ? pollWhileVisible(refreshDevices, POLL_MS) : undefined));
 
 effect(() => {
   if (speakerProblem.value !== undefined) showToast(speakerProblem.value);

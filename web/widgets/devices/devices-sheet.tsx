@@ -5,6 +5,7 @@ import type { DeviceJson, QueueJson } from '../../../lib/api/playback.ts';
 import { api } from '../../api/client.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { device as here } from '../../api/this-device.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
@@ -182,8 +183,7 @@ function DevicesSheet() {
   // Devices drift from their step all the time.
   useEffect(() => {
     refreshDevices();
-    const timer = setInterval(refreshDevices, LOOK_MS);
-    return () => clearInterval(timer);
+    return pollWhileVisible(refreshDevices, LOOK_MS);
   }, []);
   // Guests play on devices that they brought along.
   const isOffered = ({ person }: DeviceJson): boolean => !isGuest.value || isSameName(person, profile.value);

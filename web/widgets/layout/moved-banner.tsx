@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { isConnected } from '../../api/connection.ts';
 import { handover, machines } from '../../api/machines.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { showError } from '../../components/toast.tsx';
 import { movedBanner as words } from '../../locales/texts.ts';
 import { moveTo } from '../../state/player/move.ts';
@@ -23,8 +24,7 @@ export function MovedBanner(): VNode | null {
         () => (isOffline.value = true),
       );
     check();
-    const timer = setInterval(check, CHECK_MS);
-    return () => clearInterval(timer);
+    return pollWhileVisible(check, CHECK_MS);
   }, [hasMoved]);
   if (!hasMoved || !isOffline.value || !isConnected.value) return null;
   return (

@@ -14,6 +14,9 @@ import { current, position } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
 import { player as words } from '../../locales/texts.ts';
 
+/** Smooth scrolling draws about ten frames for each line, so songs with shorter lines jump instead. */
+const SMOOTH_LINE_MS_MIN = 3_000;
+
 function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
   const at = useComputed(() =>
     lines.findLastIndex(({ startMs }) => (startMs ?? Infinity) <= position.value * 1000),
@@ -25,7 +28,9 @@ function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
     if (list === null || !(line instanceof HTMLElement)) return;
     // Only the top of a phone's preview may be on screen, so the current line comes first there.
     const above = getComputedStyle(list).overflowY === 'hidden' ? 0 : list.clientHeight / 3;
-    list.scrollTo({ top: line.offsetTop - list.offsetTop - above, behavior: 'smooth' });
+    const averageLineMs = ((lines.at(-1)?.startMs ?? 0) - (lines[0]?.startMs ?? 0)) / (lines.length - 1);
+    const behavior = averageLineMs < SMOOTH_LINE_MS_MIN ? 'instant' : 'smooth';
+    list.scrollTo({ top: line.offsetTop - list.offsetTop - above, behavior });
   }, [at]);
   return (
     <ol class="lyrics" ref={box}>

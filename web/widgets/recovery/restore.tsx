@@ -6,6 +6,7 @@ import type { RestoreJson, RestoreProblemJson } from '../../../lib/api/recovery.
 import { apiHere, type BodyOf } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
@@ -102,8 +103,7 @@ export function RestoreProgress(): VNode | null {
     // The computer may be restarting, and the next poll tells.
     const poll = (): void => void apiHere('GET /api/restore').then((now) => (latest.value = now), console.warn);
     poll();
-    const timer = isRunning ? setInterval(poll, POLL_MS) : undefined;
-    return () => clearInterval(timer);
+    return isRunning ? pollWhileVisible(poll, POLL_MS) : undefined;
   }, [isRunning]);
   if (restore === null) return null;
   const { state, error, to, shared, songs, bytes, doneBytes, missing, problems } = restore;

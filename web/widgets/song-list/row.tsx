@@ -23,7 +23,7 @@ import { isSongOutOfReach, SongMark } from '../../components/download-mark.tsx';
 import { isStored } from '../../api/offline.ts';
 
 const Bars = (): VNode => (
-  <span class={`bars ${state.value === 'playing' ? '' : 'still'}`} aria-hidden="true">
+  <span class={`bars ${state.value === 'playing' ? '' : 'paused'}`} aria-hidden="true">
     <i />
     <i />
     <i />

@@ -1,0 +1,55 @@
+// A page that is only playing music leaves the screen and the network alone.
+import type { Page } from 'playwright-core';
+import { SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
+import { machineWith, WINDOW } from './house.ts';
+import { heardTo, secondOf, visit } from './visitor.ts';
+
+/** Longer than two polls of Your house. */
+const QUIET_MS = 2_500;
+
+/** Headless Chromium never hides a page. @returns the second that the player shows straight afterwards */
+const setHidden = (page: Page, isHidden: boolean): Promise<number> =>
+  page.evaluate(`(async () => {
+    Object.defineProperty(document, 'hidden', { value: ${isHidden}, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+    await new Promise((resolve) => setTimeout(resolve));
+    return document.querySelector('.player .seek input').valueAsNumber;
+  })()`);
+
+appTest('a playing page has no animations and does not poll, and a hidden one stands still', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open({ reducedMotion: 'no-preference' });
+  let requestedAt = 0;
+  page.on('request', () => (requestedAt = performance.now()));
+  const fallsSilent = (claim: string): Promise<unknown> => {
+    requestedAt = performance.now();
+    const silentMs = async (): Promise<number> => performance.now() - requestedAt;
+    return until(claim, SOON_MS, silentMs, (ms) => ms > QUIET_MS);
+  };
+
+  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  await page.locator('.tile').getByRole('link', { name: WINDOW.name }).click();
+  await page.getByRole('button', { name: 'Play Kettle' }).click();
+  // The pointer would replace the row's bars with a button.
+  await page.mouse.move(0, 0);
+  await heardTo(page, 1);
+  const litWindow = page.locator('.side .small-house [fill="var(--lamp)"]').first();
+  await litWindow.waitFor({ state: 'attached' });
+  await fallsSilent('the album page makes no requests');
+  await until('nothing is animated', SOON_MS, () => page.evaluate('document.getAnimations().length === 0'), Boolean);
+
+  // Nothing is polling now, so only an event can turn off the light in the sidebar's house.
+  await page.locator('.player .lamp').click();
+  await litWindow.waitFor({ state: 'detached' });
+  await page.locator('.player .lamp').click();
+
+  await page.locator('.side a[href="/house"]').click();
+  await page.locator('.window').first().waitFor();
+  for (let polls = 0; polls < 2; polls += 1) await page.waitForRequest('**/api/house');
+  const hiddenAt = await setHidden(page, true);
+  await fallsSilent('Your house stops polling while it is hidden');
+  t.equal(await secondOf(page), hiddenAt, 'the seek bar stands still while the page is hidden');
+  t.ok((await setHidden(page, false)) > hiddenAt, 'and catches up as soon as the page is shown');
+});

@@ -542,6 +542,13 @@ export const UDN_CHARACTERS_MAX = 128;
 
 /** A player that needs byte ranges waits until a song is transcoded, if the song is no longer than this. */
 export const TRANSCODED_WHOLE_MS_MAX = 15 * 60_000;
+/** One ffmpeg may run for each 40 MiB of the computer's memory. It needs about 10 MiB besides the code that all of them
+ *  share, so together they take about a quarter. */
+export const MEMORY_BYTES_PER_FFMPEG = 40 * 1024 * 1024;
+/** More than a household needs, even if every player is prefetching its next song. */
+export const FFMPEG_PROCESSES_MAX = 32;
+/** A listener is refused after waiting this long for a process, because paused players can keep theirs for hours. */
+export const FFMPEG_WAIT_MS_MAX = 15_000;
 
 // --- the internet and its radio stations
 

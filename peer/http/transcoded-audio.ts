@@ -8,7 +8,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
 import { type FormatName, type Target, targetOf, transcoded, type Transcoding } from '../streaming/ffmpeg/formats.ts';
 import type { Transcoder } from '../streaming/transcoding/transcoder.ts';
-import { goneSignal, sendAudio } from './audio.ts';
+import { goneSignal, sendAudio, streamOf } from './audio.ts';
 import { urlOf } from './listen.ts';
 import type { RouteCall } from './route.ts';
 import { found } from './shared.ts';
@@ -61,7 +61,7 @@ export async function transcoderFor(core: Core, { format }: Target): Promise<Tra
   throw new PeerError('NEEDS_FFMPEG', `this computer cannot encode ${format}; install ffmpeg`);
 }
 
-/** @throws PeerError NOT_FOUND, BAD_USAGE, NEEDS_FFMPEG, UNREADABLE */
+/** @throws PeerError NOT_FOUND, BAD_USAGE, BUSY, NEEDS_FFMPEG, UNREADABLE */
 export async function sendTranscoding(
   call: Call,
   id: SongId,
@@ -81,12 +81,16 @@ export async function sendTranscoding(
   if (request.method === 'HEAD') return reply.headers(headers).send(Readable.from([]));
   core.awake.served(durationMs);
   const input = { url: (): string => inputUrlOf(call, encoding.id), ready: streaming.readinessOf(encoding) };
+  // The web app marks its downloads with this header, because older releases would reject a new parameter.
+  const isDownload = request.headers.accept === 'application/octet-stream';
+  const requester = { client: streamOf(request).client, isDownload, signal };
   if (transcoding.fromMs === 0 && waitsForFile(request, durationMs)) {
     const original = { ...input, song: audioIdOf(encoding.shown.description), durationMs };
-    const file = transcoder.file(original.song, transcoding) ?? (await transcoder.whole(original, transcoding, signal));
+    const file =
+      transcoder.file(original.song, transcoding) ?? (await transcoder.whole(original, transcoding, requester));
     if (file) return sendAudio(request, reply, file, { download: false, gone: signal });
   }
-  const parts = transcoder.part(input, { fromSeconds: transcoding.fromMs / 1_000, output }, signal);
+  const parts = transcoder.part(input, { fromSeconds: transcoding.fromMs / 1_000, output }, requester);
   // Wait for the first bytes, so that a song that ffmpeg cannot read gets an error instead of an empty stream.
   const first = await parts.next();
   const stream = Readable.from(parts, { objectMode: false });

@@ -16,7 +16,7 @@ import {
   targetOf,
   transcoded,
 } from '../../streaming/ffmpeg/formats.ts';
-import type { Original } from '../../streaming/transcoding/transcoder.ts';
+import type { Original, Requester } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
 import { inputUrlOf, waitsForFile } from '../transcoded-audio.ts';
 import { Refusal } from './response.ts';
@@ -68,21 +68,23 @@ function originalOf(call: Call, { id, audio, durationMs, ready }: Source): Origi
   return { song: audio, durationMs, ready, url: () => inputUrlOf(call, id as SongId) };
 }
 
+const requesterOf = (call: Call): Requester => ({ client: streamOfCall(call).client, signal: goneSignal(call.reply) });
+
 async function sendTranscoded(call: Call, song: Source, target: Target): Promise<null> {
   const { peer, request, reply } = call;
-  const gone = goneSignal(reply);
+  const requester = requesterOf(call);
   const original = originalOf(call, song);
   const transcoder = (await peer.session()).streaming.transcoder;
   peer.awake.served(song.durationMs);
-  const make = async () => transcoder.whole(original, target, gone).catch(() => undefined);
+  const make = async () => transcoder.whole(original, target, requester).catch(() => undefined);
   const file =
     transcoder.file(original.song, target) ?? (waitsForFile(request, song.durationMs) ? await make() : undefined);
   if (file) {
-    await sendAudio(request, reply, file, { download: false, gone });
+    await sendAudio(request, reply, file, { download: false, gone: requester.signal });
     return null;
   }
   const bytes = estimatedBytes(target, song.durationMs);
-  return sendStream(call, song, transcoder.stream(original, target, gone), { output: transcoded(target), bytes });
+  return sendStream(call, song, transcoder.stream(original, target, requester), { output: transcoded(target), bytes });
 }
 
 /** @param target undefined leaves the sound as it is, if its format allows that */
@@ -92,7 +94,7 @@ async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: 
   if (size === 0) return sendAsItIs(call, song);
   const output = target ? transcoded(target) : (cut(song.codec) ?? transcoded(targetOf(USUAL, 0)));
   const bytes = target && estimatedBytes(target, Math.max(0, song.durationMs - fromSeconds * 1_000));
-  const stream = transcoder.part(originalOf(call, song), { fromSeconds, output }, goneSignal(call.reply));
+  const stream = transcoder.part(originalOf(call, song), { fromSeconds, output }, requesterOf(call));
   return sendStream(call, song, stream, { output, bytes });
 }
 
@@ -123,7 +125,8 @@ async function sendStream(
     reply.raw.writeHead(200, reply.getHeaders() as Record<string, string>).end();
     return null;
   }
-  // What ffmpeg cannot read is sent as it is. A song that nobody has is refused there, too.
+  // What ffmpeg cannot read, or has no process for, is sent as it is.
+  // A song that nobody has is refused there, too.
   const first = await stream.next().catch(() => undefined);
   if (first === undefined) return sendAsItIs(call, song);
   const parts = first.done ? stream : startingWith(first.value, stream);

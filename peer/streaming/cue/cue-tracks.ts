@@ -29,8 +29,6 @@ const BUILT_IN = new Map([
   ['flac', flacImage],
   ['wav', wavImage],
 ]);
-/** A decoder mostly waits for its listener, so many more can run than there are cores. */
-const DECODERS_MAX = 32;
 
 export interface CueTrack {
   /** Describes the WAV file. */
@@ -49,8 +47,9 @@ export const needsFfmpeg = ({ suffix, excerpt }: FileDescription): PeerError =>
 
 export class CueTracks {
   readonly #files: Pick<FileReader, 'open'>;
-  /** Separate from the transcoder's, whose processes read from these and would otherwise wait for each other. */
-  readonly #ffmpeg = new Ffmpeg({ atOnce: DECODERS_MAX });
+  /** Separate from the transcoder's, whose processes read from these and would otherwise wait for each other.
+   *  A decoder mostly waits for its listener, so it needs no core of its own. */
+  readonly #ffmpeg = new Ffmpeg({ cores: Infinity });
   /** Lengths of images in samples. Players open a track again for each range, and measuring can be slow. */
   readonly #lengths = new LRUCache<string, number>({ max: CHOSEN_FILES_MAX });
 

@@ -32,7 +32,8 @@ export function ffmpegImage(source: ImageFile, format: PcmFormat, ffmpeg: Ffmpeg
     const input = await serve(source, bytesFor(end - start, format, source.file));
     try {
       const options = ffmpegArguments({ input: input.url, fromSeconds, output });
-      for await (const part of ffmpeg.run(options, AbortSignal.any([signal, input.failed]))) {
+      const demands = [{ client: undefined, kind: 'stream' } as const];
+      for await (const part of ffmpeg.run(options, { demands, signal: AbortSignal.any([signal, input.failed]) })) {
         if (skip < part.byteLength) yield part.subarray(skip);
         skip = Math.max(0, skip - part.byteLength);
       }

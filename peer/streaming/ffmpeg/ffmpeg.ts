@@ -1,16 +1,15 @@
 // Runs ffmpeg, which a machine may have or not. Its processes are few, and end with whoever reads them.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, totalmem } from 'node:os';
 import { PeerError } from '../../../lib/errors.ts';
 import { outputOf, spawn } from '../../../lib/launcher/spawn.ts';
-import type { Millis } from '../../../lib/time.ts';
+import { FFMPEG_PROCESSES_MAX, MEMORY_BYTES_PER_FFMPEG } from '../../../lib/limits.ts';
+import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { FORMATS, type FormatName } from './formats.ts';
+import type { Capacity, Demand } from './schedule.ts';
+import { type Turn, Turns } from './turns.ts';
 
-/** A listener who takes this long for one part plays it, and the process sleeps most of the time. */
-const PLAYS_MS: Millis = 1_000;
-/** A process that falls silent for this long is waiting for a disk or a computer, and needs no core. */
-const SILENT_MS: Millis = 2_000;
 /** Of what ffmpeg says, its progress included. */
 const SAID_CHARACTERS = 4_096;
 const ENCODERS_TIMEOUT_MS: Millis = 10_000;
@@ -20,16 +19,31 @@ const environment = (): NodeJS.ProcessEnv => ({ ...process.env, no_proxy: '*' })
 
 const cancelled = (cause?: unknown): PeerError => new PeerError('CANCELLED', 'the listener disconnected', { cause });
 
+function affordableProcesses(): number {
+  const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  return Math.min(FFMPEG_PROCESSES_MAX, Math.floor(memoryBytes / MEMORY_BYTES_PER_FFMPEG));
+}
+
+interface RunOptions {
+  /** The requests that the run serves. They may change while it lasts. */
+  readonly demands: Iterable<Demand>;
+  /** The output's highest average bitrate. Without it, a listener always counts as running low. */
+  readonly kbps?: number | undefined;
+  readonly signal: AbortSignal;
+}
+
 export class Ffmpeg {
-  readonly #atOnce: number;
-  readonly #waiting = new Set<() => void>();
+  readonly #turns: Turns;
   readonly #children = new Set<ChildProcess>();
   readonly #closed = new AbortController();
-  #working = 0;
   #formats: ReadonlySet<FormatName> | undefined;
 
-  constructor({ atOnce = availableParallelism() }: { readonly atOnce?: number } = {}) {
-    this.#atOnce = atOnce;
+  constructor({
+    cores = availableParallelism(),
+    processes = affordableProcesses(),
+    clock = systemClock,
+  }: Partial<Capacity> & { readonly clock?: Clock } = {}) {
+    this.#turns = new Turns({ cores, processes }, clock);
   }
 
   /** Formats that it can make here; none where it is missing. Somebody may install it while we run. */
@@ -52,12 +66,29 @@ export class Ffmpeg {
     return this.#formats !== undefined;
   }
 
-  /** What ffmpeg writes. It waits while as many work as there are cores, and is ended when the reader stops.
+  /** What ffmpeg writes. It works when `schedule` gives it a turn, and is ended when the reader stops.
    *  @returns how much of the song it has read, in milliseconds
-   *  @throws PeerError UNREADABLE */
-  async *run(options: readonly string[], signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> {
+   *  @throws PeerError BUSY, CANCELLED, UNREADABLE */
+  async *run(options: readonly string[], { demands, kbps, signal }: RunOptions): AsyncGenerator<Uint8Array, Millis> {
     const stop = AbortSignal.any([signal, this.#closed.signal]);
-    const release = await this.#turn(stop);
+    if (stop.aborted) throw cancelled();
+    const turn = this.#turns.join(demands);
+    // A reader that has disconnected may never ask for another part, so `finally` isn't enough.
+    stop.addEventListener('abort', turn.end, { once: true });
+    try {
+      await turn.wait();
+      if (stop.aborted) throw cancelled();
+      return yield* this.#output(options, { turn, kbps, stop });
+    } finally {
+      stop.removeEventListener('abort', turn.end);
+      turn.end();
+    }
+  }
+
+  async *#output(
+    options: readonly string[],
+    { turn, kbps = Infinity, stop }: Pick<RunOptions, 'kbps'> & { readonly turn: Turn; readonly stop: AbortSignal },
+  ): AsyncGenerator<Uint8Array, Millis> {
     const child = spawn('ffmpeg', options, {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: environment(),
@@ -67,17 +98,15 @@ export class Ffmpeg {
     ended.catch(() => undefined); // told below
     const kill = (): void => void child.kill('SIGKILL');
     stop.addEventListener('abort', kill, { once: true });
-    if (stop.aborted) kill();
+    // What is left in the pipe costs nothing to read.
+    child.once('exit', turn.end);
     this.#children.add(child);
     let said = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-SAID_CHARACTERS)));
-    let silence: NodeJS.Timeout | undefined;
     try {
       for await (const part of child.stdout) {
-        silence = silence?.refresh() ?? setTimeout(release, SILENT_MS).unref();
-        const plays = setTimeout(release, PLAYS_MS).unref();
         yield part as Buffer;
-        clearTimeout(plays);
+        await turn.wait(((part as Buffer).byteLength * 8) / kbps);
       }
       const [code] = await ended;
       stop.throwIfAborted();
@@ -87,45 +116,10 @@ export class Ffmpeg {
       if (stop.aborted) throw cancelled(cause);
       throw new PeerError('UNREADABLE', `ffmpeg cannot read this song: ${(cause as Error).message}`, { cause });
     } finally {
-      clearTimeout(silence);
       stop.removeEventListener('abort', kill);
       kill();
-      release();
       this.#children.delete(child);
     }
-  }
-
-  /** Waits for its turn. @returns to be called when the work is done; a second call does nothing
-   *  @throws PeerError CANCELLED */
-  async #turn(signal: AbortSignal): Promise<() => void> {
-    if (signal.aborted) throw cancelled();
-    if (this.#working < this.#atOnce) this.#working++;
-    else await this.#wait(signal);
-    let isDone = false;
-    return () => {
-      if (isDone) return;
-      isDone = true;
-      const [next] = this.#waiting;
-      if (next) next();
-      else this.#working--;
-    };
-  }
-
-  /** Resolves when somebody hands a turn over. */
-  #wait(signal: AbortSignal): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const leave = (): void => {
-        this.#waiting.delete(begin);
-        reject(cancelled());
-      };
-      const begin = (): void => {
-        this.#waiting.delete(begin);
-        signal.removeEventListener('abort', leave);
-        resolve();
-      };
-      this.#waiting.add(begin);
-      signal.addEventListener('abort', leave, { once: true });
-    });
   }
 
   /** Ends all processes, and waits for their end. Listeners may take longer to notice. */

@@ -59,15 +59,21 @@ export const estimatedBytes = ({ format, kbps }: Target, durationMs: Millis): nu
 export interface Output {
   readonly contentType: string;
   readonly options: readonly string[];
+  /** The highest average bitrate, if it is known. */
+  readonly kbps?: number;
 }
 
 /** Every device plays two channels at 44.1 kHz. */
 const SOUND = ['-ac', '2', '-ar', '44100'];
 
 export function transcoded({ format, kbps }: Target): Output {
-  const { encoder, muxer, contentType, options = [] }: Format = FORMATS[format];
+  const { encoder, muxer, contentType, overhead, options = [] }: Format = FORMATS[format];
   const sound = format === 'opus' ? ['-ac', '2'] : SOUND;
-  return { contentType, options: ['-c:a', encoder, '-b:a', `${kbps}k`, ...sound, ...options, '-f', muxer] };
+  return {
+    contentType,
+    kbps: kbps * overhead,
+    options: ['-c:a', encoder, '-b:a', `${kbps}k`, ...sound, ...options, '-f', muxer],
+  };
 }
 
 /** Codecs whose sound can be cut without encoding it again. */

@@ -2,6 +2,7 @@
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedFile } from '../../../storage/cache/transcoded-songs.ts';
 import { skipIfSlow } from '../../../storage/first-to-read.ts';
+import type { Demand } from '../ffmpeg/schedule.ts';
 
 /** Beyond this fraction, the job runs to completion even without listeners. */
 const NEARLY_DONE = 0.8;
@@ -13,8 +14,10 @@ interface TranscodeJobOptions {
   readonly folder: string;
   readonly durationMs: Millis;
   readonly expectedBytes: number;
+  /** The request that the job is started for. It must go on to `read`. */
+  readonly demand: Demand;
   /** Runs ffmpeg until it finishes or the signal aborts. */
-  readonly run: (signal: AbortSignal) => AsyncGenerator<Uint8Array, Millis>;
+  readonly run: (demands: Iterable<Demand>, signal: AbortSignal) => AsyncGenerator<Uint8Array, Millis>;
 }
 
 /**
@@ -29,12 +32,13 @@ export class TranscodeJob {
   readonly #options: TranscodeJobOptions;
   readonly #stop = new AbortController();
   readonly #waiting = new Set<() => void>();
-  #listeners = 0;
+  readonly #listeners = new Set<Demand>();
   #isOver = false;
   #closed: Promise<void> | undefined;
 
   constructor(options: TranscodeJobOptions) {
     this.#options = options;
+    this.#listeners.add(options.demand);
     this.outcome = this.#transcode().finally(() => {
       this.#isOver = true;
       this.#wake();
@@ -54,7 +58,7 @@ export class TranscodeJob {
 
   async #transcode(): Promise<Outcome> {
     const { file, folder, durationMs, run } = this.#options;
-    const output = run(this.#stop.signal);
+    const output = run(this.#listeners, this.#stop.signal);
     for (;;) {
       const { done, value } = await output.next();
       // If the provider goes offline mid-song, the result is too short to cache.
@@ -73,15 +77,15 @@ export class TranscodeJob {
     this.#waiting.clear();
   }
 
-  #leave(): void {
-    this.#listeners--;
+  #leave(demand: Demand): void {
+    this.#listeners.delete(demand);
     const { file, expectedBytes } = this.#options;
-    if (this.#listeners === 0 && file.bytes < NEARLY_DONE * expectedBytes) this.#stop.abort();
+    if (this.#listeners.size === 0 && file.bytes < NEARLY_DONE * expectedBytes) this.#stop.abort();
     this.#closeUnused();
   }
 
   #closeUnused(): void {
-    if (this.#isOver && this.#listeners === 0) this.#closed ??= this.#options.file.close();
+    if (this.#isOver && this.#listeners.size === 0) this.#closed ??= this.#options.file.close();
   }
 
   /** Aborts the job and waits for it to clean up. */
@@ -92,11 +96,15 @@ export class TranscodeJob {
   }
 
   /** Streams the output from the start, following it as it grows. `outcome` says whether it was complete. */
-  async *read(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
+  async *read(demand: Demand, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
     const { file } = this.#options;
-    this.#listeners++;
-    const wake = (): void => this.#wake();
-    signal.addEventListener('abort', wake);
+    this.#listeners.add(demand);
+    // A reader that has disconnected may never ask for another part, so `finally` isn't enough.
+    const leave = (): void => {
+      this.#leave(demand);
+      this.#wake();
+    };
+    signal.addEventListener('abort', leave);
     try {
       for (let at = 0; !signal.aborted && !this.#closed;) {
         if (at < file.bytes) {
@@ -107,8 +115,8 @@ export class TranscodeJob {
         else await new Promise<void>((resolve) => this.#waiting.add(resolve));
       }
     } finally {
-      signal.removeEventListener('abort', wake);
-      this.#leave();
+      signal.removeEventListener('abort', leave);
+      this.#leave(demand);
     }
   }
 }

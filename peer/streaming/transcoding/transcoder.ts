@@ -15,6 +15,7 @@ import {
   type Target,
   transcoded,
 } from '../ffmpeg/formats.ts';
+import type { Demand } from '../ffmpeg/schedule.ts';
 import { TranscodeJob } from './transcode-job.ts';
 
 /** Where the original comes from. */
@@ -27,6 +28,26 @@ export interface Original {
   /** Waits until it can be read, so that songs on a hung disk don't occupy the few ffmpeg processes. */
   readonly ready?: (signal: AbortSignal) => Promise<void>;
 }
+
+/** Who is asking, which decides whose song is transcoded first. */
+export interface Requester {
+  /** Tells players apart. */
+  readonly client?: string | undefined;
+  /** Whether the song is being stored for later rather than played. */
+  readonly isDownload?: boolean;
+  /** Aborts when the client disconnects. */
+  readonly signal: AbortSignal;
+}
+
+interface Excerpt {
+  readonly fromSeconds: number;
+  readonly output: Output;
+}
+
+const demandOf = ({ client, isDownload }: Requester, kind: 'stream' | 'file'): Demand => ({
+  client,
+  kind: isDownload ? 'download' : kind,
+});
 
 export class Transcoder {
   readonly #kept: TranscodedSongs;
@@ -57,12 +78,14 @@ export class Transcoder {
     };
   }
 
-  /** A whole song from its beginning, while it is made. @throws PeerError UNREADABLE */
-  async *stream(original: Original, target: Target, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
-    const job = await this.#startJob(original, target);
+  /** A whole song from its beginning, while it is made. @throws PeerError BUSY, UNREADABLE */
+  async *stream(original: Original, target: Target, requester: Requester): AsyncGenerator<Uint8Array, void> {
+    const { signal } = requester;
+    const demand = demandOf(requester, 'stream');
+    const job = await this.#startJob(original, target, demand);
     let given = 0;
     if (job) {
-      for await (const part of job.read(signal)) {
+      for await (const part of job.read(demand, signal)) {
         given += part.byteLength;
         yield part;
       }
@@ -73,33 +96,41 @@ export class Transcoder {
       if (file) return yield* file.read(given, file.bytes, signal);
     }
     // the same bytes again, of which the first ones were given
-    for await (const part of this.part(original, { fromSeconds: 0, output: transcoded(target) }, signal)) {
+    for await (const part of this.part(original, { fromSeconds: 0, output: transcoded(target) }, requester)) {
       if (given < part.byteLength) yield part.subarray(given);
       given = Math.max(0, given - part.byteLength);
     }
   }
 
   /** A whole song as a file, made first if need be. @returns undefined where there is no room to keep it
-   *  @throws PeerError UNREADABLE */
-  async whole(original: Original, target: Target, signal: AbortSignal): Promise<AudioSource | undefined> {
-    const job = await this.#startJob(original, target);
-    for await (const _ of job?.read(signal) ?? []) signal.throwIfAborted();
+   *  @throws PeerError BUSY, UNREADABLE */
+  async whole(original: Original, target: Target, requester: Requester): Promise<AudioSource | undefined> {
+    const { signal } = requester;
+    const demand = demandOf(requester, 'file');
+    const job = await this.#startJob(original, target, demand);
+    for await (const _ of job?.read(demand, signal) ?? []) signal.throwIfAborted();
     await job?.outcome;
     return this.file(original.song, target);
   }
 
-  /** A song from somewhere on, for one listener. @throws PeerError UNREADABLE */
+  /** A song from somewhere on, for one listener. @throws PeerError BUSY, UNREADABLE */
   async *part(
     original: Pick<Original, 'url' | 'ready'>,
-    from: { readonly fromSeconds: number; readonly output: Output },
-    signal: AbortSignal,
+    from: Excerpt,
+    requester: Requester,
   ): AsyncGenerator<Uint8Array, void> {
-    yield* this.#run(original, from, signal);
+    yield* this.#run(original, from, [demandOf(requester, 'stream')], requester.signal);
   }
 
-  async *#run(...[{ url, ready }, from, signal]: Parameters<Transcoder['part']>): AsyncGenerator<Uint8Array, Millis> {
+  async *#run(
+    { url, ready }: Pick<Original, 'url' | 'ready'>,
+    from: Excerpt,
+    demands: Iterable<Demand>,
+    signal: AbortSignal,
+  ): AsyncGenerator<Uint8Array, Millis> {
     await ready?.(signal);
-    return yield* this.#ffmpeg.run(ffmpegArguments({ input: url(), ...from }), signal);
+    const options = ffmpegArguments({ input: url(), ...from });
+    return yield* this.#ffmpeg.run(options, { demands, kbps: from.output.kbps, signal });
   }
 
   /** @returns null if the cache has no room, or its disk stalls */
@@ -111,7 +142,11 @@ export class Transcoder {
   }
 
   /** @returns undefined where there is no room to keep the result */
-  async #startJob({ song, durationMs, ...input }: Original, target: Target): Promise<TranscodeJob | undefined> {
+  async #startJob(
+    { song, durationMs, ...input }: Original,
+    target: Target,
+    demand: Demand,
+  ): Promise<TranscodeJob | undefined> {
     const name = nameOf(song, target);
     const expectedBytes = estimatedBytes(target, durationMs);
     const open = (): TranscodeJob | undefined => (this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined);
@@ -121,9 +156,9 @@ export class Transcoder {
       await file?.close();
       return other;
     }
-    const run = (signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> =>
-      this.#run(input, { fromSeconds: 0, output: transcoded(target) }, signal);
-    const job = new TranscodeJob({ file, folder: this.#kept.folder, durationMs, expectedBytes, run });
+    const run = (demands: Iterable<Demand>, signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> =>
+      this.#run(input, { fromSeconds: 0, output: transcoded(target) }, demands, signal);
+    const job = new TranscodeJob({ file, folder: this.#kept.folder, durationMs, expectedBytes, demand, run });
     this.#jobs.set(name, job);
     const forget = (): void => {
       if (this.#jobs.get(name) === job) this.#jobs.delete(name);

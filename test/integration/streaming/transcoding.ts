@@ -20,6 +20,7 @@ import { wholeDiskBytes } from '../../../storage/cache/entry.ts';
 import { TRANSCODED, type TranscodedFileSystem, TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { mp3, wav } from '../../fixtures/audio.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
 import { specification } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
@@ -300,7 +301,7 @@ t.test('a listener gets a whole song when the disk is full, and no part of one i
     },
   };
   const cache = await ChunkCache.open(t.testdir(), { bytesMax: 50e6, files: new OpenFiles() });
-  const never = new AbortController().signal;
+  const never = { signal: new AbortController().signal };
   const listen = async (disk?: TranscodedFileSystem): Promise<Buffer> => {
     const transcoder = new Transcoder(await TranscodedSongs.open(t.testdirName, cache, disk));
     const heard = await bytesOf(new Response(ReadableStream.from(transcoder.stream(original, target, never))));
@@ -331,18 +332,19 @@ t.test('a listener gets a whole song when the disk is full, and no part of one i
 
 const SILENCE = ['-v', 'error', '-f', 'lavfi', '-i', 'anullsrc=d=5', '-f', 's16le', 'pipe:1'];
 
-t.test('no more work at once than there are cores, and the next one waits its turn', { skip }, async (t) => {
-  const ffmpeg = new Ffmpeg({ atOnce: 1 });
+t.test('no more processes run than the limit allows, and the next listener waits for one', { skip }, async (t) => {
+  const ffmpeg = new Ffmpeg({ processes: 1, clock: new ManualClock() });
+  const demands = [{ client: undefined, kind: 'stream' } as const];
   const heard: string[] = [];
   const listen = async (name: string, signal = new AbortController().signal): Promise<void> => {
-    for await (const _ of ffmpeg.run(SILENCE, signal)) if (heard.at(-1) !== name) heard.push(name);
+    for await (const _ of ffmpeg.run(SILENCE, { demands, signal })) if (heard.at(-1) !== name) heard.push(name);
   };
   const gone = new AbortController();
   const all = [listen('one'), listen('gone', gone.signal), listen('two'), listen('three')];
   gone.abort();
   t.match(await Promise.allSettled(all), [{}, { reason: { code: 'CANCELLED' } }, {}, {}]);
   t.same(heard, ['one', 'two', 'three']);
-  const paused = ffmpeg.run(SILENCE, new AbortController().signal);
+  const paused = ffmpeg.run(SILENCE, { demands, signal: new AbortController().signal });
   await paused.next();
   await ffmpeg.close();
   await t.rejects(
@@ -352,6 +354,58 @@ t.test('no more work at once than there are cores, and the next one waits its tu
     { code: 'CANCELLED' },
   );
 });
+
+t.test(
+  "on one core, listeners start before anyone's song is finished, and a download ends last",
+  { skip },
+  async (t) => {
+    process.env['PATH'] = PATH;
+    // At 320 kbit/s, this is several times what a listener's lead and the pipe hold.
+    const seconds = 60;
+    const sound = wav({ seconds });
+    const server = createServer((_request, response) => response.end(sound));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    t.teardown(() => server.close());
+    const url = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+    const cache = await ChunkCache.open(t.testdir(), { bytesMax: 50e6, files: new OpenFiles() });
+    const transcoder = new Transcoder(
+      await TranscodedSongs.open(t.testdirName, cache),
+      new Ffmpeg({ cores: 1, processes: 4, clock: new ManualClock() }),
+    );
+    t.teardown(() => transcoder.close());
+    const request = (client: string, signal = new AbortController().signal): AsyncGenerator<Uint8Array, void> => {
+      const original = { song: client.padEnd(32, '0') as SongId, durationMs: seconds * 1_000, url };
+      return transcoder.stream(original, targetOf('mp3', 320), { client, isDownload: client === 'download', signal });
+    };
+    const events: string[] = [];
+    const start = async (client: string): Promise<{ readonly whole: Promise<Buffer> }> => {
+      const stream = request(client);
+      const parts = [(await stream.next()).value as Uint8Array];
+      events.push(`${client} starts`);
+      const finish = async (): Promise<Buffer> => {
+        for await (const part of stream) parts.push(part);
+        events.push(`${client} ends`);
+        return Buffer.concat(parts);
+      };
+      return { whole: finish() };
+    };
+    const download = await start('download');
+    const listeners = await Promise.all([start('anna'), start('ben')]);
+    const [first, ...others] = await Promise.all([download, ...listeners].map(({ whole }) => whole));
+    t.same(events.slice(1, 3).sort(), ['anna starts', 'ben starts']);
+    t.equal(events.at(-1), 'download ends');
+    t.ok(
+      others.every((bytes) => first?.equals(bytes)),
+      'being held does not change the bytes',
+    );
+
+    const gone = new AbortController();
+    await request('carla', gone.signal).next();
+    gone.abort();
+    const files = async (): Promise<string[]> => readdirSync(t.testdirName).filter((name) => name.includes('carla'));
+    await until('the song of a listener who disconnects is dropped', SOON_MS, files, ({ length }) => length === 0);
+  },
+);
 
 t.test('transcoded songs keep the bound of the cache, and go before any song of the network', async (t) => {
   const folder = t.testdir();

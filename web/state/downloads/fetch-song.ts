@@ -40,8 +40,10 @@ async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredA
     query: kbps ? { transcode: 'mp3', kbps } : {},
   });
   try {
+    // This header makes the computer transcode for listeners first.
+    const headers = { accept: 'application/octet-stream' };
     // Songs in the HTTP cache would push the launcher out of it.
-    const response = await fetchAudio(path, { signal: cancel.signal, cache: 'no-store' }, kbps !== undefined);
+    const response = await fetchAudio(path, { headers, signal: cancel.signal, cache: 'no-store' }, kbps !== undefined);
     if (!response.ok) throw await readApiError(response);
     const blob = await readAll(response, cancel);
     if (blob.size < Number(response.headers.get('content-length') ?? 1)) throw new Error('the download broke off');

@@ -12,7 +12,7 @@ import type { StatusJson } from '../lib/api/status.ts';
 import { Lab } from '../test/lab/lab.ts';
 import { apiOf, type Peer, startPeer, status } from '../test/lab/peers.ts';
 import { wireRate } from './exchange/exchange-wire.ts';
-import { analysisSchedulingMs } from './scale/analysis.ts';
+import { analyseInstantly } from './scale/analysis.ts';
 import { longestBlockMs, withBlockProbe } from './scale/blocks.ts';
 import { costOfOne, medianOf, REST_MS, untilQuiet } from './scale/cost.ts';
 import { measureMpdScan, mpdVersion } from './scale/mpd.ts';
@@ -158,7 +158,10 @@ try {
     rmSync(folder, { recursive: true });
     writeMusic(music, { count: files, soundBytes: SMALL_BYTES });
     await measureScan(files, emptyMs);
-    table.addGrowth('scheduling audio analysis', await analysisSchedulingMs(join(folder, 'owner'), files));
+    table.addGrowth(
+      'scheduling audio analysis',
+      await analyseInstantly(join(folder, 'owner'), { network: NETWORK, files }),
+    );
     const owner = await start('owner');
     await untilScanned(owner, files);
     await measureCopying(owner);

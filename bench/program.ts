@@ -7,7 +7,7 @@ import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { LOOPBACK_NAME } from '../test/fixtures/loopback.ts';
 
-const PROGRAM = fileURLToPath(new URL('../program/spotify-peer.js', import.meta.url));
+export const PROGRAM = fileURLToPath(new URL('../program/spotify-peer.js', import.meta.url));
 
 export interface Started {
   readonly child: ChildProcess;
@@ -17,9 +17,12 @@ export interface Started {
   stop(): Promise<void>;
 }
 
-/** Starts a peer that speaks on the loopback interface alone: a bench disturbs no network. */
-export async function startProgram(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Started> {
-  const child = spawn(process.execPath, [PROGRAM, 'start', ...args, '--interface', LOOPBACK_NAME, '--port', '0', '--http', '127.0.0.1:0', '--json'], { env: { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1', SPOTIFY_PEER_ALLOW_SLEEP: '1', SPOTIFY_PEER_SIMULATED_COMPUTER: '1', ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
+/** Starts a peer that speaks on the loopback interface alone: a bench disturbs no network.
+ *  @param launcher a command that replaces itself with the program, such as `taskset` */
+export async function startProgram(args: readonly string[], env: NodeJS.ProcessEnv = {}, launcher: readonly string[] = []): Promise<Started> {
+  const [command, ...before] = [...launcher, process.execPath];
+  const child = spawn(command, [...before, PROGRAM, 'start', ...args, '--interface', LOOPBACK_NAME, '--port', '0', '--http', '127.0.0.1:0', '--json'], { env: { ...process.env, SPOTIFY_PEER_NO_ROUTER_PROBES: '1', SPOTIFY_PEER_ALLOW_SLEEP: '1', SPOTIFY_PEER_SIMULATED_COMPUTER: '1', ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const exited = once(child, 'exit');
   const seen = new Map<string, Record<string, unknown>>();
   const waiting = new Map<string, (event: Record<string, unknown>) => void>();
   createInterface({ input: child.stdout as Readable }).on('line', (line) => {
@@ -29,7 +32,11 @@ export async function startProgram(args: readonly string[], env: NodeJS.ProcessE
   });
   const event = (name: string): Promise<Record<string, unknown>> => {
     const known = seen.get(name);
-    return known ? Promise.resolve(known) : new Promise((resolve) => waiting.set(name, resolve));
+    if (known) return Promise.resolve(known);
+    return new Promise((resolve, reject) => {
+      waiting.set(name, resolve);
+      void exited.then(() => reject(new Error(`the peer exited before its "${name}" event`)), reject);
+    });
   };
   const ready = await event('ready');
   return {
@@ -38,7 +45,7 @@ export async function startProgram(args: readonly string[], env: NodeJS.ProcessE
     event,
     stop: async () => {
       child.kill('SIGTERM');
-      await once(child, 'exit');
+      await exited;
     },
   };
 }

@@ -3,6 +3,7 @@ import { networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
 import { hex, type PeerId } from '../../lib/ids.ts';
 import { SOUND_NUMBERS } from '../../lib/music/audio-features.ts';
 import { parseHoldingKey } from '../../lib/music/song.ts';
+import { integerBetween, seededRandom } from '../../lib/random.ts';
 import { AudioAnalysis } from '../../peer/recommendations/describing.ts';
 import { IdleDetector } from '../../peer/recommendations/idle.ts';
 import { Sounds } from '../../peer/recommendations/sounds.ts';
@@ -14,7 +15,6 @@ import { stateOf } from '../../storage/network-states.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
 import { SoundStore } from '../../storage/sound-store.ts';
 import { replicaOptions } from '../../test/fixtures/replica.ts';
-import { NETWORK } from './songs.ts';
 
 async function ownerOfFiles(store: OperationStore): Promise<PeerId> {
   for await (const operations of store.registers('holding/'))
@@ -27,9 +27,12 @@ async function ownerOfFiles(store: OperationStore): Promise<PeerId> {
  * @param data the data folder of a stopped peer that owns all songs of its open network
  * @returns the CPU time
  */
-export async function analysisSchedulingMs(data: string, files: number): Promise<number> {
+export async function analyseInstantly(
+  data: string,
+  { network, files }: { readonly network: string; readonly files: number },
+): Promise<number> {
   const database = await openDatabase(data);
-  const store = new OperationStore(database, await stateOf(database, hex(networkHash(openNetwork(NETWORK)))));
+  const store = new OperationStore(database, await stateOf(database, hex(networkHash(openNetwork(network)))));
   const self = await ownerOfFiles(store);
   const replica = await Replica.open(replicaOptions(self, store));
   const catalog = new Catalog({ store, self, onError: console.error });
@@ -41,7 +44,8 @@ export async function analysisSchedulingMs(data: string, files: number): Promise
     const sounds = new Sounds();
     replica.listen({ changed: (_, winners) => catalog.refresh(winners) });
     replica.listen({ changed: (_, winners) => void sounds.refresh(winners) });
-    const sound = Int16Array.from({ length: SOUND_NUMBERS }, (_, i) => 300 * i);
+    const random = seededRandom(1);
+    const nextSound = () => Int16Array.from({ length: SOUND_NUMBERS }, () => integerBetween(random, -3_000, 3_000));
     const before = process.cpuUsage();
     await new Promise<void>((resolve, reject) => {
       const analysis: AudioAnalysis = new AudioAnalysis({
@@ -53,7 +57,10 @@ export async function analysisSchedulingMs(data: string, files: number): Promise
         isOnline: () => false,
         write: (changes) => replica.write(changes),
         idle: new IdleDetector({ isPlaying: () => false, isOnBattery: async () => false, load: () => 0 }),
-        makeReader: () => ({ describe: async () => ({ kind: 'described', sound }), close: async () => undefined }),
+        makeReader: () => ({
+          describe: async () => ({ kind: 'described', sound: nextSound() }),
+          close: async () => undefined,
+        }),
         onError: reject,
         onProgress: () => void (analysis.isWorking || resolve()),
         delayMs: 0,

@@ -1,5 +1,5 @@
 // Reads the resources that a process and its child processes use, from Linux's /proc.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 export interface Measured {
   readonly pid?: number | undefined;
@@ -42,3 +42,27 @@ export const cpuMs = (process: Measured): number =>
 export const privateMiB = (process: Measured): number => total(process, 'status', field('RssAnon')) / 1_024;
 
 export const writtenBytes = (process: Measured): number => total(process, 'io', field('write_bytes'));
+
+/** A process and all its descendants. */
+export const processTree = ({ pid = 0 }: Measured): number[] => [
+  pid,
+  ...unlessEnded(() => childrenOf(pid), []).flatMap((child) => processTree({ pid: child })),
+];
+
+/** All resident memory: private pages, and the mapped files of each program once, because its processes share them.
+ *  PSS alone would give other Node processes on the machine a share of those files. */
+export function residentMiB(process: Measured): number {
+  let privateKiB = 0;
+  const filesKiB = new Map<string, number>();
+  for (const pid of processTree(process)) {
+    unlessEnded(() => {
+      // A forked process shares its parent's pages until it starts its own program, which `RssAnon` would count twice.
+      const shares = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8');
+      privateKiB += field('Pss_Anon')(shares) + field('Pss_Shmem')(shares);
+      const program = readlinkSync(`/proc/${pid}/exe`);
+      const mappedKiB = field('RssFile')(readFileSync(`/proc/${pid}/status`, 'utf8'));
+      filesKiB.set(program, Math.max(mappedKiB, filesKiB.get(program) ?? 0));
+    }, undefined);
+  }
+  return [...filesKiB.values()].reduce((sum, kiB) => sum + kiB, privateKiB) / 1_024;
+}

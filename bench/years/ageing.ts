@@ -1,0 +1,119 @@
+// Measures what gets slower as a house ages: restoring its backup, its home page and playlists, and joining it.
+import { setTimeout as pause } from 'node:timers/promises';
+import type { MixesJson } from '../../lib/api/recommendations.ts';
+import type { SearchJson } from '../../lib/api/search.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
+import type { Started } from '../program.ts';
+import { costOf, costOfOne, download, downloadJson, medianOf, untilQuiet } from '../scale/cost.ts';
+import { cpuMs } from '../scale/usage.ts';
+import { SEARCH_WORD } from './aged-house.ts';
+import type { Fixtures } from './fixtures.ts';
+import { appUrl, listPlaylists, openHomePage, withPeer } from './peers.ts';
+import { megabytes, printAmount, printRatio, printRow, time } from './rows.ts';
+
+const POLL_MS = 200;
+const JOIN_MS_MAX = 600_000;
+
+const byAge = ({ ages: [young, old] }: Fixtures): string => `year ${old} relative to year ${young}`;
+
+export async function measureRestoring(fixtures: Fixtures): Promise<void> {
+  const [young, old] = [await fixtures.restore(fixtures.ages[0]), await fixtures.restore(fixtures.ages[1])];
+  const cpu = { value: old.cpuMs, baseline: young.cpuMs, format: time, goal: 10 };
+  printRatio(`restoring a backup, ${byAge(fixtures)}`, cpu);
+  printRatio('bytes written for that, likewise', {
+    value: old.writtenBytes,
+    baseline: young.writtenBytes,
+    format: megabytes,
+  });
+}
+
+interface Cost {
+  readonly name: string;
+  readonly cpuMs: number;
+  readonly goal?: number;
+}
+
+async function costsOfLists({ child, http, event }: Started): Promise<Cost[]> {
+  await event('scanned');
+  await untilQuiet(child);
+  const startMs = cpuMs(child);
+  const homeMs = await costOfOne(child, () => openHomePage(http));
+  const smartMs = await costOfOne(child, () => download(`${http}/api/playlists`));
+  const { mixes } = await downloadJson<MixesJson>(`${http}/api/mixes?profile=Anna`);
+  if (mixes.length === 0) throw new Error('the home page has no mixes');
+  await untilQuiet(child);
+  const repeated = (url: string): Promise<number> => costOf(child, () => download(url));
+  return [
+    { name: 'start until quiet', cpuMs: startMs },
+    { name: 'first home page', cpuMs: homeMs, goal: 1.5 },
+    { name: 'the same with the totals of smart playlists, which follow', cpuMs: homeMs + smartMs },
+    {
+      name: 'listing playlists in the web app',
+      cpuMs: await costOf(child, () => listPlaylists(http)),
+      goal: 2,
+    },
+    { name: 'the same with exact totals', cpuMs: await repeated(`${http}/api/playlists`), goal: 2 },
+    { name: 'the same in a music app', cpuMs: await repeated(await appUrl(http, 'getPlaylists', 'Anna')), goal: 2 },
+  ];
+}
+
+export async function measureLists(fixtures: Fixtures): Promise<void> {
+  const young = await withPeer({ data: await fixtures.house(fixtures.ages[0]) }, costsOfLists);
+  const old = await withPeer({ data: await fixtures.house(fixtures.ages[1]) }, costsOfLists);
+  for (const [index, { name, cpuMs: value, goal }] of old.entries())
+    printRatio(`${name}, ${byAge(fixtures)}`, { value, baseline: (young[index] as Cost).cpuMs, format: time, goal });
+}
+
+async function waitFor(url: string): Promise<number> {
+  const askedAt = performance.now();
+  await download(url);
+  return performance.now() - askedAt;
+}
+
+/** Repeats a request until `work` is over. @returns the longest wait for an answer */
+async function longestWait(url: string, work: Promise<unknown>): Promise<number> {
+  const over = work.then(() => true);
+  let longestMs = 0;
+  do longestMs = Math.max(longestMs, await waitFor(url));
+  while (!(await Promise.race([over, pause(POLL_MS, false)])));
+  return longestMs;
+}
+
+const statusOf = ({ http }: Started): Promise<StatusJson> => downloadJson(`${http}/api/status`);
+
+async function untilJoined(newcomer: Started, house: Started): Promise<void> {
+  for (const end = performance.now() + JOIN_MS_MAX; ; await pause(1_000)) {
+    const [ours, theirs] = await Promise.all([statusOf(newcomer), statusOf(house)]);
+    if (ours.replication.digest === theirs.replication.digest && ours.catalog.songs === theirs.catalog.songs) break;
+    if (performance.now() > end) throw new Error("the new computer didn't finish joining");
+  }
+  // The history is worked through after it has arrived, and this request waits for that.
+  await download(`${newcomer.http}/api/history/recent?profile=Anna`);
+  await untilQuiet(newcomer.child);
+}
+
+export async function measureJoining(fixtures: Fixtures): Promise<void> {
+  const [, years] = fixtures.ages;
+  const search = ({ http }: Started): string => `${http}/api/search?q=${SEARCH_WORD}&limit=20`;
+  await withPeer({ data: await fixtures.house(years) }, async (house) => {
+    await house.event('scanned');
+    await untilQuiet(house.child);
+    const baseline = await medianOf(9, () => waitFor(search(house)));
+    const { port } = await house.event('ready');
+    const args = [fixtures.emptyFolder(), '--cache', '0', '--join', `127.0.0.1:${String(port)}`];
+    await withPeer({ data: fixtures.emptyFolder(), args }, async (newcomer) => {
+      const startedAt = performance.now();
+      const joined = untilJoined(newcomer, house);
+      const [newMs, oldMs] = await Promise.all([
+        longestWait(search(newcomer), joined),
+        longestWait(search(house), joined),
+      ]);
+      const wallMs = performance.now() - startedAt;
+      if (!(await downloadJson<SearchJson>(search(newcomer))).total) throw new Error('the new computer finds no songs');
+      const wait = { baseline, format: time, goal: 1_000 };
+      printAmount(`longest wait for a search while joining in year ${years}`, { ...wait, value: newMs }, 'when quiet');
+      printAmount('the same on the computer that it joins', { ...wait, value: oldMs }, 'when quiet');
+      printRow('the whole join', time(wallMs), '', `${time(cpuMs(newcomer.child))} of the new computer's CPU time`);
+    });
+  });
+}

@@ -1,0 +1,36 @@
+// Measures six listeners who ask one core for different FLAC songs as MP3 at the same moment, beside one who is alone.
+import type { SongId } from '../../lib/ids.ts';
+import { untilQuiet } from '../scale/cost.ts';
+import { cpuMs } from '../scale/usage.ts';
+import type { Fixtures } from './fixtures.ts';
+import { appUrl, listen, losslessSongs, withPeer } from './peers.ts';
+import { printRatio, time } from './rows.ts';
+
+export async function measureTranscoding(fixtures: Fixtures): Promise<void> {
+  const options = { data: fixtures.emptyFolder(), args: [await fixtures.lossless()], onOneCore: true };
+  await withPeer(options, async ({ child, http, event }) => {
+    await event('scanned');
+    const [warmUp, single, ...songs] = (await losslessSongs(http)) as [SongId, SongId, ...SongId[]];
+    const url = await appUrl(http, 'stream', 'Anna');
+    const urls = await Promise.all(songs.map((_, index) => appUrl(http, 'stream', `Listener ${index}`)));
+    await listen(url, warmUp, { untilStart: true });
+    await untilQuiet(child);
+
+    const beforeMs = cpuMs(child);
+    const alone = await listen(url, single);
+    const betweenMs = cpuMs(child);
+    const together = await Promise.all(songs.map((song, index) => listen(urls[index] as string, song)));
+    printRatio("the sixth listener's wait on one core, in whole transcodings", {
+      value: Math.max(...together.map(({ startMs }) => startMs)),
+      baseline: alone.endMs,
+      format: time,
+      goal: 1.2,
+    });
+    printRatio('CPU time for those six, relative to six transcodings in a row', {
+      value: cpuMs(child) - betweenMs,
+      baseline: songs.length * (betweenMs - beforeMs),
+      format: time,
+      goal: 1.2,
+    });
+  });
+}

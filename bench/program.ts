@@ -50,16 +50,6 @@ export async function startProgram(args: readonly string[], env: NodeJS.ProcessE
   };
 }
 
-/** Hundredths of a second: the unit of /proc on every Linux that Node runs on. */
-const TICK_MS = 10;
-
-/** Processor time of all threads so far. */
-export function processorMsOf(child: Pick<ChildProcess, 'pid'>): number {
-  const [, fields = ''] = readFileSync(`/proc/${child.pid}/stat`, 'utf8').split(') ');
-  const [user, system] = fields.split(' ').slice(11, 13);
-  return (Number(user) + Number(system)) * TICK_MS;
-}
-
 /** Resident memory now and at most, in MiB. */
 export function memoryOf(child: ChildProcess): { readonly now: number; readonly peak: number } {
   const status = readFileSync(`/proc/${child.pid}/status`, 'utf8');

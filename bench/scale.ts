@@ -1,8 +1,6 @@
-// Measures a large library's time to first search, requests and memory, beside a bare HTTP server and MPD.
+// Measures a large library's time to first search, requests and memory, beside MPD.
 // Prints a Markdown table with a column for each size. MPD's rows need Debian's `mpd` package.
 //   node build/bench/scale.js [SONGS...]     default: 20000 200000
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,14 +12,13 @@ import { longestBlockMs, withBlockProbe } from './scale/blocks.ts';
 import { costOf, costOfOne, download, downloadJson, medianOf, REST_MS, untilQuiet } from './scale/cost.ts';
 import { measureMpd, mpdVersion } from './scale/mpd.ts';
 import { SMALL_BYTES, writeMusic } from './scale/music-folder.ts';
-import { appMix, appOf, appRequests, homePage, listenToSamples } from './scale/requests.ts';
+import { appOf, appRequests, homePage, listenToSamples } from './scale/requests.ts';
 import { cachedDataFolder, NETWORK, searchWords } from './scale/songs.ts';
 import { duration, shown, Table, withRatio } from './scale/table.ts';
 import { cpuMs, privateMiB } from './scale/usage.ts';
 
 const SONGS_MIN = 2_000;
 const RESTARTS = 5;
-const MIX = { warmUpRounds: 2, rounds: 4 };
 const CHANGES = 5;
 
 const given = process.argv.slice(2).map((text) => Number(text.replaceAll(/[,_]/g, '')));
@@ -56,31 +53,6 @@ async function untilSaved(data: string): Promise<void> {
 const medianRestartMs = (data: string, songs: number): Promise<number> =>
   medianOf(RESTARTS, () => withPeer(data, songs));
 
-/** The two servers take turns, so that changing load affects both alike. */
-async function measureMix(peer: Started, paths: readonly string[]): Promise<void> {
-  const responses = new Map<string, Buffer>();
-  for (const path of paths) responses.set(path, await download(peer.http + path));
-  const bare = fork(new URL('scale/bare-server.js', import.meta.url), { serialization: 'advanced' });
-  try {
-    bare.send(responses);
-    const [port] = await once(bare, 'message');
-    const askAll = async (http: string): Promise<void> => {
-      for (const path of paths) await download(http + path);
-    };
-    let [peerMs, bareMs] = [0, 0];
-    for (let round = -MIX.warmUpRounds; round < MIX.rounds; round++) {
-      if (round === 0) [peerMs, bareMs] = [0, 0];
-      peerMs += await costOfOne(peer.child, () => askAll(peer.http));
-      bareMs += await costOfOne(bare, () => askAll(`http://127.0.0.1:${port}`));
-    }
-    const calls = MIX.rounds * paths.length;
-    table.add('mix of app requests, per request (× the bare server)', withRatio(peerMs / calls, bareMs / calls));
-    table.add('bare `node:http` server sending the same bytes', duration(bareMs / calls));
-  } finally {
-    bare.kill();
-  }
-}
-
 async function measureRequests(peer: Started, songs: number, emptyMs: number): Promise<void> {
   const { child, http } = peer;
   const openHomePage = async (): Promise<void> => {
@@ -96,7 +68,6 @@ async function measureRequests(peer: Started, songs: number, emptyMs: number): P
   await openHomePage();
   await untilQuiet(child);
   table.addGrowth('home page, later visits', await costOf(child, openHomePage));
-  await measureMix(peer, appMix(app, samples));
   for (const [row, pathOf] of Object.entries(appRequests(app, samples, songs)))
     table.addGrowth(row, await costOf(child, (i) => download(http + pathOf(i))));
   await pause(REST_MS);

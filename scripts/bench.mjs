@@ -1,41 +1,39 @@
 // `npm run bench`: every measurement behind bench/RESULTS.md, one after the other, on an otherwise quiet machine.
-//   npm run bench -- scale meet     only these
+//   npm run bench -- scale idle     only these
+//   npm run bench -- years covers   one benchmark, with arguments of its own
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
 import { basename } from 'node:path';
 
 // Paths below bench/. A benchmark is selected by its file name.
 const all = [
+  'years',
   'own-library',
   'scale',
   'idle',
   'idle-abroad',
   'first-byte',
-  'meet',
   'reactions',
-  'restore',
-  'restore-from',
-  'names-memory',
-  'verify',
-  'imports',
   'sound',
-  'suggestions',
   'library/merges',
   'library/store-titles',
   'web-app',
   'downloads',
-  'uploads',
-  'replication/replication-join',
   'coordination/coordination',
   'coordination/gateway-name',
   'exchange/exchange',
-  'exchange/distant-start',
   'worst-cases',
   'network-speakers',
   'in-step/in-step',
   'in-step/speakers-in-step',
 ];
 const words = process.argv.slice(2);
+const chosen = all.filter((path) => words.length === 0 || words.includes(basename(path)));
+const args = words.filter((word) => !chosen.some((path) => basename(path) === word));
+if (args.length > 0 && chosen.length !== 1) {
+  console.error(`Arguments need exactly one of these benchmarks: ${all.map((path) => basename(path)).join(', ')}`);
+  process.exit(2);
+}
 
 console.log(
   `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores (${cpus()[0]?.model}), load ${loadavg()[0].toFixed(1)}`,
@@ -43,9 +41,9 @@ console.log(
 // Node reads extra certificates before it runs anything, which would count as part of every start.
 delete process.env['NODE_EXTRA_CA_CERTS'];
 let failed = false;
-for (const path of all.filter((path) => words.length === 0 || words.includes(basename(path)))) {
+for (const path of chosen) {
   console.log(`\n## ${basename(path)}`);
-  const { status } = spawnSync(process.execPath, [`build/bench/${path}.js`], { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, [`build/bench/${path}.js`, ...args], { stdio: 'inherit' });
   failed ||= status !== 0;
 }
 process.exit(failed ? 1 : 0);

@@ -44,16 +44,6 @@ export async function listenToSamples(http: string, app: AppPath, songs: number)
   return samples;
 }
 
-/** The requests that an app makes while someone searches and browses, in equal shares. */
-export const appMix = (app: AppPath, samples: readonly SampleSong[]): readonly string[] =>
-  samples.flatMap(({ id, albumId, artistId }, i) => [
-    app('search3', { query: searchWords(i) }),
-    app('getAlbumList2', { type: i % 2 ? 'newest' : 'alphabeticalByName', size: 20, offset: (i % 50) * 20 }),
-    app('getArtist', { id: artistId }),
-    app('getAlbum', { id: albumId }),
-    app('getSong', { id }),
-  ]);
-
 /** Single kinds of request, by their rows in the table. */
 export function appRequests(
   app: AppPath,

@@ -158,7 +158,7 @@ t.test('every folder of the web app is in ARCHITECTURE.md, and no other', async 
 
 t.test('`npm run bench` runs every benchmark that RESULTS.md names', async (t) => {
   const named = [...read('bench/RESULTS.md').matchAll(/node build\/bench\/([\w/-]+)\.js/g)].map(([, path]) => path);
-  t.ok(named.length > 20);
+  t.ok(named.length > 10);
   t.strictSame(named.filter((path) => !read('scripts/bench.mjs').includes(`'${path}',`)), []);
 });
 

@@ -8,7 +8,7 @@ import { randomFrames } from '../songs.ts';
 
 export const GRID = { artist: 'Gallery', albums: 60 };
 /** One song to warm up with, one to transcode alone, and one for each of six listeners. */
-export const LOSSLESS = { album: 'Lossless', songs: 8, seconds: 180 };
+export const LOSSLESS = { album: 'Lossless', songs: 8, seconds: 120 };
 
 async function ffmpeg(args: readonly string[]): Promise<Buffer> {
   const options = { encoding: 'buffer', maxBuffer: 2 ** 26 } as const;

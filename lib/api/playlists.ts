@@ -99,6 +99,10 @@ const PlaylistSchema = object(
     cover: { ...id, description: 'ID of the cover that was uploaded for it; absent if it has none' },
     editors: array(text, { description: 'Names of the people other than the owner who added songs to it' }),
     has: { ...flag, description: 'Whether it contains the song given in the request; absent if none was given' },
+    uncounted: {
+      ...flag,
+      description: 'True for a smart playlist if `countSmart` was false. Its totals are those of an empty playlist.',
+    },
   },
 );
 
@@ -215,6 +219,10 @@ export const playlistRoutes = {
         song: {
           ...songId,
           description: 'ID of a song. If given, each playlist in the response says whether it contains that song.',
+        },
+        countSmart: {
+          ...flag,
+          description: 'False to list smart playlists without finding their songs, which is quicker. Default: true.',
         },
       },
     ),

@@ -1,14 +1,16 @@
-// The songs of smart playlists. They are brought up to date when somebody opens a smart playlist after a change. If
+// The songs of smart playlists. Each is brought up to date when somebody asks for its songs after a change. If
 // that takes long, the playlist shows its former songs, and the new ones the next time.
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
 import { inTurns } from '../../lib/in-turns.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { People } from './user-data.ts';
 import type { Profile } from './base/profile.ts';
+import type { Playlist } from './playlists/playlist.ts';
 import type { Facts } from './playlists/smart/fields.ts';
 import { dayOf } from './playlists/smart/fits.ts';
 import type { Listening } from './playlists/smart/listening.ts';
@@ -21,13 +23,21 @@ export interface SmartListsOptions {
   readonly people: People;
   readonly catalog: Pick<Catalog, 'library'>;
   readonly wall: () => WallClock;
+  /** Tests replace it. */
+  readonly patienceMs?: Millis;
 }
 
 /** How long a listener waits for the new songs when the former ones can be shown. */
 const PATIENCE_MS: Millis = 250;
 const DAY_MS: Millis = 86_400_000;
 
-type Songs = readonly SongId[] | PeerError;
+interface Result {
+  /** The `#state` when the search began. */
+  readonly state: string;
+  readonly songs: readonly SongId[] | PeerError;
+  /** What the next search can start from, if it is for the same library, owner, rules and day. */
+  readonly search?: { readonly library: WeakRef<Library>; readonly key: string; readonly matches: Matches };
+}
 
 /** Songs that some rules find now. */
 export interface Preview {
@@ -38,13 +48,12 @@ export interface Preview {
 
 export class SmartLists {
   readonly #options: SmartListsOptions;
-  #songs: ReadonlyMap<PlaylistId, Songs> = new Map();
-  /** The latest results, by playlist, rules and day. */
-  #matches = new WeakMap<Library, Map<string, Matches>>();
-  /** Day of the latest pass. A rule such as "not heard for 60 days" finds other songs tomorrow. */
-  #day = 0;
-  #isStale = true;
-  #work: Promise<void> | undefined;
+  readonly #results = new Map<PlaylistId, Result>();
+  /** One search runs at a time, so that many playlists don't add up to a long turn of the event loop. */
+  readonly #searches = new SerialQueue();
+  /** The searches that haven't begun yet, and will therefore include every change so far. */
+  readonly #waiting = new Map<PlaylistId, Promise<void>>();
+  #changes = 0;
 
   constructor(options: SmartListsOptions) {
     this.#options = options;
@@ -52,15 +61,17 @@ export class SmartLists {
 
   /** Call this after any change that rules may depend on. */
   changed(): void {
-    this.#isStale = true;
+    this.#changes += 1;
   }
 
   /** @throws PeerError BAD_USAGE for rules that only a newer version knows */
   async songs(id: PlaylistId): Promise<readonly SongId[]> {
-    await this.#options.people.settled();
-    const isKnown = this.#songs.has(id);
-    await Promise.race([this.#fresh(), ...(isKnown ? [pause(PATIENCE_MS, undefined, { ref: false })] : [])]);
-    const songs = this.#songs.get(id) ?? [];
+    const { people, patienceMs = PATIENCE_MS } = this.#options;
+    await people.settled();
+    const known = this.#results.get(id);
+    if (known?.state !== this.#state)
+      await Promise.race([this.#update(id), ...(known ? [pause(patienceMs, undefined, { ref: false })] : [])]);
+    const songs = this.#results.get(id)?.songs ?? [];
     if (songs instanceof PeerError) throw songs;
     return songs;
   }
@@ -80,48 +91,43 @@ export class SmartLists {
     return { songs, counts, durationMs: songs.reduce((sum, song) => sum + (lengths.get(song) ?? 0), 0) };
   }
 
-  /** Resolves when the songs are up to date. A pass that is under way may have begun before the latest change, so a
-   *  second one may follow. */
-  async #fresh(): Promise<void> {
-    for (let passes = 0; passes < 2 && (this.#isStale || this.#day !== this.#today || this.#work); passes++) {
-      this.#work ??= this.#findAll()
-        .catch((error: unknown) => {
-          this.#isStale = true;
-          throw error;
-        })
-        .finally(() => (this.#work = undefined));
-      await this.#work;
-    }
+  /** Includes the day, because a rule such as "not heard for 60 days" finds other songs tomorrow. */
+  get #state(): string {
+    return `${this.#changes} ${Math.floor(this.#options.wall() / DAY_MS)}`;
   }
 
-  get #today(): number {
-    return Math.floor(this.#options.wall() / DAY_MS);
+  #update(id: PlaylistId): Promise<void> {
+    const update =
+      this.#waiting.get(id) ??
+      this.#searches.run(async () => {
+        this.#waiting.delete(id);
+        if (this.#results.get(id)?.state !== this.#state) await this.#search(id);
+        await setImmediate();
+      });
+    this.#waiting.set(id, update);
+    return update;
   }
 
-  async #findAll(): Promise<void> {
+  async #search(id: PlaylistId): Promise<void> {
     const { people, catalog, wall } = this.#options;
-    this.#isStale = false;
-    this.#day = this.#today;
-    const songs = new Map<PlaylistId, Songs>();
-    const kept = new WeakMap<Library, Map<string, Matches>>();
-    for (const { id, profile, rules: stored } of people.playlists.all()) {
-      if (stored === null) continue;
-      const library = await catalog.library();
-      try {
-        const [rules, now] = [decodeRules(stored), wall()];
-        const key = JSON.stringify([id, profile, rules, dayOf(now)]);
-        const search = { library, listening: listeningOf(people, profile, rules), rules, now, seed: id };
-        const matches = await inTurns(findMatches(search, { before: this.#matches.get(library)?.get(key) }));
-        kept.set(library, (kept.get(library) ?? new Map<string, Matches>()).set(key, matches));
-        songs.set(id, matches.songs);
-      } catch (error) {
-        if (!(error instanceof PeerError)) throw error;
-        songs.set(id, error);
-      }
-      await setImmediate();
+    const state = this.#state;
+    const library = await catalog.library();
+    const smart = new Map(people.playlists.all().flatMap((one) => (one.rules === null ? [] : [[one.id, one]])));
+    for (const other of this.#results.keys()) if (!smart.has(other)) this.#results.delete(other);
+    const playlist = smart.get(id);
+    if (!playlist) return;
+    try {
+      const [rules, now] = [decodeRules(playlist.rules), wall()];
+      const key = JSON.stringify([playlist.profile, rules, dayOf(now)]);
+      const last = this.#results.get(id)?.search;
+      const before = last?.key === key && last.library.deref() === library ? last.matches : undefined;
+      const listening = listeningOf(people, playlist.profile, rules);
+      const matches = await inTurns(findMatches({ library, listening, rules, now, seed: id }, { before }));
+      this.#results.set(id, { state, songs: matches.songs, search: { library: new WeakRef(library), key, matches } });
+    } catch (error) {
+      if (!(error instanceof PeerError)) throw error;
+      this.#results.set(id, { state, songs: error });
     }
-    this.#songs = songs;
-    this.#matches = kept;
   }
 }
 
@@ -144,17 +150,26 @@ function listeningOf(people: People, profile: Profile, rules: Rules): Listening 
   };
 }
 
+type ListNames = ReadonlyMap<SongId, readonly string[]>;
+
+/** Finding the names reads every playlist, so they are kept until a playlist or the recordings change. */
+const listNames = new WeakMap<readonly Playlist[], Map<Profile, { linksVersion: number; names: ListNames }>>();
+
 /** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
  *  since two might refer to each other. */
-function namesOfLists(people: People, owner: Profile): ReadonlyMap<SongId, string[]> {
+function namesOfLists(people: People, owner: Profile): ListNames {
   const { playlists } = people;
+  const [all, { linksVersion }] = [playlists.all(), people.recordings()];
+  const kept = listNames.get(all)?.get(owner);
+  if (kept?.linksVersion === linksVersion) return kept.names;
   const names = new Map<SongId, string[]>();
-  for (const { id, shownName, rules, profile, visibility } of playlists.all()) {
+  for (const { id, shownName, rules, profile, visibility } of all) {
     if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
     for (const { song } of playlists.items(id)) {
       const recording = people.recordings().idOf(song);
       names.set(recording, [...(names.get(recording) ?? []), shownName]);
     }
   }
+  listNames.set(all, (listNames.get(all) ?? new Map()).set(owner, { linksVersion, names }));
   return names;
 }

@@ -6,6 +6,7 @@ import { Catalog } from '../../../storage/library/catalog.ts';
 import type { Duties } from '../../coordination/duties.ts';
 import { LibraryApi } from '../../library/browse.ts';
 import { ChangeTimes } from '../../library/change-times.ts';
+import { PlaylistTotals } from '../../library/playlist-totals.ts';
 import { SongList } from '../../library/song-list.ts';
 import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
 import { openPeople, type People } from '../../user-data/user-data.ts';
@@ -25,6 +26,7 @@ export interface Views {
   readonly catalog: Catalog;
   readonly people: People;
   readonly smartLists: SmartLists;
+  readonly playlistTotals: PlaylistTotals;
   readonly songList: SongList;
   readonly library: LibraryApi;
   readonly changeTimes: ChangeTimes;
@@ -138,7 +140,9 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   afterReplica.add(() => catalog.close());
 
   const library = new LibraryApi({ catalog, people, isOnline: members.isOnline });
-  return { catalog, people, smartLists, songList, library, changeTimes: new ChangeTimes(store, wall), privacySupport };
+  const playlistTotals = new PlaylistTotals({ people, catalog, smartLists });
+  const changeTimes = new ChangeTimes(store, wall);
+  return { catalog, people, smartLists, playlistTotals, songList, library, changeTimes, privacySupport };
 }
 
 /** Two computers may be asked for the same name at once, so the holder of the `users` role decides. If it doesn't

@@ -20,7 +20,7 @@ import { findableWords, matching } from '../../../storage/library/matching.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { piecesOf } from '../base/chosen-cover.ts';
-import { defineKind, defineRegister, type Event, type Said } from '../base/kind.ts';
+import { defineKind, defineRegister, type Event, type Register, type Said } from '../base/kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../base/merge.ts';
 import { concession } from '../base/privacy-choice.ts';
 import { arrange } from './reorder.ts';
@@ -83,6 +83,7 @@ export interface Item extends ItemRecord {
 export interface ShownItem extends Item {
   /** The id under which the library lists the song now. `song` is the stored id, which edits write back. */
   readonly track: SongId;
+  readonly adder: Profile | undefined;
   /** Name of the profile that added it; null if unknown. */
   readonly addedBy: string | null;
 }
@@ -107,6 +108,25 @@ interface Shown extends AllDetails, DeletionRecords {
   readonly items: Map<PlaylistId, Map<ItemId, ItemRecord>>;
   /** Deleted playlists by id, and deleted items as `playlist/item`. */
   readonly gone: Set<string>;
+}
+
+/** What is derived from the merged data, and discarded when that changes. */
+interface Derived {
+  listing?: Listing | undefined;
+  readonly revisions: Map<PlaylistId, object>;
+}
+
+const derived = new WeakMap<Shown, Derived>();
+
+function derivedFrom(shown: Shown): Derived {
+  if (!derived.has(shown)) derived.set(shown, { revisions: new Map() });
+  return derived.get(shown) as Derived;
+}
+
+/** All playlists in order, and the names that their owners had then. */
+interface Listing {
+  readonly playlists: readonly Playlist[];
+  readonly owners: readonly (readonly [Profile, string])[];
 }
 
 interface Addition {
@@ -145,16 +165,22 @@ class Playlists {
     this.#shown = shown;
   }
 
-  /** Playlists of one profile or of all, sorted by owner and name. */
+  /** Playlists of one profile or of all, sorted by owner and name. The list of all is the same array until one changes. */
   all(profile?: Profile): readonly Playlist[] {
+    const kept = derivedFrom(this.#shown());
+    if (!kept.listing?.owners.every(([owner, name]) => this.#writer.nameOf(owner) === name)) kept.listing = this.#list();
+    const { playlists } = kept.listing;
+    return profile === undefined ? playlists : playlists.filter((playlist) => playlist.profile === profile);
+  }
+
+  #list(): Listing {
     const byProfile = new Map<Profile, (PlaylistRecord & { readonly id: PlaylistId })[]>();
     for (const [id, record] of this.#shown().playlists) {
-      if (profile !== undefined && record.profile !== profile) continue;
       const siblings = byProfile.get(record.profile);
       if (siblings) siblings.push({ ...record, id });
       else byProfile.set(record.profile, [{ ...record, id }]);
     }
-    return [...byProfile.values()]
+    const playlists = [...byProfile.values()]
       .flatMap((siblings) => {
         const names = shownNames(siblings);
         return siblings.map((playlist) => ({
@@ -167,6 +193,7 @@ class Playlists {
         }));
       })
       .sort((a, b) => alphabetically(a.profile, b.profile) || alphabetically(comparable(a.shownName), comparable(b.shownName)) || byBirth(a, b));
+    return { playlists, owners: Array.from(byProfile.keys(), (owner) => [owner, this.#writer.nameOf(owner)]) };
   }
 
   /** Playlists of everybody whose names match some words, as albums and artists are found. */
@@ -176,8 +203,7 @@ class Playlists {
   }
 
   find(id: PlaylistId): Playlist | undefined {
-    const record = this.#shown().playlists.get(id);
-    return record && this.all(record.profile).find((other) => other.id === id);
+    return this.#shown().playlists.has(id) ? this.all().find((other) => other.id === id) : undefined;
   }
 
   /** @throws PeerError NOT_FOUND */
@@ -239,18 +265,26 @@ class Playlists {
     return ageMs < TRASH_KEPT_MS ? { ...playlist, deletion: { ...playlist.deletion, at: atMs } } : undefined;
   }
 
+  /** An object that stays the same until the playlist or its items change. */
+  revisionOf(playlist: PlaylistId): object {
+    const { revisions } = derivedFrom(this.#shown());
+    if (this.#shown().playlists.has(playlist) && !revisions.has(playlist)) revisions.set(playlist, {});
+    return revisions.get(playlist) ?? {};
+  }
+
   /** Items in the order of the list. */
   items(playlist: PlaylistId): readonly ShownItem[] {
     // Checking a profile is slow, and a long playlist has only a few.
-    const adders = new Map<unknown, string | null>();
+    const adders = new Map<unknown, Pick<ShownItem, 'adder' | 'addedBy'>>();
     return this.#storedItems(playlist).map((item) => {
       const { id, song, position, addedAt, rest } = item;
       const [, stored] = rest;
-      if (!adders.has(stored)) {
+      let by = adders.get(stored);
+      if (!by) {
         const adder = adderOf(item);
-        adders.set(stored, adder === undefined ? null : this.#writer.nameOf(adder));
+        adders.set(stored, (by = { adder, addedBy: adder === undefined ? null : this.#writer.nameOf(adder) }));
       }
-      return { id, song, position, addedAt, rest, track: this.#trackOf(item), addedBy: adders.get(stored) ?? null };
+      return { id, song, position, addedAt, rest, track: this.#trackOf(item), adder: by.adder, addedBy: by.addedBy };
     });
   }
 
@@ -493,8 +527,22 @@ const displaced = (playlist: PlaylistId, items: readonly Item[], moved: ReturnTy
     return position === undefined ? [] : [changeOf(playlist, { ...item, position })];
   });
 
+/** Makes a change to any of these registers discard what was derived from it. All their keys name a playlist. */
+function discardingDerived<Name extends string>(registers: Record<Name, Register<Shown>>): Record<Name, Register<Shown>> {
+  const wrapped = (register: Register<Shown>): Register<Shown> => ({
+    ...register,
+    put: (shown, parts, winners) => {
+      const kept = derivedFrom(shown);
+      kept.listing = undefined;
+      kept.revisions.delete((parts as { readonly playlist: PlaylistId }).playlist);
+      register.put(shown, parts, winners);
+    },
+  });
+  return Object.fromEntries(Object.entries<Register<Shown>>(registers).map(([name, one]) => [name, wrapped(one)])) as typeof registers;
+}
+
 export const playlists = defineKind({
-  registers: {
+  registers: discardingDerived({
     gone: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId | undefined } | DeletionKey>({
       parts: (key) => parseGoneKey(key) ?? parseDeletionKey(key),
       put: (all, parts, winners) => {
@@ -534,7 +582,7 @@ export const playlists = defineKind({
       },
       sentence: { needs: ['playlist'], words: itemWords },
     }),
-  },
+  }),
   empty: (): Shown => ({
     playlists: new Map(),
     items: new Map(),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import t from 'tap';
 import { DISK_IS_AWAY } from '../../../lib/errors.ts';
-import type { SongId } from '../../../lib/ids.ts';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import { ChangeTimes } from '../../../peer/library/change-times.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { failWith } from '../../fixtures/faulty-disk.ts';
@@ -112,6 +112,18 @@ t.test('on an open network', async (t) => {
       t.ok(playlist.changed > before, JSON.stringify(edit));
     }
     t.equal((await app.ask('getPlaylist', { id })).playlist.changed, playlist.changed);
+
+    const { changeTimes, people } = await peer.core.session();
+    const stored = people.playlists.all().find(({ name }) => name === 'Grown')?.id as PlaylistId;
+    const released = JSON.stringify([
+      'Grown',
+      'Hi',
+      true,
+      '',
+      people.playlists.items(stored).map(({ track }) => track),
+    ]);
+    const changedAt = await changeTimes.of(`playlist/${stored}`, released);
+    t.equal(changedAt, Date.parse(playlist.changed), 'the contents are noted as earlier releases noted them');
   });
 
   await t.test('the index of artists is only sent if it has changed', async (t) => {

@@ -80,6 +80,35 @@ t.test('the same recording on another album is a duplicate, and has the same rat
   t.has(await api.get(`ratings?profile=Anna&song=${gust}`), { total: 0 });
 });
 
+t.test('the list of playlists has their totals, and can leave smart playlists uncounted', async (t) => {
+  const profile = 'Cleo';
+  const { id } = await api.post('playlists', { profile, name: 'Plain', songs: [tail] });
+  await api.post('playlists', {
+    profile,
+    name: 'Smart',
+    rules: { all: [{ field: 'album', op: 'is', value: 'Updraft' }] },
+  });
+  const list = (query = '') => api.get(`playlists?profile=${profile}${query}`);
+  t.has(await list(`&song=${otherTail}`), [
+    { songs: 1, has: true },
+    { songs: 4, has: true },
+  ]);
+  t.has(await list(`&song=${gust}`), [{ has: false }, { has: true }]);
+
+  await api.post(`playlists/${id}/add`, { profile: 'Dan', songs: [gust] });
+  const { durationMs } = await api.get(`playlists/${id}`);
+  t.has(await list(`&song=${gust}`), [{ songs: 2, durationMs, has: true, editors: ['Dan'] }]);
+  for (const [before, after] of [
+    ['Dan', 'Daniel'],
+    [profile, 'Clea'],
+  ] as const)
+    await attic.peer.core.people(({ profiles }) => profiles.rename(profileNamed(before), after));
+  const [plain, smart] = await list('&countSmart=false');
+  t.has(plain, { songs: 2, owner: 'Clea', editors: ['Daniel'] });
+  t.has(smart, { name: 'Smart', songs: 0, uncounted: true });
+  t.notOk(plain.uncounted);
+});
+
 t.test('an uploaded cover survives a deletion and a backup, and can be removed', async (t) => {
   const { id: first } = await api.act('playlists', { name: 'Framed', songs: [gust] });
   t.equal(await post(`playlists/${first}/cover`, { cover: btoa('service notes') }), 400);

@@ -14,6 +14,7 @@ import { alarms as words } from '../../locales/later-texts.ts';
 import { intlFor } from '../../locales/shared/intl.ts';
 import { nameOfDevice } from '../../state/player/devices.ts';
 import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
+import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder } from '../../state/playlists/your-library.ts';
 
 type Draft = Pick<AlarmJson, keyof typeof ALARM_DEFAULTS | 'time' | 'timeZone' | 'device'> & { readonly id?: string };
@@ -43,7 +44,7 @@ const select = (label: string, current: Choice, all: readonly Choice[], set: (va
 );
 
 function useMusic(q: string): readonly Choice[] {
-  const playlists = useQuery('GET /api/playlists', {}).value.value ?? [];
+  const playlists = usePlaylists().value ?? [];
   const stations = useQuery('GET /api/stations', {}).value.value ?? [];
   const mixes = useQuery('GET /api/mixes', { query: { profile: profile.value } }).value.value?.mixes ?? [];
   const albums = useQuery('GET /api/albums', { query: { limit: 50, ...(q && { q }) } }).value.value?.albums ?? [];

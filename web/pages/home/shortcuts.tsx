@@ -1,13 +1,12 @@
 // Liked Songs, pinned playlists and recent choices at the top of Home, on phones, which have no sidebar.
 import type { VNode } from 'preact';
-import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { isGuest } from '../../api/session.ts';
-import { useQuery } from '../../api/use-query.ts';
 import { Icon } from '../../components/icon.tsx';
 import { common } from '../../locales/texts.ts';
 import './shortcuts.css';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
 import { Cover } from '../../components/cover.tsx';
+import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { arranged, isMine } from '../../state/playlists/your-library.ts';
 import { nameOfSource } from './recent-sources.tsx';
 import { dimmedClass, PageMark } from '../../components/download-mark.tsx';
@@ -17,7 +16,7 @@ const SHOWN = 5;
 const PINS_SHOWN = 3;
 
 export function Shortcuts({ recent }: { readonly recent: readonly RecentSourceJson[] }): VNode | null {
-  const all = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value ?? [];
+  const all = usePlaylists({ countSmart: true }).value ?? [];
   if (isGuest.value) return null;
   const { pinned, loose } = arranged(all);
   const link = ({ id, name, cover, covers }: (typeof all)[number]) => ({

@@ -2,7 +2,6 @@
 import { useState } from 'preact/hooks';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useQuery } from '../../api/use-query.ts';
 import { isGuest } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -21,6 +20,7 @@ import '../../widgets/playlists/states.css';
 import { FilterField } from '../../components/filter-field.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
+import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { arranged, OTHERS, place, placementOf } from '../../state/playlists/your-library.ts';
 import { Folder } from '../../widgets/playlists/folder.tsx';
 import { LibraryBar } from '../../widgets/library/library-bar.tsx';
@@ -40,12 +40,17 @@ const More = ({ name, items }: { readonly name: string; readonly items: () => Me
     />
   );
 
+function detailOf({ rules, songs, uncounted }: PlaylistJson): string {
+  if (rules === undefined) return common.songs(songs);
+  return uncounted ? words.smartOne : words.fillsItself(songs);
+}
+
 const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
   <li class={playlist.cover === undefined ? undefined : 'own-cover'}>
     <ArchedTile
       href={`/playlists/${playlist.id}`}
       name={playlist.name}
-      detail={playlist.rules === undefined ? common.songs(playlist.songs) : words.fillsItself(playlist.songs)}
+      detail={detailOf(playlist)}
       covers={playlist.cover === undefined ? (playlist.covers ?? []) : [playlist.cover]}
     >
       {placementOf(playlist.id).isPinned && (
@@ -139,7 +144,10 @@ const None = () => (
 
 export function Playlists() {
   const [filter, setFilter] = useState('');
-  const { value: all, error } = useQuery('GET /api/playlists', {}, [...PLAYLIST_TOPICS, 'smartSongs', 'catalog']).value;
+  const { value: all, error } = usePlaylists({
+    countSmart: true,
+    topics: [...PLAYLIST_TOPICS, 'smartSongs', 'catalog'],
+  });
   return (
     <>
       <LibraryBar title={common.playlistsPage}>

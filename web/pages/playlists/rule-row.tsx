@@ -1,5 +1,4 @@
 // The editors for a smart playlist's conditions and groups.
-import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { number } from '../../locales/format.ts';
@@ -20,6 +19,7 @@ import {
   rulesIn,
 } from './rules.ts';
 import { smart as words, smartRules } from '../../locales/later-texts.ts';
+import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder } from '../../state/playlists/your-library.ts';
 
 /** How many songs are left after each condition, and how many there are. */
@@ -71,7 +71,7 @@ function Input({ condition: { field, op }, value, label, onChange }: InputProps)
 }
 
 function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'>) {
-  const { value: all = [] } = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value;
+  const { value: all = [] } = usePlaylists();
   const names = new Set(
     inLibraryOrder(all)
       .filter(({ rules }) => rules === undefined)

@@ -3,7 +3,6 @@
 import type { VNode } from 'preact';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { StationJson } from '../../../lib/api/stations.ts';
-import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
@@ -13,6 +12,7 @@ import { displayName } from '../../components/names.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { beginsWords, containsWords } from '../../components/search-matches.ts';
 import { common, home, search as words } from '../../locales/texts.ts';
+import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder, isMine, mineFirst } from '../../state/playlists/your-library.ts';
 import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { StationButton } from '../../widgets/player/station-button.tsx';
@@ -44,7 +44,7 @@ const listOf = ({ id, name, owner, cover, covers }: PlaylistJson): List => ({
 /** @param suggested the playlists that the computer's search has found, including fuzzy matches */
 export function useFoundLists(query: string, suggested: readonly PlaylistJson[] = []): FoundLists {
   const isAway = lacksComputer();
-  const playlists = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value;
+  const playlists = usePlaylists({ countSmart: true });
   const stations = useQuery('GET /api/stations', isAway ? null : {}, ['stations']).value;
   const mixes = useQuery('GET /api/mixes', isAway ? null : { query: { profile: profile.value } }).value;
   const matches = ({ name }: { readonly name: string }): boolean => beginsWords(name, query);

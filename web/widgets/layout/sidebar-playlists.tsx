@@ -1,8 +1,6 @@
 // The playlists in the sidebar.
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useQuery } from '../../api/use-query.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { openSheet } from '../../components/sheet.tsx';
 import { Person } from '../../components/person.tsx';
@@ -12,6 +10,7 @@ import { Cover } from '../../components/cover.tsx';
 import { FilterField } from '../../components/filter-field.tsx';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { Icon } from '../../components/icon.tsx';
+import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { arranged, placementOf } from '../../state/playlists/your-library.ts';
 import { Folder } from '../playlists/folder.tsx';
 import { common, frame as words } from '../../locales/texts.ts';
@@ -27,7 +26,7 @@ const newPlaylist = async (): Promise<void> => {
 };
 
 export function SidebarPlaylists({ path }: { readonly path: string }): VNode {
-  const lists = useQuery('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
+  const lists = usePlaylists({ countSmart: true }).value;
   const [filter, setFilter] = useState('');
   const hasFilter = filter !== '' || (lists?.length ?? 0) > UNFILTERED_MAX;
   const { pinned, folders, loose } = arranged(lists ?? [], filter);

@@ -3,8 +3,6 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { PLAYLIST_TOPICS } from '../../api/live.ts';
-import { useQuery } from '../../api/use-query.ts';
 import { errorMessage } from '../../components/error-message.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -17,6 +15,7 @@ import { plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
 import { addChosen, canEdit, createPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
+import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder, isHidden, isMine } from '../../state/playlists/your-library.ts';
 import './sheets.css';
 
@@ -69,11 +68,7 @@ function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; reado
 function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const typed = useSignal('');
   const ids = songs.map(({ id }) => id);
-  const { value: all, error } = useQuery(
-    'GET /api/playlists',
-    { query: { song: ids.length === 1 ? ids[0] : undefined } },
-    PLAYLIST_TOPICS,
-  ).value;
+  const { value: all, error } = usePlaylists({ song: ids.length === 1 ? ids[0] : undefined });
   const name = typed.value.trim();
   const found = inLibraryOrder(all ?? [])
     .filter((one) => name !== '' || !isHidden(one))

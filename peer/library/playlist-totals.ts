@@ -1,0 +1,157 @@
+// What a list of playlists shows of each one's songs. Adding that up means sorting and looking up every entry, so it is
+// kept until the playlist's songs or the library change. Each read checks that itself, so no edit has to report here.
+import { setImmediate } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { PLAYLIST_COVERS } from '../../lib/api/playlists.ts';
+import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { Profile } from '../user-data/base/profile.ts';
+import { calledSongOf } from '../user-data/playlists/playlist-records.ts';
+import type { Playlist } from '../user-data/playlists/playlist.ts';
+import type { SmartLists } from '../user-data/smart-lists.ts';
+import type { People } from '../user-data/user-data.ts';
+
+export interface Totals {
+  /** The tracks in order, including those that are not in the library. */
+  readonly songs: readonly SongId[];
+  /** How many were deleted from the library. Songs that an import only knows by name don't count. */
+  readonly deleted: number;
+  readonly durationMs: Millis;
+  readonly covers: readonly string[];
+  /** Those who added songs. These are profiles rather than names, so a rename changes nothing here. */
+  readonly adders: readonly Profile[];
+  /** 0 without items. */
+  readonly lastAddedAt: WallClock;
+}
+
+export interface PlaylistTotalsOptions {
+  readonly people: Pick<People, 'playlists' | 'settled'>;
+  readonly catalog: Pick<Catalog, 'library'>;
+  readonly smartLists: Pick<SmartLists, 'songs'>;
+}
+
+interface Kept {
+  totals: Totals;
+  /** The songs that a smart playlist's rules had selected. */
+  selected: readonly SongId[] | undefined;
+  readonly linksVersion: number;
+  /** The version of the library that `totals` was last checked against. */
+  version: number;
+  /** The songs that were not in the library. */
+  readonly absent: readonly SongId[];
+}
+
+/** Some 10 ms of work. */
+const SONGS_PER_TURN = 4_096;
+const NO_SONGS: readonly SongId[] = [];
+
+export class PlaylistTotals {
+  readonly #options: PlaylistTotalsOptions;
+  /** By the revision of a playlist, so an edit or a deletion also frees the entry. */
+  readonly #kept = new WeakMap<object, Kept>();
+  readonly #recordings = new WeakMap<readonly SongId[], ReadonlySet<SongId>>();
+  #counted = 0;
+
+  constructor(options: PlaylistTotalsOptions) {
+    this.#options = options;
+  }
+
+  /** The totals of each playlist. An unchanged playlist gets the same object as before. */
+  async of(playlists: readonly Playlist[]): Promise<ReadonlyMap<PlaylistId, Totals>> {
+    const { people, catalog, smartLists } = this.#options;
+    const selected = new Map(
+      await Promise.all(
+        playlists
+          .filter(({ rules }) => rules !== null)
+          // Rules of a newer version find nothing here; opening the playlist shows the reason.
+          .map(async ({ id }) => [id, await smartLists.songs(id).catch(() => NO_SONGS)] as const),
+      ),
+    );
+    const library = await catalog.library();
+    await people.settled();
+    const totals = new Map<PlaylistId, Totals>();
+    for (const { id } of playlists) {
+      totals.set(id, this.#current(id, selected.get(id), library));
+      if (this.#counted < SONGS_PER_TURN) continue;
+      this.#counted = 0;
+      await setImmediate();
+    }
+    return totals;
+  }
+
+  async ofOne(playlist: Playlist): Promise<Totals> {
+    return (await this.of([playlist])).get(playlist.id) as Totals;
+  }
+
+  /** The recordings of a playlist's songs, by the ids that stand for them. */
+  recordingsOf({ songs }: Totals, { recordings }: Library): ReadonlySet<SongId> {
+    const ids = this.#recordings.get(songs) ?? new Set(songs.map((song) => recordings.idOf(song)));
+    this.#recordings.set(songs, ids);
+    return ids;
+  }
+
+  #current(id: PlaylistId, selected: readonly SongId[] | undefined, library: Library): Totals {
+    const revision = this.#options.people.playlists.revisionOf(id);
+    const kept = this.#kept.get(revision);
+    if (kept && isDeepStrictEqual(kept.selected, selected) && catchUp(kept, library)) {
+      // The next comparison is then one of identity.
+      kept.selected = selected;
+      return kept.totals;
+    }
+    const counted = this.#count(id, selected, library);
+    this.#kept.set(revision, counted);
+    return counted.totals;
+  }
+
+  #count(id: PlaylistId, selected: readonly SongId[] | undefined, library: Library): Kept {
+    const items = this.#options.people.playlists.items(id);
+    // A copy, because `#recordings` must not outlive these totals.
+    const songs = selected ? [...selected] : items.map(({ song, track }) => (track === song ? song : track));
+    const absent: SongId[] = [];
+    let [durationMs, deleted] = [0, 0];
+    for (const [i, track] of songs.entries()) {
+      const song = library.song(track);
+      const item = selected ? undefined : items[i];
+      durationMs += song?.durationMs ?? 0;
+      if (!song) absent.push(track);
+      if (!song && item && !calledSongOf(item)) deleted += 1;
+    }
+    this.#counted += songs.length;
+    const totals = {
+      songs,
+      deleted,
+      durationMs,
+      covers: coversOf(songs, library),
+      adders: selected ? [] : [...new Set(items.map(({ adder }) => adder))].filter((adder) => adder !== undefined),
+      lastAddedAt: items.reduce((latest, { addedAt }) => Math.max(latest, addedAt), 0),
+    };
+    return { totals, selected, absent, version: library.version, linksVersion: library.recordings.linksVersion };
+  }
+}
+
+/** Editing, deleting or regrouping a song changes the library's links. A new song may not, but it can only be one that
+ *  was absent, or give its album a cover.
+ *  @returns false if the playlist has to be counted again */
+function catchUp(kept: Kept, library: Library): boolean {
+  if (kept.linksVersion !== library.recordings.linksVersion) return false;
+  if (kept.version === library.version) return true;
+  if (kept.absent.some((song) => library.song(song))) return false;
+  const covers = coversOf(kept.totals.songs, library);
+  if (covers.join() !== kept.totals.covers.join()) kept.totals = { ...kept.totals, covers };
+  kept.version = library.version;
+  return true;
+}
+
+/** Ids of the first few different covers of some songs. */
+export function coversOf(songs: readonly SongId[], library: Library, count = PLAYLIST_COVERS): string[] {
+  const covers = new Set<string>();
+  for (const id of songs) {
+    const song = library.song(id);
+    const cover = song?.cover || song?.album?.of.cover;
+    if (cover) covers.add(cover);
+    if (covers.size === count) break;
+  }
+  return [...covers];
+}

@@ -1,0 +1,27 @@
+// The list of playlists. Finding the songs of smart playlists can take seconds, so their totals follow the list.
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import { PLAYLIST_TOPICS, type Topic } from '../../api/live.ts';
+import { type QueryResult, useQuery } from '../../api/use-query.ts';
+
+interface Wanted {
+  /** Each playlist says whether it has this song. */
+  readonly song?: string | undefined;
+  /** Whether the counts or covers of smart playlists are shown. */
+  readonly countSmart?: boolean;
+  readonly topics?: readonly Topic[];
+}
+
+export function usePlaylists({ song, countSmart = false, topics = PLAYLIST_TOPICS }: Wanted = {}): QueryResult<
+  readonly PlaylistJson[]
+> {
+  const quick = useQuery('GET /api/playlists', { query: { song, countSmart: false } }, topics).value;
+  // The page may have moved to an older computer, which refuses `countSmart`.
+  const needsFull = quick.error !== undefined || (countSmart && quick.value?.some(({ uncounted }) => uncounted));
+  const full = useQuery('GET /api/playlists', needsFull ? { query: { song } } : null, topics).value;
+  if (quick.error) return { value: full.value ?? quick.value, error: full.error };
+  const withTotals = (playlist: PlaylistJson): PlaylistJson => {
+    const counted = playlist.uncounted && full.value?.find(({ id }) => id === playlist.id);
+    return counted ? { ...playlist, uncounted: false, songs: counted.songs, covers: counted.covers } : playlist;
+  };
+  return { value: quick.value?.map(withTotals) };
+}

@@ -8,8 +8,9 @@ import { THUMBNAIL_BYTES_MAX, THUMBNAILS_STORED_BYTES } from '../../lib/limits.t
 import { sha256 } from '../../lib/music/content.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { makeFolder } from '../durable.ts';
-import { open, readdir, stat, unlink, writeFile } from '../gate/fs.ts';
+import { open, readdir, stat, statfs, unlink, writeFile } from '../gate/fs.ts';
 import { readAt } from '../open-files.ts';
+import { usableBytes } from './disk-space.ts';
 import { blockBytes } from './edges.ts';
 
 const CHECKSUM_BYTES = 32;
@@ -18,9 +19,12 @@ const TRIMMED_SHARE = 0.9;
 
 const ignore = (): undefined => undefined;
 
+const usableBytesIn = async (folder: string): Promise<number> => usableBytes(await statfs(folder));
+
 export class ThumbnailStore {
   readonly #folder: string;
   readonly #bytesMax: number;
+  readonly #freeBytesIn: typeof usableBytesIn;
   /** Files are read and written one at a time, which leaves the rest of the thread pool to audio. */
   readonly #queue = new SerialQueue();
   /** How much can be written before the folder has to be measured again. */
@@ -28,9 +32,10 @@ export class ThumbnailStore {
   #trimming: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor(folder: string, bytesMax = THUMBNAILS_STORED_BYTES) {
+  constructor(folder: string, bytesMax = THUMBNAILS_STORED_BYTES, freeBytesIn = usableBytesIn) {
     this.#folder = folder;
     this.#bytesMax = bytesMax;
+    this.#freeBytesIn = freeBytesIn;
   }
 
   /** @returns undefined unless an intact thumbnail has this name */
@@ -60,6 +65,8 @@ export class ThumbnailStore {
     await this.#queue.run(async () => {
       try {
         await makeFolder(this.#folder);
+        // The database is on the same disk, and needs the last of its space.
+        if ((await this.#freeBytesIn(this.#folder)) < picture.byteLength) return;
         await unlink(path).catch(ignore);
         await writeFile(path, Buffer.concat([sha256(picture), picture]), { mode: 0o600 });
         this.#spareBytes -= blockBytes(CHECKSUM_BYTES + picture.byteLength);

@@ -172,6 +172,16 @@ t.test('damaged files and an unusable or deleted folder count as missing thumbna
   t.equal(await store.read('b'), undefined, 'a file that cannot be written');
 });
 
+t.test('a nearly full disk gets no new thumbnails, and keeps the stored ones', async (t) => {
+  let freeBytes = WHOLE.byteLength;
+  const store = new ThumbnailStore(temporaryFolder(t), undefined, async () => freeBytes);
+  t.teardown(() => store.close());
+  await store.keep('a', WHOLE);
+  freeBytes = 0;
+  await store.keep('b', WHOLE);
+  t.same([await store.read('a'), await store.read('b')], [WHOLE, undefined]);
+});
+
 t.test('the type of a picture is that of its bytes', async (t) => {
   const types = {
     '\xff\xd8\xff\xe0': 'image/jpeg',

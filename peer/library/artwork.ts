@@ -27,7 +27,7 @@ const TRIES_MAX = 3;
 
 export interface PicturesOptions {
   readonly self: PeerId;
-  readonly catalog: Pick<Catalog, 'library' | 'song' | 'songStartingWith'>;
+  readonly catalog: Pick<Catalog, 'soFar' | 'song' | 'songStartingWith'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
   readonly linkTo: (peer: PeerId) => ChunkLink | undefined;
   readonly companions: Pick<CompanionReader, 'read' | 'readOnce'>;
@@ -100,7 +100,7 @@ export class Pictures {
     const { self, catalog } = this.#options;
     const found: { readonly song: Song; readonly file: FileDescription }[] = [];
     let looked = 0;
-    for (const songId of (await catalog.library()).songsWithCover(id)) {
+    for (const songId of (await catalog.soFar()).songsWithCover(id)) {
       const song = await catalog.song(songId);
       const file = this.#reachable(song, ({ details }) => details.cover?.id === id)[0];
       if (song && file?.providers.includes(self)) return [{ song, file: file.description }, ...found];

@@ -28,7 +28,7 @@ export interface Totals {
 
 export interface PlaylistTotalsOptions {
   readonly people: Pick<People, 'playlists' | 'settled'>;
-  readonly catalog: Pick<Catalog, 'library'>;
+  readonly catalog: Pick<Catalog, 'soFar'>;
   readonly smartLists: Pick<SmartLists, 'songs'>;
 }
 
@@ -69,7 +69,7 @@ export class PlaylistTotals {
           .map(async ({ id }) => [id, await smartLists.songs(id).catch(() => NO_SONGS)] as const),
       ),
     );
-    const library = await catalog.library();
+    const library = await catalog.soFar();
     await people.settled();
     const totals = new Map<PlaylistId, Totals>();
     for (const { id } of playlists) {

@@ -36,7 +36,7 @@ export interface SongListQuery {
 }
 
 export interface SongListOptions {
-  readonly catalog: Pick<Catalog, 'library' | 'orders'>;
+  readonly catalog: Pick<Catalog, 'orders' | 'soFar'>;
   readonly people: Pick<People, 'settled' | 'plays' | 'stars' | 'hidden'>;
   /** Whether a machine is online. */
   readonly isOnline: (peer: PeerId) => boolean;
@@ -98,7 +98,7 @@ export class SongList {
     const { catalog, people, isOnline } = this.#options;
     const { songs, orders, version, durationMs } = await this.#list(query);
     const ids = Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song));
-    const shown = toSongsJson(ids, { library: await catalog.library(), isOnline });
+    const shown = toSongsJson(ids, { library: await catalog.soFar(), isOnline });
     return {
       total: songs.length,
       durationMs,
@@ -132,7 +132,7 @@ export class SongList {
     const earlier = version === undefined ? undefined : this.#lists.get(version);
     if (earlier?.asked === asked && earlier.orders === orders && orders.areNumbersValid(earlier.moment)) return earlier;
 
-    const library = await catalog.library();
+    const library = await catalog.soFar();
     const lone = only === 'alone' ? this.#loneSongs(library, orders) : undefined;
     const usesListening = order === 'plays' || only === 'unplayed' || only === 'loved';
     const hidden =
@@ -189,7 +189,7 @@ export class SongList {
   /** All songs in the order of a list. Alphabetical orders are always ascending here, and `#build` reverses them. */
   async #ordered({ words, order, descending, only, profile }: SongListQuery, orders: SongOrders): Promise<SongOrder> {
     if (order === 'plays') {
-      const { recordings } = await this.#options.catalog.library();
+      const { recordings } = await this.#options.catalog.soFar();
       const times = new Uint32Array(orders.end);
       for (const [id, count] of this.#options.people.plays.times(profile))
         for (const song of recordings.tracksOf(id).flatMap((track) => orders.numberOf(track) ?? []))
@@ -214,7 +214,7 @@ export class SongList {
     const { catalog, people } = this.#options;
     const hidden = profile === undefined ? [] : people.hidden.of(profile);
     if (words === '' && only === undefined && hidden.length === 0) return undefined;
-    const library = await catalog.library();
+    const library = await catalog.soFar();
     const onAllAlbums = (ids: Iterable<SongId>): SongId[] => [...ids].flatMap((id) => library.recordings.tracksOf(id));
     const selection = new SongSelection(orders, words);
     if (isLone !== undefined) selection.onlyIf(isLone);

@@ -9,7 +9,7 @@ import type { Station } from '../user-data/stations/station.ts';
 import { type SongDetail, type SongJsonOptions, toSongJson, toSongsJson } from './song-json.ts';
 
 export interface LookupSession {
-  readonly catalog: Pick<Catalog, 'library'>;
+  readonly catalog: Pick<Catalog, 'library' | 'soFar'>;
   readonly members: Pick<Members, 'isOnline'>;
   readonly people: { readonly stations: { get(id: SongId): Station | undefined } };
 }
@@ -27,21 +27,21 @@ export class SongLookup {
     page: { readonly limit: number; readonly offset: number },
     detail?: SongDetail,
   ): Promise<SearchJson> {
-    const view = await this.#view(detail);
+    const view = await this.#view([], detail);
     const { total, ids } = view.library.index.find(words, page);
     return { total, songs: toSongsJson(ids, view) };
   }
 
   /** @param id the full id, or its beginning */
   async get(id: SongId): Promise<SongJson | null> {
-    const view = await this.#view();
+    const view = await this.#view([id]);
     const fullId = isId(id) ? id : view.library.idStartingWith(id);
     return (fullId && toSongJson(fullId, view)) ?? null;
   }
 
   /** The songs with these full ids, in the same order; null for a song that nobody has. */
   async getMany(ids: readonly SongId[], detail?: SongDetail): Promise<readonly (SongJson | null)[]> {
-    const view = await this.#view(detail);
+    const view = await this.#view(ids, detail);
     return ids.map((id) => toSongJson(id, view) ?? null);
   }
 
@@ -53,8 +53,11 @@ export class SongLookup {
       .map((station, i) => (station ? stationAsSong(station) : (songs[i] ?? null)));
   }
 
-  async #view(detail?: SongDetail): Promise<SongJsonOptions> {
+  /** A wanted song only counts as missing once the library has caught up, because callers act on that. */
+  async #view(wanted: readonly SongId[], detail?: SongDetail): Promise<SongJsonOptions> {
     const { catalog, members } = await this.#session();
-    return { library: await catalog.library(), isOnline: members.isOnline, ...detail };
+    const soFar = await catalog.soFar();
+    const library = wanted.every((id) => soFar.song(id)) ? soFar : await catalog.library();
+    return { library, isOnline: members.isOnline, ...detail };
   }
 }

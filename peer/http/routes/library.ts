@@ -49,7 +49,7 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/albums/:id': async ({ params, core }) => {
     const session = await core.session();
     const page = found(await session.library.album(params.id), 'album');
-    const library = await session.catalog.library();
+    const library = await session.catalog.soFar();
     const album = library.album(params.id);
     const otherVersions = album ? library.otherVersionsOf(album).map(toAlbumJson) : [];
     return otherVersions.length > 0 ? { ...page, otherVersions } : page;

@@ -224,7 +224,7 @@ const showing =
     const { peer } = call;
     const { profile } = call.who;
     const { catalog, people } = await peer.session();
-    const library = await catalog.library();
+    const library = await catalog.soFar();
     const viewer = await viewerOf(call);
     const everyone = people.profiles.all().map((person) => person.profile);
     const asker = { people, profile, library, visible: everyone.filter((person) => viewer.seesListeningOf(person)) };

@@ -33,7 +33,7 @@ class House {
   constructor() {
     const catalog = {
       orders: async () => this.orders,
-      library: async () => this.library,
+      soFar: async () => this.library,
       songs: async (ids: readonly SongId[]) => ids.map((id) => this.songs.get(id)),
       walk: async function* (this: House) {
         yield [...this.songs.values()];

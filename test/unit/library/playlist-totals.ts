@@ -23,7 +23,7 @@ const IN_FIRST = { all: [{ field: 'playlist', op: 'is', value: 'First' }] };
 function house(t: Test) {
   const corrections = new Map<SongId, Correction>();
   const library = emptyLibrary({ of: ({ ids }) => ids.map((id) => corrections.get(id)).find(Boolean) });
-  const catalog = { library: async () => library };
+  const catalog = { library: async () => library, soFar: async () => library };
   const { people, says } = peopleInMemory({
     knowsSong: () => true,
     recordings: () => library.recordings,

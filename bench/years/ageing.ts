@@ -94,7 +94,7 @@ async function untilJoined(newcomer: Started, house: Started): Promise<void> {
 
 export async function measureJoining(fixtures: Fixtures): Promise<void> {
   const [, years] = fixtures.ages;
-  const search = ({ http }: Started): string => `${http}/api/search?q=${SEARCH_WORD}&limit=20`;
+  const search = ({ http }: Started): string => `${http}/api/search?q=${SEARCH_WORD}&limit=20&groups=true`;
   await withPeer({ data: await fixtures.house(years) }, async (house) => {
     await house.event('scanned');
     await untilQuiet(house.child);

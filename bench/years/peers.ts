@@ -91,7 +91,7 @@ export async function listen(
   const askedAt = performance.now();
   const response = await fetch(`${streamUrl}&id=${toSubsonicSongId(song)}&format=mp3&maxBitRate=192`);
   const type = response.headers.get('content-type');
-  if (type !== 'audio/mpeg' || response.body === null) throw new Error(`a song came as ${type} instead of MP3`);
+  if (type !== 'audio/mpeg' || response.body === null) throw new Error(`no MP3: ${await response.text()}`);
   let [bytes, startMs] = [0, Infinity];
   for await (const part of response.body) {
     bytes += (part as Uint8Array).byteLength;

@@ -9,7 +9,7 @@ import { printRatio, time } from './rows.ts';
 export async function measureTranscoding(fixtures: Fixtures): Promise<void> {
   const options = { data: fixtures.emptyFolder(), args: [await fixtures.lossless()], onOneCore: true };
   await withPeer(options, async ({ child, http, event }) => {
-    await event('scanned');
+    await Promise.all([event('scanned'), event('apps')]);
     const [warmUp, single, ...songs] = (await losslessSongs(http)) as [SongId, SongId, ...SongId[]];
     const url = await appUrl(http, 'stream', 'Anna');
     const urls = await Promise.all(songs.map((_, index) => appUrl(http, 'stream', `Listener ${index}`)));

@@ -1,5 +1,6 @@
 // The child process that decodes and shrinks pictures, with the optional package `sharp`.
 import { HTTP_PICTURE_PIXELS_MAX, PICTURE_DECODING_BYTES_MAX } from '../../lib/limits.ts';
+import { collectYoungGarbage } from '../../lib/young-garbage.ts';
 import { decodingBytes, type PictureHeader } from './picture-memory.ts';
 
 const QUALITY = 82;
@@ -72,6 +73,7 @@ async function shrink({ whole, side, verify, jpeg }: ShrinkRequest): Promise<Shr
 const reply = (message: ShrinkReply): void => void process.send?.(message);
 
 process.on('message', (request: ShrinkRequest) => {
+  collectYoungGarbage(); // frees the previous original
   shrink(request).then(reply, () => reply({ kind: 'unreadable' }));
 });
 process.on('disconnect', () => process.exit());

@@ -357,9 +357,9 @@ export const PICTURE_DECODING_BYTES_MAX = 120 * MiB;
 export const PICTURE_DECODING_MS = 60_000;
 /** Whole covers that are being read or shrunk: one is read while the other is decoded. */
 export const COVERS_AT_ONCE = 2;
-/** A thumbnail that is stored, or taken from another computer. A JPEG of 2,000 pixels fits. */
+/** The largest thumbnail that is stored, or accepted from another computer. A JPEG of 2,000 pixels fits. */
 export const THUMBNAIL_BYTES_MAX = 2 * MiB;
-/** Thumbnails on disk: those of 4,000 albums, in the sizes of grids and lists. */
+/** Disk space for thumbnails: enough for 4,000 albums, in the sizes of grids and lists. */
 export const THUMBNAILS_STORED_BYTES = 256 * MiB;
 /** Thumbnails that other computers are asked for at once: at most half a megabyte is ahead of a song's first chunk. */
 export const THUMBNAIL_REQUESTS_AT_ONCE = 4;
@@ -542,10 +542,10 @@ export const UDN_CHARACTERS_MAX = 128;
 
 /** A player that needs byte ranges waits until a song is transcoded, if the song is no longer than this. */
 export const TRANSCODED_WHOLE_MS_MAX = 15 * 60_000;
-/** One ffmpeg may run for each 40 MiB of the computer's memory. It needs about 10 MiB besides the code that all of them
- *  share, so together they take about a quarter. */
+/** The computer's memory divided by this limits the number of ffmpeg processes. Each needs about 10 MiB besides their
+ *  shared code, so together they take about a quarter of the memory. */
 export const MEMORY_BYTES_PER_FFMPEG = 40 * 1024 * 1024;
-/** More than a household needs, even if every player is prefetching its next song. */
+/** Concurrent ffmpeg processes. A household needs fewer, even if every player is prefetching its next song. */
 export const FFMPEG_PROCESSES_MAX = 32;
 /** A listener is refused after waiting this long for a process, because paused players can keep theirs for hours. */
 export const FFMPEG_WAIT_MS_MAX = 15_000;

@@ -36,7 +36,7 @@ interface Sharp {
   concurrency(threads: number): void;
 }
 
-// @ts-ignore: where the package is missing its types are too
+// @ts-ignore: the optional package may be missing, and its types with it
 const importSharp = (): Promise<{ readonly default: Sharp }> => import('sharp');
 
 const loading = importSharp().then(
@@ -77,5 +77,5 @@ process.on('message', (request: ShrinkRequest) => {
   shrink(request).then(reply, () => reply({ kind: 'unreadable' }));
 });
 process.on('disconnect', () => process.exit());
-// A terminal and service managers send these to every process. The peer ends this one in its own time.
+// Terminals and service managers send these signals to every process, but only the peer decides when the decoder ends.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});

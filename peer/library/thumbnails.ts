@@ -31,7 +31,7 @@ export class Thumbnails {
   readonly #options: ThumbnailsOptions;
   readonly #requests = new LimitedQueue(THUMBNAIL_REQUESTS_AT_ONCE);
   readonly #getting = new Map<string, Promise<Uint8Array | null>>();
-  /** Other computers wait only for these, so that two computers never wait for each other. */
+  /** Thumbnails being made here. Other computers wait only for these, so two computers never wait for each other. */
   readonly #making = new Map<string, Promise<Made | null>>();
 
   constructor(options: ThumbnailsOptions) {

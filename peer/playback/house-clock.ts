@@ -18,7 +18,7 @@ const ALONE_MS: Millis = 30_000;
 /** Between looks for other machines while there are none. They share the process's one wake-up per second. */
 const ALONE_PAUSE_MS: Millis = 1_000;
 const PATIENCE_MS: Millis = 2_000;
-/** A comparison ends once its bounds are this close to the closest that the path to that machine has ever allowed. */
+/** A comparison ends once the gap between its bounds is within this of the shortest round trip to that machine. */
 const EXACT_MS: Millis = 0.5;
 /** Any bounds are this close, so a comparison ends after its first question. */
 const ONE_QUESTION_MS: Millis = Number.MAX_VALUE;

@@ -11,7 +11,7 @@ export interface ThumbnailSpec {
   readonly cover: string;
   /** Longest side in pixels. */
   readonly side: number;
-  /** Whether it has to be a baseline JPEG. */
+  /** Whether the thumbnail has to be a baseline JPEG. */
   readonly jpeg: boolean;
 }
 

@@ -23,7 +23,7 @@ export interface SmartListsOptions {
   readonly people: People;
   readonly catalog: Pick<Catalog, 'library'>;
   readonly wall: () => WallClock;
-  /** Tests replace it. */
+  /** How long a request waits for a new search before it gets the previous songs. Tests replace it. */
   readonly patienceMs?: Millis;
 }
 
@@ -35,7 +35,7 @@ interface Result {
   /** The `#state` when the search began. */
   readonly state: string;
   readonly songs: readonly SongId[] | PeerError;
-  /** What the next search can start from, if it is for the same library, owner, rules and day. */
+  /** The matches that the next search can reuse, if it is for the same library, owner, rules and day. */
   readonly search?: { readonly library: WeakRef<Library>; readonly key: string; readonly matches: Matches };
 }
 
@@ -152,7 +152,7 @@ function listeningOf(people: People, profile: Profile, rules: Rules): Listening 
 
 type ListNames = ReadonlyMap<SongId, readonly string[]>;
 
-/** Finding the names reads every playlist, so they are kept until a playlist or the recordings change. */
+/** Caches the names until a playlist or the recordings change, because finding them reads every playlist. */
 const listNames = new WeakMap<readonly Playlist[], Map<Profile, { linksVersion: number; names: ListNames }>>();
 
 /** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,

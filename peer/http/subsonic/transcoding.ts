@@ -125,8 +125,8 @@ async function sendStream(
     reply.raw.writeHead(200, reply.getHeaders() as Record<string, string>).end();
     return null;
   }
-  // What ffmpeg cannot read, or has no process for, is sent as it is.
-  // A song that nobody has is refused there, too.
+  // The original file is sent if ffmpeg cannot read it or no process is free.
+  // `sendAsItIs` also reports the error if no computer has the song.
   const first = await stream.next().catch(() => undefined);
   if (first === undefined) return sendAsItIs(call, song);
   const parts = first.done ? stream : startingWith(first.value, stream);

@@ -47,7 +47,7 @@ export const needsFfmpeg = ({ suffix, excerpt }: FileDescription): PeerError =>
 
 export class CueTracks {
   readonly #files: Pick<FileReader, 'open'>;
-  /** Separate from the transcoder's, whose processes read from these and would otherwise wait for each other.
+  /** Decoders have their own process limit, because transcoders read from them and a shared limit could deadlock.
    *  A decoder mostly waits for its listener, so it needs no core of its own. */
   readonly #ffmpeg = new Ffmpeg({ cores: Infinity });
   /** Lengths of images in samples. Players open a track again for each range, and measuring can be slow. */

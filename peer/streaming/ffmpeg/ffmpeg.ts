@@ -66,7 +66,7 @@ export class Ffmpeg {
     return this.#formats !== undefined;
   }
 
-  /** What ffmpeg writes. It works when `schedule` gives it a turn, and is ended when the reader stops.
+  /** Yields ffmpeg's output. The process runs when `schedule` gives it a turn, and is killed when the reader stops.
    *  @returns how much of the song it has read, in milliseconds
    *  @throws PeerError BUSY, CANCELLED, UNREADABLE */
   async *run(options: readonly string[], { demands, kbps, signal }: RunOptions): AsyncGenerator<Uint8Array, Millis> {
@@ -98,7 +98,7 @@ export class Ffmpeg {
     ended.catch(() => undefined); // told below
     const kill = (): void => void child.kill('SIGKILL');
     stop.addEventListener('abort', kill, { once: true });
-    // What is left in the pipe costs nothing to read.
+    // The turn ends with the process, because reading the remaining output needs no core.
     child.once('exit', turn.end);
     this.#children.add(child);
     let said = '';

@@ -11,7 +11,7 @@ export const HELD_MS_MAX: Millis = 5_000;
 /** Listeners who are well ahead take turns in steps of this much audio, so that a long recording blocks nobody. */
 const STEP_MS: Millis = 60_000;
 
-/** What one request wants from a run. */
+/** One request for a run's output. */
 export interface Demand {
   /** Tells players apart. A player is assumed to be playing its oldest request, and to be prefetching the others. */
   readonly client: string | undefined;
@@ -26,7 +26,7 @@ export interface Run {
   /** When a player would reach the end of the output so far. Undefined before the first bytes. */
   readonly dryAt: Millis | undefined;
   readonly isHeld: boolean;
-  /** When it was last held or released. */
+  /** When the run was last held or released. */
   readonly since: Millis;
 }
 
@@ -94,7 +94,7 @@ export function schedule<R extends Run>(
   let freeForOthers = Math.ceil(processes / 2) - started.filter(({ isListener }) => !isListener).length;
   const [released, blocked]: [R[], R[]] = [[], []];
   for (const { run, rank, isListener } of claims) {
-    // These take no core from the others: one whose input trickles in would keep it for the whole song.
+    // Runs that are running low don't use up a core, because one with slow input would keep it for the whole song.
     if (rank === 'runningLow') {
       if (run.isHeld) released.push(run);
     } else if (!run.isHeld) {

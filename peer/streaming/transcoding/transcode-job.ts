@@ -14,7 +14,7 @@ interface TranscodeJobOptions {
   readonly folder: string;
   readonly durationMs: Millis;
   readonly expectedBytes: number;
-  /** The request that the job is started for. It must go on to `read`. */
+  /** The request that the job is started for. The caller must also pass it to `read`. */
   readonly demand: Demand;
   /** Runs ffmpeg until it finishes or the signal aborts. */
   readonly run: (demands: Iterable<Demand>, signal: AbortSignal) => AsyncGenerator<Uint8Array, Millis>;

@@ -29,7 +29,7 @@ export interface Original {
   readonly ready?: (signal: AbortSignal) => Promise<void>;
 }
 
-/** Who is asking, which decides whose song is transcoded first. */
+/** The client behind a request, which determines the request's priority. */
 export interface Requester {
   /** Tells players apart. */
   readonly client?: string | undefined;
@@ -78,7 +78,7 @@ export class Transcoder {
     };
   }
 
-  /** A whole song from its beginning, while it is made. @throws PeerError BUSY, UNREADABLE */
+  /** Streams a whole song while it is being transcoded. @throws PeerError BUSY, UNREADABLE */
   async *stream(original: Original, target: Target, requester: Requester): AsyncGenerator<Uint8Array, void> {
     const { signal } = requester;
     const demand = demandOf(requester, 'stream');
@@ -113,7 +113,7 @@ export class Transcoder {
     return this.file(original.song, target);
   }
 
-  /** A song from somewhere on, for one listener. @throws PeerError BUSY, UNREADABLE */
+  /** Streams a song from a given position, for one listener. @throws PeerError BUSY, UNREADABLE */
   async *part(
     original: Pick<Original, 'url' | 'ready'>,
     from: Excerpt,

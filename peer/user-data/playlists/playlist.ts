@@ -110,7 +110,7 @@ interface Shown extends AllDetails, DeletionRecords {
   readonly gone: Set<string>;
 }
 
-/** What is derived from the merged data, and discarded when that changes. */
+/** Values that are derived from the merged data, and discarded when it changes. */
 interface Derived {
   listing?: Listing | undefined;
   readonly revisions: Map<PlaylistId, object>;

@@ -18,7 +18,7 @@ const setHidden = (page: Page, isHidden: boolean): Promise<number> =>
     return document.querySelector('.player .seek input').valueAsNumber;
   })()`);
 
-appTest('a playing page has no animations and does not poll, and a hidden one stands still', async (t, watch) => {
+appTest('a playing page has no animations and does not poll, and a hidden page is not redrawn', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
   const page = await watch.open({ reducedMotion: 'no-preference' });
   let requestedAt = 0;
@@ -50,6 +50,6 @@ appTest('a playing page has no animations and does not poll, and a hidden one st
   for (let polls = 0; polls < 2; polls += 1) await page.waitForRequest('**/api/house');
   const hiddenAt = await setHidden(page, true);
   await fallsSilent('Your house stops polling while it is hidden');
-  t.equal(await secondOf(page), hiddenAt, 'the seek bar stands still while the page is hidden');
+  t.equal(await secondOf(page), hiddenAt, 'the seek bar is not updated while the page is hidden');
   t.ok((await setHidden(page, false)) > hiddenAt, 'and catches up as soon as the page is shown');
 });

@@ -26,7 +26,7 @@ const sharp = (await import('sharp' as string).then(
 )) as Maker;
 const withSharp = { skip: sharp === undefined && 'sharp is not installed' };
 
-/** Noise does not get smaller by packing alone. */
+/** Makes a picture of noise, which compression alone can't make smaller. */
 function picture(format: string, width: number, channels: 3 | 4 = 3): Promise<Buffer> {
   const raw = { width, height: width / 2, channels };
   const pixels = Uint8Array.from({ length: width * raw.height * channels }, (_, i) => (i * 7919) % 251);

@@ -72,6 +72,8 @@ appTest('going private ends with an owner, and the laptop joins without the join
     await tab.locator('main').getByRole('link', { name: 'Road trip' }).waitFor();
     t.strictSame(await tab.locator('.network-banner').allTextContents(), [], 'no banner urges going private again');
   }
+  await page.goto(`${kitchen.httpUrl}/settings/house`);
+  await page.getByText('Open to everyone again.').waitFor();
 });
 
 appTest('a computer that was off while the house went private offers to join on its welcome page', async (t, watch) => {

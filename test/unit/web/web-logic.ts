@@ -231,3 +231,21 @@ t.test('a slice gains what is missing, and no more than anybody hears', async (t
   t.equal(gainOfSlice(4, 0.02), 0.008);
   t.equal(gainOfSlice(1, -0.02), -0.002);
 });
+
+t.test('a computer that was made open again is told apart from those that have yet to join', async (t) => {
+  const { joiningComputers } = await webModule('state/joining.ts');
+  const joining = [
+    { peer: 'attic', state: 'joined' },
+    { peer: 'desk', state: 'open' },
+    { peer: 'laptop', state: 'open' },
+    { peer: 'shed', state: 'unseen' },
+  ];
+  const members = [{ id: 'attic' }, { id: 'laptop' }];
+  t.match(joiningComputers({ network: { joining }, members }), [
+    { state: 'joined' },
+    { state: /^open$/ },
+    { peer: 'laptop', state: 'reopened' },
+    { state: 'unseen' },
+  ]);
+  t.strictSame(joiningComputers({ network: {}, members }), []);
+});

@@ -54,6 +54,8 @@ export const goPrivate = {
   states: {
     joined: (_name: string): string => 'Joined.',
     open: (name: string): string => `Still open to everyone. Open spotify-peer on it and select “Add ${name}”.`,
+    reopened: (_name: string): string =>
+      'Open to everyone again. To undo that, open Settings > Advanced on it and select “Return to previous house”.',
     unseen: (name: string): string =>
       `Not found at the moment, and open until it joins. Switch it on, open spotify-peer on it and select “Add ${name}”.`,
   },

@@ -54,6 +54,8 @@ export const goPrivate: Texts['goPrivate'] = {
   states: {
     joined: () => 'Ya se ha unido.',
     open: (name) => `Sigue abierto a cualquiera. Abre spotify-peer en él y selecciona «Añadir ${name}».`,
+    reopened: () =>
+      'Vuelve a estar abierto a cualquiera. Para deshacerlo, abre Ajustes > Avanzado en él y selecciona «Volver a la casa anterior».',
     unseen: (name) =>
       `No se encuentra ahora, y seguirá abierto hasta que se una. Enciéndelo, abre spotify-peer en él y selecciona «Añadir ${name}».`,
   },

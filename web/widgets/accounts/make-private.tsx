@@ -8,6 +8,7 @@ import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { goPrivate as words, invitations, network } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
+import { joiningComputers } from '../../state/joining.ts';
 import { moveGuestActivity } from '../profiles/move-guest-activity.ts';
 import { openInvite } from './invite-sheet.tsx';
 import { change, changed, ChangeSheet } from './network-sheets.tsx';
@@ -15,7 +16,7 @@ import { enter, loginIn, NameInput, PasswordInput } from './person-sheets.tsx';
 
 /** Renders nothing once every computer has joined. */
 export function JoiningComputers(): VNode | null {
-  const joining = status.value?.network.joining ?? [];
+  const joining = status.value ? joiningComputers(status.value) : [];
   if (joining.length === 0) return null;
   return (
     <div class="setting-note" role="status">

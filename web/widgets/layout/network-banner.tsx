@@ -8,6 +8,7 @@ import { showError } from '../../components/toast.tsx';
 import { access as words } from '../../locales/texts.ts';
 import { useLocation } from 'preact-iso';
 import { isFirstRun } from '../../state/first-run.ts';
+import { joiningComputers } from '../../state/joining.ts';
 import { SettingsLink } from '../settings/settings-link.tsx';
 
 const sheets = lazyModule(() => import('../accounts/network-sheets.tsx'));
@@ -24,10 +25,8 @@ const Banner = ({ title, children }: { readonly title: string; readonly children
 export function NetworkBanner(): VNode | null {
   const { path } = useLocation();
   if (status.value === undefined || isGuest.value) return null;
-  const { network, members, peer: own } = status.value;
-  // An open computer that is still listed as a member has just been made open on purpose.
-  const stillOpen =
-    network.joining?.filter(({ peer, state }) => state === 'open' && !members.some(({ id }) => id === peer)) ?? [];
+  const { network, peer: own } = status.value;
+  const stillOpen = joiningComputers(status.value).filter(({ state }) => state === 'open');
   const nearby = privateNearby.value;
   const hasOwnNotice = isFirstRun.value && path === '/';
   const join = (): void => void sheets().then(({ openJoinNearby }) => openJoinNearby(nearby), showError);

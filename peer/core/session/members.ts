@@ -24,12 +24,14 @@ export function openMembers(
   later: () => { readonly catalog: Catalog; readonly roles: Duties },
 ): MemberParts {
   const { network, settings, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
+  // Deriving these takes three HKDF runs, and `wasOpen` is called every second while this computer is alone.
+  const [openHash, ownHash] = [hex(networkHash(openNetwork(network.name))), hex(networkHash(network))];
   const household: Household = new Household({
     ...context,
     origins: () => replica.origins,
     isForgotten: (peer) => later().catalog.isForgotten(peer),
     previous: () => settings.networkBefore,
-    wasOpen: () => settings.areOneHouse(hex(networkHash(openNetwork(network.name))), hex(networkHash(network))),
+    wasOpen: () => settings.areOneHouse(openHash, ownHash),
     otherKeyOf: (peer) => neighbours.nearby.networkOf(peer),
   });
   const neighbours: Neighbourhood = new Neighbourhood({

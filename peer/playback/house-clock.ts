@@ -20,6 +20,11 @@ const ALONE_PAUSE_MS: Millis = 1_000;
 const PATIENCE_MS: Millis = 2_000;
 /** A comparison ends once the gap between its bounds is within this of the shortest round trip to that machine. */
 const EXACT_MS: Millis = 0.5;
+/** A clock that has not been read for this long is idle, because nothing is playing. */
+const IDLE_MS: Millis = 60_000;
+/** The rounds of one question each that an idle clock makes between two exact ones, as long as it agrees with the others.
+ *  They are not skipped altogether, because a machine that has slept must catch up quickly. */
+const ROUGH_ROUNDS = 2;
 /** Any bounds are this close, so a comparison ends after its first question. */
 const ONE_QUESTION_MS: Millis = Number.MAX_VALUE;
 /** Times from here on, in the year 2248, would lose their microseconds. */
@@ -52,6 +57,8 @@ export class HouseClock {
   readonly #backoff = new UnsupportedBackoff();
   /** The shortest round trip to each machine. No number of questions brings the bounds closer than that. */
   readonly #roundTrips = new LRUCache<PeerId, Millis>({ max: MEMBERS_MAX });
+  #readAt: Millis = -Infinity;
+  #roughRoundsLeft = 0;
   #turn = 0;
   #isAlone = false;
   #stop: (() => void) | undefined;
@@ -64,12 +71,13 @@ export class HouseClock {
 
   /** Time of the house with fractions of a millisecond. It begins as the time of day, and is not corrected by it. */
   now(): Millis {
+    this.#readAt = this.#options.clock.now();
     return this.#clock.now();
   }
 
   /** Answers to other machines. */
   handlers(): ReadonlyMap<string, Handler> {
-    const tell: Handler = () => ({ kind: 'value', value: [this.now(), Number(this.#isSettled)] });
+    const tell: Handler = () => ({ kind: 'value', value: [this.#clock.now(), Number(this.#isSettled)] });
     return new Map([[TIME_METHOD, tell]]);
   }
 
@@ -94,25 +102,32 @@ export class HouseClock {
   /** Compares this clock with some others. Machines that only started count for each other, and not for a house. */
   async #agree(): Promise<void> {
     const { members } = await this.#options.session();
-    const all = await Promise.all(this.#chosen(members).map((peer) => this.#compare(members, peer)));
+    const isRough = this.#roughRoundsLeft > 0 && this.#options.clock.now() - this.#readAt > IDLE_MS;
+    const all = await Promise.all(this.#chosen(members).map((peer) => this.#compare(members, peer, isRough)));
     this.#isAlone = all.length === 0;
     const others = all.filter((one) => one !== undefined);
     const settled = others.filter(({ isSettled }) => isSettled);
     const isNewcomer = !this.#isSettled && settled.length > 0;
     const counted = this.#isSettled || isNewcomer ? settled : others;
-    if (counted.length > 0) this.#move(counted, isNewcomer);
+    const agrees = counted.length > 0 && Math.abs(this.#move(counted, isNewcomer)) < EXACT_MS;
+    if (!agrees) this.#roughRoundsLeft = 0;
+    else this.#roughRoundsLeft = isRough ? this.#roughRoundsLeft - 1 : ROUGH_ROUNDS;
     this.#isSettled ||= counted.length > 0 || this.#options.clock.now() - this.#startedAt > ALONE_MS;
   }
 
   /** Moves towards the mean of the clocks that are near the latest one.
-   *  @param isNewcomer its own time does not count */
-  #move(others: readonly ClockOffset[], isNewcomer: boolean): void {
+   *  @param isNewcomer its own time does not count
+   *  @returns how far this clock was behind */
+  #move(others: readonly ClockOffset[], isNewcomer: boolean): Millis {
     const own: ClockOffset = { least: 0, most: 0 };
     const clocks = isNewcomer ? others : [own, ...others];
     const latest = clocks.reduce((one, other) => (other.least > one.least ? other : one));
     const near = clocks.filter(({ most }) => most > latest.least - NEAR_MS);
-    if (near.includes(own)) this.#clock.follow(near.reduce((sum, one) => sum + midpoint(one), 0) / near.length);
-    else this.#clock.jump(midpoint(latest));
+    const isNear = near.includes(own);
+    const behindMs = isNear ? near.reduce((sum, one) => sum + midpoint(one), 0) / near.length : midpoint(latest);
+    if (isNear) this.#clock.follow(behindMs);
+    else this.#clock.jump(behindMs);
+    return behindMs;
   }
 
   /** Takes other machines in turn. */
@@ -124,7 +139,7 @@ export class HouseClock {
     return Array.from({ length: count }, (_, i) => others[(this.#turn + i) % others.length] as PeerId);
   }
 
-  async #compare(members: Others, peer: PeerId): Promise<Compared | undefined> {
+  async #compare(members: Others, peer: PeerId, isRough: boolean): Promise<Compared | undefined> {
     let isSettled = false;
     const ask = async (): Promise<Millis> => {
       const [time, settled] = check.list(await members.ask(peer, TIME_METHOD, null, PATIENCE_MS), 2);
@@ -133,7 +148,8 @@ export class HouseClock {
       return time;
     };
     try {
-      const rough = this.#isSettled && members.isDistant(peer) ? await this.#compareRoughly(ask) : undefined;
+      const rough =
+        this.#isSettled && (isRough || members.isDistant(peer)) ? await this.#compareRoughly(ask) : undefined;
       const lead = rough ?? (await this.#compareExactly(peer, ask));
       return lead && { ...lead, isSettled };
     } catch (error) {
@@ -144,7 +160,7 @@ export class HouseClock {
 
   async #compareExactly(peer: PeerId, ask: () => Promise<Millis>): Promise<ClockOffset | undefined> {
     const shortestMs = this.#roundTrips.get(peer);
-    const bounds = await compare(() => this.now(), ask, (shortestMs ?? 0) + EXACT_MS);
+    const bounds = await compare(() => this.#clock.now(), ask, (shortestMs ?? 0) + EXACT_MS);
     if (bounds) this.#roundTrips.set(peer, Math.min(shortestMs ?? Infinity, Math.max(0, bounds.most - bounds.least)));
     return bounds;
   }
@@ -153,7 +169,7 @@ export class HouseClock {
    *  question, and only the difference that the round trip can't explain counts, which also keeps its jitter out.
    *  @returns undefined if the clocks are so far apart that one has to jump */
   async #compareRoughly(ask: () => Promise<Millis>): Promise<ClockOffset | undefined> {
-    const bounds = await compare(() => this.now(), ask, ONE_QUESTION_MS);
+    const bounds = await compare(() => this.#clock.now(), ask, ONE_QUESTION_MS);
     if (bounds === undefined) return undefined;
     const leadMs = Math.min(Math.max(0, bounds.least), bounds.most);
     return Math.abs(leadMs) < NEAR_MS ? { least: leadMs, most: leadMs } : undefined;

@@ -240,6 +240,29 @@ t.test('a steady network takes few questions, and no accuracy is lost once it ge
   t.ok((await questionsPerComparison()) > 18);
 });
 
+t.test('idle clocks ask less than half as often, stay close, and still catch up after sleep', async (t) => {
+  const world = new World(9);
+  const machines = [0, 40, -70].map((aheadMs) => world.add({ aheadMs }));
+  const [first] = machines as [Machine];
+  await world.pass(5 * MINUTE);
+  first.asked = 0;
+  await world.spreads(3 * MINUTE);
+  const askedInUse = first.asked;
+  await world.pass(MINUTE);
+  first.asked = 0;
+  await world.pass(3 * MINUTE);
+  t.ok(first.asked < askedInUse / 2, `${first.asked} questions instead of ${askedInUse}`);
+  // Reading the clocks ends their idleness, so the readings are far apart.
+  for (let i = 0; i < 6; i += 1) {
+    await world.pass(5 * MINUTE + 10 * SECOND);
+    t.ok(world.spread() < 2, `${world.spread()} ms apart`);
+  }
+  await world.pass(2 * MINUTE);
+  first.sleptMs = MINUTE;
+  await world.pass(15 * SECOND);
+  t.ok(world.spread() < 3, `${world.spread()} ms apart after sleep`);
+});
+
 t.test('a system clock that jumps moves nothing', async (t) => {
   let wall = WALL;
   const clock = { ...systemClock, now: () => 0, wall: () => wall };

@@ -1,5 +1,5 @@
 // Covers in the sizes that clients ask for: from this computer's disk, else from a computer that has the cover, else
-// made from the original. A cover that cannot be shrunk is sent whole.
+// made from the original, else from a larger thumbnail. A cover that cannot be shrunk is sent whole.
 import { PeerError } from '../../lib/errors.ts';
 import { LimitedQueue } from '../../lib/limited-queue.ts';
 import { PIECE_BYTES_MAX, THUMBNAIL_REQUESTS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
@@ -15,7 +15,7 @@ import { pictureTypeOf } from './picture-type.ts';
 export interface ThumbnailsOptions {
   /** Part of each stored name, so that what one network's computers sent never shows in another network. */
   readonly network: string;
-  readonly store: Pick<ThumbnailStore, 'keep' | 'read'>;
+  readonly store: Pick<ThumbnailStore, 'keep' | 'names' | 'read'>;
   readonly pictures: Pick<Pictures, 'holdersOf' | 'holds' | 'withCover'>;
   readonly decoder: Pick<PictureDecoder, 'shrink'>;
   readonly onSent: (bytes: number) => void;
@@ -46,7 +46,7 @@ export class Thumbnails {
     const name = this.#nameOf(spec);
     return shared(this.#getting, name, async () => {
       const found = (await this.#options.store.read(name)) ?? (await this.#fromHolder(spec));
-      return found ?? (await this.#make(spec))?.picture ?? null;
+      return found ?? (await this.#make(spec))?.picture ?? (await this.#fromLarger(spec));
     });
   }
 
@@ -79,6 +79,19 @@ export class Thumbnails {
       }
       return undefined;
     });
+  }
+
+  /** The last resort, because compressing a picture twice blurs it a little. */
+  async #fromLarger(spec: ThumbnailSpec): Promise<Uint8Array | null> {
+    const { network, decoder, store } = this.#options;
+    const prefix = `${network}-${spec.cover}-`;
+    const sideOf = (name: string): number => Number.parseInt(name.slice(prefix.length), 10);
+    const larger = (await store.names()).filter((name) => name.startsWith(prefix) && sideOf(name) >= spec.side);
+    const [largest] = larger.sort((a, b) => sideOf(b) - sideOf(a));
+    const picture = largest === undefined ? undefined : await store.read(largest);
+    const small = picture && (await decoder.shrink(picture, spec.side, { jpeg: spec.jpeg }).catch(() => undefined));
+    if (small) await store.keep(this.#nameOf(spec), small);
+    return small ?? null;
   }
 
   #make(spec: ThumbnailSpec): Promise<Made | null> {

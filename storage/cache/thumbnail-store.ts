@@ -58,6 +58,10 @@ export class ThumbnailStore {
     }
   }
 
+  names(): Promise<string[]> {
+    return readdir(this.#folder).catch(() => []);
+  }
+
   /** Stores a thumbnail if it can. Never rejects. */
   async keep(name: string, picture: Uint8Array): Promise<void> {
     if (this.#isClosed || picture.byteLength > THUMBNAIL_BYTES_MAX) return;
@@ -102,7 +106,7 @@ export class ThumbnailStore {
 
   async #oldestFirst(): Promise<{ readonly path: string; readonly bytes: number }[]> {
     const files = [];
-    for (const name of await readdir(this.#folder).catch(() => [])) {
+    for (const name of await this.names()) {
       const path = join(this.#folder, name);
       const found = await stat(path).catch(ignore);
       if (found) files.push({ path, bytes: blockBytes(found.size), usedAt: found.mtimeMs });

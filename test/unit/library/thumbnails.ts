@@ -56,6 +56,18 @@ const sending =
     bytes.subarray((params as number[])[4]).subarray(0, PIECE_BYTES_MAX);
 const olderRelease: Answer = () => Promise.reject(new PeerError('UNSUPPORTED', 'unknown method'));
 
+t.test('while the original is out of reach, smaller sizes are made from a stored thumbnail', async (t) => {
+  const { thumbnails, store } = computer(t);
+  await thumbnails.get(COVER, 600);
+  const pictures = { holds: async () => false, holdersOf: async () => [], withCover: async () => null };
+  const decoder = { shrink: async (_: Uint8Array, side: number) => jpeg(side) };
+  const offline = computer(t, { store, pictures, decoder }).thumbnails;
+  t.strictSame(await offline.get(COVER, 64), jpeg(64));
+  t.equal(await offline.get(COVER, 1_000), null, 'browsers would keep a blurred picture for ever');
+  t.equal(await offline.get('d'.repeat(32), 64), null);
+  t.equal(await computer(t, { store, pictures, decoder, network: 'other' }).thumbnails.get(COVER, 64), null);
+});
+
 t.test('a thumbnail is made once for each size, format and network', async (t) => {
   const { thumbnails, counts, store } = computer(t);
   await Promise.all([thumbnails.get(COVER, 96), thumbnails.get(COVER, 96)]);

@@ -90,6 +90,8 @@ t.test('a playlist has the cover of its songs, under an id that changes with the
   t.not(song.coverArt, none);
   t.equal(await cover(), song.coverArt);
   t.equal((await app.ask('getPlaylists')).playlists.playlist[0].coverArt, song.coverArt);
+  const xml = await (await app.send('getPlaylists', { f: 'xml' })).text();
+  t.match(xml, new RegExp(`<playlists><playlist [^>]*coverArt="${song.coverArt}"`), 'also in XML');
 });
 
 t.test('apps keep a cover, and no placeholder for one that cannot be had now', async (t) => {

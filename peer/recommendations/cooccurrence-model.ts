@@ -1,7 +1,9 @@
 // Keeps the played-together model up to date. A play only changes the recent sittings of one person; archives of older
 // ones come from the service.
+import type { SongId } from '../../lib/ids.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
+import { remembering } from '../../lib/remembering.ts';
 import { declarationOf } from '../../lib/user-data-kinds.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
@@ -47,8 +49,8 @@ const NO_ARCHIVE = indexed({ before: 0, fingerprint: 0, later: 0, lists: packLis
 /** Undefined if the archive doesn't match the history, or leaves too many new plays. */
 function continued(archived: Archived, times: TimesOfSongs): Sittings | undefined {
   const { archive } = archived;
-  const { fingerprint, later } = splitAt(times, archive.before, archive.later + RECENT_PLAYS_MAX);
-  if (fingerprint !== archive.fingerprint || later.length > archive.later + RECENT_PLAYS_MAX) return undefined;
+  const { fingerprint, later, count } = splitAt(times, archive.before, archive.later + RECENT_PLAYS_MAX);
+  if (fingerprint !== archive.fingerprint || count > archive.later + RECENT_PLAYS_MAX) return undefined;
   return { times, archived, recent: new SongLists(sittingsOf(later)) };
 }
 
@@ -132,10 +134,11 @@ function chosenBy(people: PeopleHere): Evidence[] {
     evidence.push({ way: 'loved', person: profile, lists: new SongLists(packLists([loved])) });
   }
   const shared = playlists.all().filter(({ rules, visibility }) => rules === null && visibility !== 'private');
+  const recordingOf = remembering((song: SongId) => people.recordings().idOf(song));
   for (const person of new Set(shared.map(({ profile }) => profile))) {
     const lists = shared
       .filter(({ profile }) => profile === person)
-      .map(({ id }) => [...new Set(playlists.items(id).map(({ song }) => people.recordings().idOf(song)))]);
+      .map(({ id }) => [...new Set(playlists.storedSongs(id).map(recordingOf))]);
     evidence.push({ way: 'playlists', person, lists: new SongLists(packLists(lists)) });
   }
   return evidence;

@@ -1,5 +1,6 @@
 // Finds songs that occur together: played in one sitting, added to one playlist, or liked at about the same time.
 import type { SongId } from '../../lib/ids.ts';
+import { remembering } from '../../lib/remembering.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { SongLists } from './song-lists.ts';
 
@@ -33,6 +34,9 @@ export interface Shared {
 
 export class Cooccurrence {
   readonly evidence: readonly Evidence[];
+  readonly #popularity = remembering((song: SongId): number =>
+    this.evidence.reduce((sum, { way, lists }) => sum + WAYS[way].weight * lists.count(song), 0),
+  );
 
   constructor(evidence: readonly Evidence[]) {
     this.evidence = evidence;
@@ -50,10 +54,6 @@ export class Cooccurrence {
     }
     const own = this.#popularity(song);
     return new Map(Array.from(meetings, ([other, groups]) => [other, this.#shared(own, groups, other)]));
-  }
-
-  #popularity(song: SongId): number {
-    return this.evidence.reduce((sum, { way, lists }) => sum + WAYS[way].weight * lists.count(song), 0);
   }
 
   #shared(own: number, groups: readonly Group[], other: SongId): Shared {

@@ -6,7 +6,7 @@ import { hex, type SongId } from '../../lib/ids.ts';
 import { SITTINGS_BYTES_MAX } from '../../lib/limits.ts';
 import { mix } from '../../lib/mix.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
-import type { TimesOfSongs } from '../user-data/play.ts';
+import type { Times, TimesOfSongs } from '../user-data/play.ts';
 import { END, type PackedLists, packLists } from './song-lists.ts';
 
 /** A pause after which a new sitting begins. Few songs last longer. */
@@ -14,11 +14,6 @@ const PAUSE_MS: Millis = 45 * 60_000;
 const ID_BYTES = 16;
 
 const check = checker('BAD_MESSAGE');
-
-export interface Play {
-  readonly song: SongId;
-  readonly at: WallClock;
-}
 
 export interface Archive {
   /** The archive covers all plays before this time, which is when the last sitting began. */
@@ -30,49 +25,79 @@ export interface Archive {
   readonly lists: PackedLists;
 }
 
-/** Splits a history into the fingerprint of the plays before a time, and the remaining plays.
+/** Splits a history into the fingerprint of the plays before a time, and the remaining plays with their count.
  *  @param laterMax gives up soon after finding more remaining plays than this */
 export function splitAt(
   times: TimesOfSongs,
   before: WallClock,
   laterMax = Infinity,
-): { fingerprint: number; later: Play[] } {
-  let fingerprint = 0;
-  const later: Play[] = [];
+): { fingerprint: number; later: TimesOfSongs; count: number } {
+  let [fingerprint, count] = [0, 0];
+  const later = new Map<SongId, Times>();
   for (const [song, all] of times) {
-    if (later.length > laterMax) break;
+    if (count > laterMax) break;
     const number = Number.parseInt(song.slice(0, 7), 16);
-    for (const at of all) {
-      if (at < before) fingerprint = (fingerprint + mix(number ^ mix(at | 0))) >>> 0;
-      else later.push({ song, at });
-    }
+    let i = 0;
+    for (; i < all.length && (all[i] as number) < before; i++)
+      fingerprint = (fingerprint + mix(number ^ mix((all[i] as number) | 0))) >>> 0;
+    if (i < all.length) later.set(song, all.slice(i));
+    count += all.length - i;
   }
-  return { fingerprint, later };
+  return { fingerprint, later, count };
 }
 
-function group(plays: Play[]): { readonly sittings: SongId[][]; readonly lastBegan: WallClock } {
-  plays.sort((a, b) => a.at - b.at || (a.song < b.song ? -1 : 1));
-  const sittings: Set<SongId>[] = [];
-  let last = -Infinity;
+/** The index of the first time that is not before `at`. */
+function firstFrom(sorted: Float64Array, at: WallClock): number {
+  let low = 0;
+  for (let high = sorted.length; low < high;) {
+    const middle = (low + high) >>> 1;
+    if ((sorted[middle] as number) < at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** All plays in order of time and then of song: when each began, and its index in `songs`. Sorting bare times and
+ *  finding each play's place among them is several times quicker than sorting an object for each play. */
+function inOrder(times: TimesOfSongs): { songs: readonly SongId[]; starts: Float64Array; rows: Uint32Array } {
+  const songs = [...times.keys()].sort();
+  const unsorted: WallClock[] = [];
+  for (const all of times.values()) for (const at of all) unsorted.push(at);
+  const starts = new Float64Array(unsorted).sort();
+  const [rows, placed] = [new Uint32Array(starts.length), new Uint32Array(starts.length)];
+  songs.forEach((song, row) => {
+    for (const at of times.get(song) as Times) {
+      const first = firstFrom(starts, at);
+      rows[first + (placed[first] as number)++] = row;
+    }
+  });
+  return { songs, starts, rows };
+}
+
+function group(times: TimesOfSongs): { readonly sittings: SongId[][]; readonly lastBegan: WallClock } {
+  const { songs, starts, rows } = inOrder(times);
+  const sittings: SongId[][] = [];
+  // For each song, the number of the latest sitting that has it, counted from 1.
+  const latest = new Uint32Array(songs.length);
   let lastBegan = 0;
-  for (const { song, at } of plays) {
-    if (at - last > PAUSE_MS) {
-      sittings.push(new Set());
+  rows.forEach((row, i) => {
+    const [at, song] = [starts[i] as WallClock, songs[row] as SongId];
+    if (i === 0 || at - (starts[i - 1] as WallClock) > PAUSE_MS) {
+      sittings.push([song]);
       lastBegan = at;
-    }
-    sittings.at(-1)?.add(song);
-    last = at;
-  }
-  return { sittings: sittings.map((songs) => [...songs]), lastBegan };
+    } else if (latest[row] !== sittings.length) sittings.at(-1)?.push(song);
+    latest[row] = sittings.length;
+  });
+  return { sittings, lastBegan };
 }
 
-export const sittingsOf = (plays: Play[]): PackedLists => packLists(group(plays).sittings);
+export const sittingsOf = (times: TimesOfSongs): PackedLists => packLists(group(times).sittings);
 
 /** Leaves out the last sitting, which may still be going on. */
 export function archiveOf(times: TimesOfSongs): Archive {
-  const { sittings, lastBegan } = group(splitAt(times, 0).later);
-  const { fingerprint, later } = splitAt(times, lastBegan);
-  return { before: lastBegan, fingerprint, later: later.length, lists: packLists(sittings.slice(0, -1)) };
+  const { sittings, lastBegan } = group(times);
+  const { fingerprint, count } = splitAt(times, lastBegan);
+  return { before: lastBegan, fingerprint, later: count, lists: packLists(sittings.slice(0, -1)) };
 }
 
 export function encodeArchive({ before, fingerprint, later, lists: { songs, members } }: Archive): Uint8Array {

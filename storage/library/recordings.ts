@@ -52,7 +52,14 @@ export class Recordings {
 
   /** The id that stands for the whole recording: that of its best encoding. */
   idOf(id: SongId): SongId {
-    return this.#recording(id)[0]?.storedId ?? id;
+    const [best] = this.#recording(id);
+    if (!best) return id;
+    return best.is('reissue') ? best.storedId : this.#idOfEntry(best, id);
+  }
+
+  /** An entry's id is usually the one that it was found by. Reusing that string saves making and hashing another. */
+  #idOfEntry(song: LibrarySong, likely: SongId): SongId {
+    return this.#table.columns.hasId(song.row, COLUMN.id, likely) ? likely : song.id;
   }
 
   /** Whether an entry is a recording by itself, as most are. This is much quicker than the other methods. */
@@ -75,7 +82,7 @@ export class Recordings {
   /** The id under which the library lists this song now. It stays on the same album where it can. */
   trackOf(id: SongId): SongId {
     const song = this.playable(id);
-    return song ? this.#table.leaderOf(song).id : id;
+    return song ? this.#idOfEntry(this.#table.leaderOf(song), id) : id;
   }
 
   /** The ids of all encodings of this one album track, including deleted ones. */

@@ -288,6 +288,11 @@ class Playlists {
     });
   }
 
+  /** The stored ids of the songs, in the order of the list. */
+  storedSongs(playlist: PlaylistId): readonly SongId[] {
+    return this.#storedItems(playlist).map(({ song }) => song);
+  }
+
   /** Items in the order of the list, without looking up their songs. */
   #storedItems(playlist: PlaylistId): readonly Item[] {
     const { playlists, items } = this.#shown();

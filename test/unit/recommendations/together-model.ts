@@ -87,6 +87,17 @@ t.test('the model equals a full count, and new plays rarely need a new archive',
   t.strictSame([await counts(), state.builds], [counted(plays), 3], 'a cleared history');
 });
 
+t.test('plays that begin together are ordered by song, and a sitting has each song once', async (t) => {
+  const [a, b, c] = SONGS.toSorted() as [SongId, SongId, SongId];
+  const times = new Map([
+    [c, [1, 2, 1e9]],
+    [b, [2, 3]],
+    [a, [2, 1e9 + 1]],
+  ]);
+  const { before, later, lists } = archiveOf(times);
+  t.strictSame([before, later, lists.songs, lists.members.length], [1e9, 2, [c, a, b], 4]);
+});
+
 t.test('listening that becomes private during a build is left out', async (t) => {
   const plays: Plays = [];
   listen(plays, 3_000);

@@ -109,7 +109,7 @@ t.test('only a few thumbnails are requested at once', async (t) => {
   const { promise: released, resolve: release } = deferred();
   let [requests, reads] = [0, 0];
   const slow: Answer = async () => ((requests += 1), await released, jpeg(5));
-  const store = { read: async () => void (reads += 1), keep: async () => undefined };
+  const store = { read: async () => void (reads += 1), names: async () => [], keep: async () => undefined };
   const { thumbnails } = computer(t, { holders: [slow], store });
   const all = Promise.all(Array.from({ length: 20 }, (_, i) => thumbnails.get(COVER, 100 + i)));
   await new Promise(setImmediate);

@@ -4,13 +4,15 @@ import type { MixesJson } from '../../lib/api/recommendations.ts';
 import type { SearchJson } from '../../lib/api/search.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import type { Started } from '../program.ts';
-import { costOf, costOfOne, download, downloadJson, medianOf, untilQuiet } from '../scale/cost.ts';
+import { costOfOne, download, downloadJson, medianOf, untilQuiet } from '../scale/cost.ts';
 import { cpuMs } from '../scale/usage.ts';
 import { SEARCH_WORD } from './aged-house.ts';
 import type { Fixtures } from './fixtures.ts';
 import { appUrl, listPlaylists, openHomePage, withPeer } from './peers.ts';
 import { megabytes, printAmount, printRatio, printRow, time } from './rows.ts';
 
+/** Enough requests to average over the major garbage collections, which cost as much as hundreds of them. */
+const LISTINGS = 1_000;
 const POLL_MS = 200;
 const JOIN_MS_MAX = 600_000;
 
@@ -42,14 +44,20 @@ async function costsOfLists({ child, http, event }: Started): Promise<Cost[]> {
   const { mixes } = await downloadJson<MixesJson>(`${http}/api/mixes?profile=Anna`);
   if (mixes.length === 0) throw new Error('the home page has no mixes');
   await untilQuiet(child);
-  const repeated = (url: string): Promise<number> => costOf(child, () => download(url));
+  const costOfEach = async (request: () => Promise<unknown>): Promise<number> => {
+    const repeat = async (): Promise<void> => {
+      for (let i = 0; i < LISTINGS; i++) await request();
+    };
+    return (await costOfOne(child, repeat)) / LISTINGS;
+  };
+  const repeated = (url: string): Promise<number> => costOfEach(() => download(url));
   return [
     { name: 'start until quiet', cpuMs: startMs },
     { name: 'first home page', cpuMs: homeMs, goal: 1.5 },
     { name: 'the same with the totals of smart playlists, which follow', cpuMs: homeMs + smartMs },
     {
       name: 'listing playlists in the web app',
-      cpuMs: await costOf(child, () => listPlaylists(http)),
+      cpuMs: await costOfEach(() => listPlaylists(http)),
       goal: 2,
     },
     { name: 'the same with exact totals', cpuMs: await repeated(`${http}/api/playlists`), goal: 2 },

@@ -7,7 +7,7 @@ import { id3v2 } from '../../test/fixtures/audio.ts';
 import { randomFrames } from '../songs.ts';
 
 export const GRID = { artist: 'Gallery', albums: 60 };
-/** One song to warm up with, one to transcode alone, and one for each of six listeners. */
+/** The lossless songs: one to warm up with, one to transcode alone, and one for each of six listeners. */
 export const LOSSLESS = { album: 'Lossless', songs: 8, seconds: 120 };
 
 async function ffmpeg(args: readonly string[]): Promise<Buffer> {

@@ -1,5 +1,5 @@
-// What a list of playlists shows of each one's songs. Adding that up means sorting and looking up every entry, so it is
-// kept until the playlist's songs or the library change. Each read checks that itself, so no edit has to report here.
+// The totals that a list of playlists shows for each one. Adding them up means sorting and looking up every entry, so
+// they are kept until the playlist's songs or the library change. Each read checks that, so no edit has to report here.
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { PLAYLIST_COVERS } from '../../lib/api/playlists.ts';
@@ -20,7 +20,7 @@ export interface Totals {
   readonly deleted: number;
   readonly durationMs: Millis;
   readonly covers: readonly string[];
-  /** Those who added songs. These are profiles rather than names, so a rename changes nothing here. */
+  /** The people who added songs. They are profiles rather than names, so a rename changes nothing here. */
   readonly adders: readonly Profile[];
   /** 0 without items. */
   readonly lastAddedAt: WallClock;

@@ -27,6 +27,9 @@ export const dlnaAudioHeaders = (format: RendererFormat): Record<string, string>
   'transferMode.dlna.org': 'Streaming',
 });
 
+/** Sonos and Cast devices read chunked HTTP. Some TVs and receivers ask in HTTP/1.1, but can't. */
+export const readsChunks = (userAgent = ''): boolean => /\b(Sonos|CrKey)\//.test(userAgent);
+
 export const DLNA_IMAGE_HEADERS = {
   'contentFeatures.dlna.org': `DLNA.ORG_OP=00;DLNA.ORG_FLAGS=${flagsOf(INTERACTIVE)}`,
   'transferMode.dlna.org': 'Interactive',

@@ -7,7 +7,7 @@ import { isStationId } from '../../../lib/playback/station-id.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf, RENDERER_CORS } from '../auth/origins.ts';
-import { dlnaAudioHeaders } from '../../streaming/dlna.ts';
+import { dlnaAudioHeaders, readsChunks } from '../../streaming/dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
 import { found } from '../shared.ts';
@@ -73,6 +73,8 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const { login, transcoding, renderer } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
     if (renderer) reply.headers({ ...dlnaAudioHeaders(renderer.format), ...RENDERER_CORS });
+    // A stream of unknown length then ends with its connection, as an Icecast server's does.
+    if (renderer && !readsChunks(request.headers['user-agent'])) reply.raw.useChunkedEncodingByDefault = false;
     if (isStationId(playable.song)) return sendStation({ core, request, reply }, playable.song);
     const spelling = renderer && { contentType: renderer.format.contentType };
     if (transcoding)

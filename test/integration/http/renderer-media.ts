@@ -160,6 +160,7 @@ await t.test('with ffmpeg', withFfmpeg, async (t) => {
     t.match(json, { path: /\.mp3$/, startMs: 1_000 });
     const { body, headers } = await ask(json.path);
     t.match(headers, { 'content-type': 'audio/mp3', 'contentfeatures.dlna.org': /PN=MP3;DLNA.ORG_OP=00/ });
+    t.equal(headers['transfer-encoding'], undefined, 'which some devices cannot read in chunks');
     t.equal(Math.round(body.byteLength / (320_000 / 8)), 1, 'one second is left');
   });
 });

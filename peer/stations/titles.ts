@@ -1,6 +1,6 @@
 // Reads the current title from a station's stream, and writes it into the stream for players that display it.
-import { isUtf8 } from 'node:buffer';
 import { STATION_TITLE_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
 
 type Bytes = AsyncIterable<Buffer>;
 export type OnTitle = (title: string) => void;
@@ -11,15 +11,38 @@ export const ICY_INTERVAL = 16_000;
 const ICY_UNIT = 16;
 /** An Ogg stream's comments are looked for in this many bytes after their marker. */
 const COMMENTS_BYTES = 4_096;
+/** Vorbis and Opus mark their comments. FLAC marks only its first header, which the comments follow. */
+const COMMENTS_MARKERS = ['\x03vorbis', 'OpusTags', '\x7fFLAC\x01'];
+/** The number of earlier titles that help to detect a station's code page. */
+const EARLIER_TITLES = 8;
 
-/** Stations don't say whether they send UTF-8 or Latin-1. @param raw one character for each byte */
-function cleanTitle(raw: string): string {
-  const bytes = Buffer.from(raw, 'latin1');
-  const text = (isUtf8(bytes) ? bytes.toString() : raw).slice(0, STATION_TITLE_CHARACTERS_MAX);
-  return text.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\s]+/gu, ' ').trim();
+/** Stations don't name their encoding. The returned function takes a title with one character for each byte. */
+function decodingTitles(onTitle: OnTitle): OnTitle {
+  let earlier: Buffer[] = [];
+  return (raw) => {
+    const bytes = Buffer.from(raw, 'latin1');
+    const text = readPlainText(bytes, earlier).slice(0, STATION_TITLE_CHARACTERS_MAX);
+    if (/[\x80-\xff]/.test(raw))
+      earlier = [bytes, ...earlier.filter((other) => !other.equals(bytes))].slice(0, EARLIER_TITLES);
+    onTitle(text.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\s]+/gu, ' ').trim());
+  };
+}
+
+const joined = (artist: string, title: string): string => [artist, title].filter(Boolean).join(' - ');
+
+/** Quotes in a value aren't escaped, so it ends only at the next field. */
+const fieldIn = (fields: string, name: string): string =>
+  new RegExp(`(?:^|[ ,])${name}="(.*?)(?:"(?=[ ,]+\\w+=|[ ,]*$)|$)`, 's').exec(fields)?.[1] ?? '';
+
+/** iHeartRadio's stations send `Artist - text="Title" song_spot="M" …` or `title="Title",artist="Artist",url="…"`. */
+function withoutFields(title: string): string {
+  const [, artist = '', fields] = /^(?: *|(.*?) ?- )((?:text|title|artist)=".*)$/s.exec(title) ?? [];
+  if (fields === undefined) return title;
+  return joined(fieldIn(fields, 'artist') || artist, fieldIn(fields, 'text') || fieldIn(fields, 'title'));
 }
 
 export async function* withoutIcyBlocks(stream: Bytes, interval: number, onTitle: OnTitle): Bytes {
+  const report = decodingTitles(onTitle);
   let [audioLeft, rest] = [interval, Buffer.alloc(0)];
   for await (const part of stream) {
     rest = Buffer.concat([rest, part]);
@@ -30,7 +53,7 @@ export async function* withoutIcyBlocks(stream: Bytes, interval: number, onTitle
       // Apostrophes in a title aren't escaped.
       const title =
         audioLeft === 0 && /StreamTitle='(.*?)';(?=\w+=|\p{Cc}|$)/su.exec(rest.toString('latin1', 1, length));
-      if (title) onTitle(cleanTitle(title[1] ?? ''));
+      if (title) report(withoutFields(title[1] ?? ''));
       audioLeft = audioLeft > 0 ? audioLeft - length : interval;
       rest = rest.subarray(length);
     }
@@ -62,14 +85,14 @@ function commentIn(comments: Buffer, name: RegExp): string {
 
 /** An Ogg station starts each song with new headers. */
 export async function* watchOggComments(stream: Bytes, onTitle: OnTitle): Bytes {
+  const report = decodingTitles(onTitle);
   let recent = Buffer.alloc(0);
   for await (const part of stream) {
     recent = Buffer.concat([recent.subarray(-COMMENTS_BYTES), part]);
-    const start = Math.max(recent.lastIndexOf('\x03vorbis'), recent.lastIndexOf('OpusTags'));
+    const start = Math.max(...COMMENTS_MARKERS.map((marker) => recent.lastIndexOf(marker)));
     if (start >= 0) {
       const comments = recent.subarray(start, start + COMMENTS_BYTES);
-      const names = [/artist=/gi, /title=/gi].map((name) => commentIn(comments, name));
-      onTitle(cleanTitle(names.filter(Boolean).join(' - ')));
+      report(joined(commentIn(comments, /artist=/gi), commentIn(comments, /title=/gi)));
     }
     yield part;
   }

@@ -1,15 +1,15 @@
 // Sample texts that teach code-page.ts how each language looks. All of them were written for this file, in the manner of song
 // titles and names, with many of the letters that make the language's code page visible. A language is added by adding a text.
-import type { CodePage } from './page-reader.ts';
+import type { AnyPage } from './page-reader.ts';
 
 export interface Sample {
   /** The code pages that were used for this language, apart from UTF-8. */
-  readonly pages: readonly CodePage[];
+  readonly pages: readonly AnyPage[];
   readonly text: string;
 }
 
-const WESTERN = ['windows-1252'] as const;
-const CENTRAL = ['windows-1250'] as const;
+const WESTERN = ['windows-1252', 'ibm437', 'ibm850'] as const;
+const CENTRAL = ['windows-1250', 'ibm852'] as const;
 const CYRILLIC = ['windows-1251', 'koi8-u', 'ibm866'] as const;
 
 export const SAMPLES: readonly Sample[] = [
@@ -170,7 +170,7 @@ export const SAMPLES: readonly Sample[] = [
   },
   // Turkish
   {
-    pages: ['windows-1254'],
+    pages: ['windows-1254', 'ibm857'],
     text: `
     aşk, ağlama, güneş, yağmur, dağ, kış, akşam, gözlerin, bir şarkı, yalnız, kırık kalp, ayrılık, sığ, ışık, şimdi, düş,
     değil, eğer, canım, sensiz, içimde, rüya, gülüm, çiçek, söyle, öyle, aldım, kadın, yıldız, sarı, altın, ılık, hatıra,
@@ -205,7 +205,7 @@ export const SAMPLES: readonly Sample[] = [
   },
   // Greek
   {
-    pages: ['windows-1253'],
+    pages: ['windows-1253', 'ibm737'],
     text: `
     η αγάπη μου, το καλοκαίρι, νύχτα στην πόλη, μια θάλασσα, που πας, σ’ αγαπώ, τα μάτια σου, όνειρο, ήλιος και φεγγάρι,
     ο δρόμος του γυρισμού, μη φεύγεις, καρδιά, πάμε μαζί, το τραγούδι της βροχής, άνοιξη, δεν θέλω, ζωή, ένα πρωί,
@@ -214,7 +214,7 @@ export const SAMPLES: readonly Sample[] = [
   },
   // Hebrew
   {
-    pages: ['windows-1255'],
+    pages: ['windows-1255', 'ibm862'],
     text: `
     שיר אהבה, הלילה הזה, אני שלך, ילדה קטנה, בית על הים, את ואני, אור ראשון, מחר אולי, דרך ארוכה, לב שבור, כוכבים בשמים,
     שלום לך, יום אחד, חלום, רוח, אל תלך, אמא, גשם, שמש, ירושלים, תל אביב, אנחנו כאן, מה יהיה, זמן, עולם, דוד כהן,
@@ -226,7 +226,7 @@ export const SAMPLES: readonly Sample[] = [
   },
   // Arabic
   {
-    pages: ['windows-1256'],
+    pages: ['windows-1256', 'ibm720'],
     text: `
     يا حبيبي, ليلة في المدينة, قلبي معك, أنا وأنت, القمر والنجوم, أغنية الحب, بلادي, على البحر, يا ليل, عيونك, الشمس,
     أين أنت, حبيبتي, في الصباح, لا تنسى, محمد, أحمد, فاطمة, عبد الله, علي, نور, حياتي, كل يوم, من أجلك, إلى اللقاء,

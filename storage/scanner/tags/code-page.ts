@@ -1,10 +1,10 @@
-// Detects the code page of tags that claim to be Latin-1. Old Windows taggers wrote their local code page instead. The
-// texts of a folder are decoded with every code page, and the one that looks most like a language wins. Western text
-// gets a head start, because "repairing" a correct tag is worse than leaving a wrong one.
-import { readWindows1252 } from '../../../lib/path-bytes.ts';
+// Detects the code page of text that doesn't declare one: old tags, text files, station titles and the names in a ZIP.
+// Texts from one source are decoded with every code page, and the one that looks most like a language wins. Western
+// text gets a head start, because "repairing" a correct text is worse than leaving a wrong one.
+import { isUtf8 } from 'node:buffer';
 import { SAMPLES } from './code-page-samples.ts';
 import { Language } from './language.ts';
-import { type CodePage, readIn } from './page-reader.ts';
+import { type AnyPage, type CodePage, readByTable, readIn } from './page-reader.ts';
 
 export { type CodePage, codePageNamed } from './page-reader.ts';
 
@@ -34,6 +34,33 @@ const LEAD_BITS: Record<CodePage, number> = {
   'windows-1250': 16,
   'windows-1254': 16,
 };
+
+/** The code pages that a kind of text may be in. */
+interface Candidates<Page extends AnyPage> {
+  /** The choice when in doubt. */
+  readonly western: Page & ('windows-1252' | 'ibm437');
+  readonly leadBits: Readonly<Record<Page, number>>;
+}
+
+const IN_TEXTS: Candidates<CodePage> = { western: 'windows-1252', leadBits: LEAD_BITS };
+
+/** The ZIP format prescribes ibm437, but Windows writes its region's DOS page, and some programs the Windows page. */
+const IN_ZIP_NAMES: Candidates<AnyPage> = {
+  western: 'ibm437',
+  leadBits: {
+    ...LEAD_BITS,
+    ibm437: 0,
+    ibm850: 1,
+    'windows-1252': 6,
+    ibm866: 10,
+    ibm852: 10,
+    ibm857: 10,
+    ibm737: 13,
+    ibm862: 13,
+    ibm720: 13,
+  },
+};
+
 /** Two pages that are closer than this cannot be told apart. */
 const AMBIGUITY_BITS = 3;
 /**
@@ -41,7 +68,7 @@ const AMBIGUITY_BITS = 3;
  * western text.
  */
 const NAMED_BITS = 20;
-/** The penalty for a UTF-8 or windows-1252 text among those of another page, like a French song in a Chinese folder. */
+/** The penalty for a UTF-8 or western text among those of another page, like a French song in a Chinese folder. */
 const OUTLIER_BITS = 10;
 
 /** The cost per byte of a text that is invalid in a code page. It exceeds the cost of any real text. */
@@ -52,14 +79,14 @@ const UTF8_BITS = 5.5;
 const CUT_BITS = 12;
 
 /** The range of codes that holds the common characters of each multibyte code page. */
-const EVERYDAY_ROWS: Partial<Record<CodePage, readonly [number, number]>> = {
+const EVERYDAY_ROWS: Partial<Record<AnyPage, readonly [number, number]>> = {
   gbk: [0xb0a1, 0xd7f9],
   big5: [0xa440, 0xc67e],
   shift_jis: [0x889f, 0x9872],
   'euc-kr': [0xb0a1, 0xc8fe],
 };
 
-function everydayCharacters(page: CodePage): string {
+function everydayCharacters(page: AnyPage): string {
   const [first, last] = EVERYDAY_ROWS[page] ?? [0, -1];
   const codes = Array.from({ length: last - first + 1 }, (_, i) => first + i).filter((code) => (code & 0xff) >= 0x40);
   return new TextDecoder(page)
@@ -67,8 +94,8 @@ function everydayCharacters(page: CodePage): string {
     .replace(/[^\p{L}]|[a-z]/giu, '');
 }
 
-interface Reader {
-  readonly page: CodePage;
+interface Reader<Page extends AnyPage = AnyPage> {
+  readonly page: Page;
   readonly languages: readonly Language[];
 }
 let readers: readonly Reader[] | undefined;
@@ -78,7 +105,7 @@ function allReaders(): readonly Reader[] {
   if (readers) return readers;
   const known = SAMPLES.map(({ pages, text }) => ({
     pages,
-    language: new Language(text, everydayCharacters(pages[0] as CodePage)),
+    language: new Language(text, everydayCharacters(pages[0] as AnyPage)),
   }));
   const pages = new Set(known.flatMap((sample) => sample.pages));
   readers = [
@@ -90,6 +117,9 @@ function allReaders(): readonly Reader[] {
   ];
   return readers;
 }
+
+const readersOf = <Page extends AnyPage>({ leadBits }: Candidates<Page>): Reader<Page>[] =>
+  allReaders().filter((reader): reader is Reader<Page> => reader.page in leadBits);
 
 /** Whether the characters above ASCII lie close together, as the letters of one script do. */
 function isOneScript(text: string): boolean {
@@ -111,18 +141,15 @@ const isAscii = (bytes: Uint8Array): boolean => bytes.every((byte) => byte < 0x8
 const headOf = (bytes: Uint8Array): Uint8Array => bytes.subarray(0, TEXT_BYTES_MAX);
 
 /** The cost of one text in each code page, capped at its cost as an outlier. */
-function costsOf(bytes: Uint8Array): Map<CodePage, number> {
-  const costs = new Map(allReaders().map((reader) => [reader.page, costIn(reader, bytes)]));
-  const stranger = Math.min(costs.get('utf-8') ?? Infinity, costs.get('windows-1252') ?? Infinity) + OUTLIER_BITS;
-  return new Map([...costs].map(([page, cost]) => [page, Math.min(cost, stranger)]));
+function costsOf<Page extends AnyPage>(bytes: Uint8Array, candidates: Candidates<Page>): [Page, number][] {
+  const costs = readersOf(candidates).map((reader) => [reader.page, costIn(reader, bytes)] as const);
+  const asOutlier = costs.filter(([page]) => page === 'utf-8' || page === candidates.western);
+  const stranger = Math.min(...asOutlier.map(([, cost]) => cost)) + OUTLIER_BITS;
+  return costs.map(([page, cost]) => [page, Math.min(cost, stranger)]);
 }
 
-/**
- * Detects the code page of one folder's titles, artists and albums, given as raw bytes without padding. Returns
- * 'windows-1252' when in doubt. A single short title is often enough; an album nearly always is.
- * @param named the code page that the user configured for ambiguous text
- */
-export function codePageOf(texts: readonly Uint8Array[], named?: CodePage): CodePage {
+function detect<Page extends AnyPage>(texts: Iterable<Uint8Array>, candidates: Candidates<Page>, named?: Page): Page {
+  const { western, leadBits } = candidates;
   // A name that all songs share counts once.
   const distinct = new Map<string, Uint8Array>();
   for (const text of texts) {
@@ -130,30 +157,53 @@ export function codePageOf(texts: readonly Uint8Array[], named?: CodePage): Code
     const head = headOf(text);
     if (!isAscii(head)) distinct.set(Buffer.from(head).toString('latin1'), head);
   }
-  const sums = new Map<CodePage, number>();
+  const sums = new Map<Page, number>();
   for (const text of distinct.values()) {
-    for (const [page, cost] of costsOf(text)) sums.set(page, (sums.get(page) ?? LEAD_BITS[page]) + cost);
+    for (const [page, cost] of costsOf(text, candidates)) sums.set(page, (sums.get(page) ?? leadBits[page]) + cost);
   }
   const ofNamed = named && sums.get(named);
-  if (named && ofNamed !== undefined) sums.set(named, ofNamed - LEAD_BITS[named] - NAMED_BITS);
-  const western = sums.get('windows-1252') ?? 0;
-  sums.delete('windows-1252');
+  if (named && ofNamed !== undefined) sums.set(named, ofNamed - leadBits[named] - NAMED_BITS);
+  const ofWestern = sums.get(western) ?? 0;
+  sums.delete(western);
   const [best, second] = [...sums].sort(([, a], [, b]) => a - b);
-  if (!best || !second || best[1] >= western || (second[1] - best[1] < AMBIGUITY_BITS && best[0] !== named))
-    return 'windows-1252';
+  if (!best || !second || best[1] >= ofWestern || (second[1] - best[1] < AMBIGUITY_BITS && best[0] !== named))
+    return western;
   return best[0];
 }
 
-/** Never throws. A text that doesn't fit the folder's code page is decoded as UTF-8 or windows-1252 instead. */
-export function decodeText(bytes: Uint8Array, page: CodePage): string {
-  if (isAscii(bytes)) return readWindows1252(bytes);
+function decode(bytes: Uint8Array, page: AnyPage, western: Candidates<AnyPage>['western']): string {
+  if (isAscii(bytes)) return readByTable(western, bytes);
   const head = headOf(bytes);
-  const costs = new Map<CodePage, number>();
+  const costs = new Map<AnyPage, number>();
   for (const reader of allReaders()) {
     if (reader.page === page) costs.set(page, costIn(reader, head));
-    else if (reader.page === 'utf-8' || reader.page === 'windows-1252')
+    else if (reader.page === 'utf-8' || reader.page === western)
       costs.set(reader.page, costIn(reader, head) + OUTLIER_BITS);
   }
   const [best] = [...costs].sort(([, a], [, b]) => a - b);
-  return readIn(best?.[0] ?? page, bytes)?.text ?? readWindows1252(bytes);
+  return readIn(best?.[0] ?? page, bytes)?.text ?? readByTable(western, bytes);
+}
+
+/**
+ * Detects the code page of texts that belong together, such as a folder's titles, artists and albums, given as raw
+ * bytes without padding. Returns 'windows-1252' when in doubt. A single short title is often enough; an album nearly
+ * always is.
+ * @param named the code page that the user configured for ambiguous text
+ */
+export const codePageOf = (texts: readonly Uint8Array[], named?: CodePage): CodePage => detect(texts, IN_TEXTS, named);
+
+/** Never throws. A text that doesn't fit the folder's code page is decoded as UTF-8 or windows-1252 instead. */
+export const decodeText = (bytes: Uint8Array, page: CodePage): string => decode(bytes, page, IN_TEXTS.western);
+
+/** No code page uses a slash inside a character, but several use a backslash after a byte above ASCII. */
+function* namesIn(paths: readonly Buffer[]): Generator<Buffer> {
+  for (const path of paths)
+    for (const name of path.toString('latin1').split(/\/|(?<![\x80-\xff])\\/)) yield Buffer.from(name, 'latin1');
+}
+
+/** Decodes the paths in one ZIP that declare no encoding. macOS writes UTF-8 without saying so. Never throws. */
+export function decodeZipPaths(paths: readonly Buffer[]): string[] {
+  if (paths.every((path) => isUtf8(path))) return paths.map(String);
+  const page = detect(namesIn(paths), IN_ZIP_NAMES);
+  return paths.map((path) => decode(path, page, IN_ZIP_NAMES.western));
 }

@@ -1,5 +1,6 @@
 // Decodes bytes strictly in one code page. Bytes that are invalid in it give no result.
 import { readWindows1252 } from '../../../lib/path-bytes.ts';
+import { type DosPage, isDosPage, readDosPage } from './dos-pages.ts';
 
 /** Labels of TextDecoder. KOI8-U has all letters of KOI8-R. */
 export type CodePage =
@@ -19,16 +20,24 @@ export type CodePage =
   | 'shift_jis'
   | 'euc-kr';
 
+export type AnyPage = CodePage | DosPage;
+
 /** ID3v1 truncates at 30 bytes, or 29 with a terminator. A text this long may end in half a character. */
 const CUT_TEXT_BYTES = 29;
 
 /** Control and private-use characters indicate bytes that the code page leaves unassigned. */
 const NO_TEXT = /[\u0080-\u009f\ufffd\p{Co}]/u;
 
-function decode(page: CodePage, bytes: Uint8Array, options: { readonly stream: boolean }): string | undefined {
+/** Decodes the pages that TextDecoder lacks or gets wrong. Never fails. */
+export const readByTable = (page: 'windows-1252' | DosPage, bytes: Uint8Array): string =>
+  page === 'windows-1252' ? readWindows1252(bytes) : readDosPage(page, bytes);
+
+function decode(page: AnyPage, bytes: Uint8Array, options: { readonly stream: boolean }): string | undefined {
   try {
     const text =
-      page === 'windows-1252' ? readWindows1252(bytes) : new TextDecoder(page, { fatal: true }).decode(bytes, options);
+      page === 'windows-1252' || isDosPage(page)
+        ? readByTable(page, bytes)
+        : new TextDecoder(page, { fatal: true }).decode(bytes, options);
     return NO_TEXT.test(text) ? undefined : text;
   } catch {
     return undefined;
@@ -42,7 +51,7 @@ export interface Reading {
 }
 
 /** @returns undefined if the bytes aren't valid text in this code page */
-export function readIn(page: CodePage, bytes: Uint8Array): Reading | undefined {
+export function readIn(page: AnyPage, bytes: Uint8Array): Reading | undefined {
   const whole = decode(page, bytes, { stream: false });
   if (whole !== undefined) return { text: whole, isCut: false };
   // In streaming mode, the decoder holds back an incomplete last character.

@@ -1,4 +1,4 @@
-// Decodes text without a declared encoding, as in text files and old tags.
+// Decodes text without a declared encoding, as in text files, old tags and station titles.
 import { isUtf8 } from 'node:buffer';
 import { readWindows1252 } from '../../../lib/path-bytes.ts';
 import { codePageOf, decodeText } from './code-page.ts';
@@ -50,15 +50,18 @@ function firstLines(bytes: Uint8Array, most: number, isMeant: (line: Uint8Array)
   return lines;
 }
 
-/** Never throws. Text in a legacy code page is decoded line by line, so that a corrupt line affects no other. */
-export function readPlainText(bytes: Uint8Array): string {
+/**
+ * Never throws. Text in a legacy code page is decoded line by line, so that a corrupt line affects no other.
+ * @param related other texts from the same source, which help to detect the code page of a short one
+ */
+export function readPlainText(bytes: Uint8Array, related: readonly Uint8Array[] = []): string {
   const order = utf16OrderOf(bytes);
   if (order !== undefined) return utf16(bytes, order);
   const unicode = new TextDecoder().decode(bytes);
   if (isUtf8(bytes) || isMostlyUtf8(unicode)) return unicode;
   const lines = firstLines(bytes, JUDGED_LINES_MAX + 1, () => true);
   if (lines.length <= JUDGED_LINES_MAX) {
-    const page = codePageOf(lines);
+    const page = codePageOf([...lines, ...related]);
     return lines.map((line) => decodeText(line, page)).join('\n');
   }
   const page = codePageOf(firstLines(bytes, JUDGED_LINES_MAX, (line) => line.some((byte) => byte >= 0x80)));

@@ -2,52 +2,7 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { type CodePage, codePageNamed, codePageOf, decodeText } from '../../../../storage/scanner/tags/code-page.ts';
-
-/** What windows-1252 has between 0x80 and 0x9f, as far as the titles need it. */
-const MARKS_1252: Record<string, number> = {
-  '…': 0x85,
-  Š: 0x8a,
-  Œ: 0x8c,
-  '‘': 0x91,
-  '’': 0x92,
-  '“': 0x93,
-  '”': 0x94,
-  '–': 0x96,
-  š: 0x9a,
-  œ: 0x9c,
-};
-
-/** The bytes of each character in a page: its decoder, turned round. */
-const bytesIn = new Map<CodePage, Map<string, readonly number[]>>();
-function bytesOf(page: CodePage): Map<string, readonly number[]> {
-  const known = bytesIn.get(page);
-  if (known) return known;
-  const bytes = new Map<string, readonly number[]>();
-  const decoder = new TextDecoder(page);
-  const add = (...codes: number[]): void => {
-    const character = decoder.decode(Uint8Array.from(codes));
-    if (character.length === 1 && character !== '\ufffd' && !bytes.has(character)) bytes.set(character, codes);
-  };
-  for (let code = 0; code < 0x100; code++) add(code);
-  if (['gbk', 'big5', 'shift_jis', 'euc-kr'].includes(page)) {
-    for (let first = 0x81; first < 0xff; first++) for (let second = 0x40; second < 0xff; second++) add(first, second);
-  }
-  bytesIn.set(page, bytes);
-  return bytes;
-}
-
-function write(text: string, page: CodePage): Uint8Array {
-  if (page === 'utf-8') return Buffer.from(text);
-  if (page === 'windows-1252')
-    return Uint8Array.from(text, (character) => MARKS_1252[character] ?? character.charCodeAt(0));
-  return Uint8Array.from(
-    [...text].flatMap((character) => {
-      const bytes = bytesOf(page).get(character);
-      if (!bytes) throw new Error(`${page} has no ${character}`);
-      return [...bytes];
-    }),
-  );
-}
+import { encodeText } from '../../../fixtures/code-pages.ts';
 
 /** Read back as the scanner does it: first the folder's page, then each text. */
 function readFolder(texts: readonly Uint8Array[]): string[] {
@@ -125,7 +80,7 @@ for (const { language, pages, titles, isOnlyKnownAsAlbum = false } of ALBUMS) {
     t.test(
       `${language} in ${page} is read right, as an album${isOnlyKnownAsAlbum ? '' : ' and each title alone'}`,
       (t) => {
-        const texts = titles.map((title) => write(title, page));
+        const texts = titles.map((title) => encodeText(title, page));
         t.strictSame(readFolder(texts), titles);
         if (!isOnlyKnownAsAlbum) for (const [i, text] of texts.entries()) t.strictSame(readFolder([text]), [titles[i]]);
         t.end();
@@ -136,7 +91,7 @@ for (const { language, pages, titles, isOnlyKnownAsAlbum = false } of ALBUMS) {
 
 for (const [language, titles] of Object.entries(WESTERN)) {
   t.test(`${language} in windows-1252 stays what it is, as an album and each title alone`, (t) => {
-    const texts = titles.map((title) => write(title, 'windows-1252'));
+    const texts = titles.map((title) => encodeText(title, 'windows-1252'));
     t.equal(codePageOf(texts), 'windows-1252');
     t.strictSame(readFolder(texts), titles);
     for (const [i, text] of texts.entries()) t.strictSame(readFolder([text]), [titles[i]]);
@@ -149,7 +104,7 @@ t.test('a folder of all western languages stays windows-1252', (t) => {
     codePageOf(
       Object.values(WESTERN)
         .flat()
-        .map((title) => write(title, 'windows-1252')),
+        .map((title) => encodeText(title, 'windows-1252')),
     ),
     'windows-1252',
   );
@@ -165,7 +120,7 @@ t.test('Central European and Turkish albums are told apart from western ones', (
       ['Yağmurdan sonra şehir', 'Kendime mektup yazdım', 'Işıklar sönünce', 'Gece treni çağırıyor', 'Kış güneşi'],
     ],
   ];
-  for (const [page, titles] of albums) t.strictSame(readFolder(titles.map((title) => write(title, page))), titles);
+  for (const [page, titles] of albums) t.strictSame(readFolder(titles.map((title) => encodeText(title, page))), titles);
   t.end();
 });
 
@@ -173,12 +128,12 @@ t.test('the page that a person names settles what cannot be told, and leaves wes
   const shortest = (titles: readonly string[]): string => titles.toSorted((a, b) => a.length - b.length)[0] as string;
   for (const { pages, titles } of ALBUMS)
     for (const page of pages)
-      t.equal(codePageOf([write(shortest(titles), page)], page), page, `${shortest(titles)} in ${page}`);
+      t.equal(codePageOf([encodeText(shortest(titles), page)], page), page, `${shortest(titles)} in ${page}`);
   for (const [language, titles] of Object.entries(WESTERN)) {
     for (const page of ['windows-1251', 'gbk', 'shift_jis', 'euc-kr'] as const) {
       t.equal(
         codePageOf(
-          titles.map((title) => write(title, 'windows-1252')),
+          titles.map((title) => encodeText(title, 'windows-1252')),
           page,
         ),
         'windows-1252',
@@ -191,7 +146,7 @@ t.test('the page that a person names settles what cannot be told, and leaves wes
 
 t.test('UTF-8 that claims to be Latin-1 is UTF-8, in languages without a sample too', (t) => {
   for (const title of ['Café Noël', 'é', '雨停之后', 'Город', 'წვიმის შემდეგ', 'Thành phố sau mưa', 'बारिश के बाद']) {
-    t.equal(codePageOf([write(title, 'utf-8')]), 'utf-8', title);
+    t.equal(codePageOf([encodeText(title, 'utf-8')]), 'utf-8', title);
   }
   t.end();
 });
@@ -200,10 +155,10 @@ t.test('a western or UTF-8 text in a folder of another page is still read right'
   for (const { language, pages, titles } of ALBUMS) {
     for (const page of pages) {
       const texts = [
-        ...titles.map((title) => write(title, page)),
-        write('Café Möwe', 'windows-1252'),
-        write('Don’t Blink', 'windows-1252'),
-        write('Café Möwe', 'utf-8'),
+        ...titles.map((title) => encodeText(title, page)),
+        encodeText('Café Möwe', 'windows-1252'),
+        encodeText('Don’t Blink', 'windows-1252'),
+        encodeText('Café Möwe', 'utf-8'),
       ];
       t.strictSame(readFolder(texts), [...titles, 'Café Möwe', 'Don’t Blink', 'Café Möwe'], `${language} in ${page}`);
     }
@@ -215,17 +170,17 @@ t.test('a text that ID3v1 cut at 30 bytes loses no more than the half character'
   for (const page of ['gbk', 'big5', 'shift_jis', 'euc-kr', 'utf-8'] as const) {
     const title = ALBUMS.find(({ pages }) => pages.includes(page === 'utf-8' ? 'gbk' : page))?.titles.join('') ?? '';
     for (const shift of ['', 'A', 'AB']) {
-      const cut = write(`${shift}${title}${title}`, page).subarray(0, 30);
+      const cut = encodeText(`${shift}${title}${title}`, page).subarray(0, 30);
       const [text = ''] = readFolder([cut]);
       t.ok(`${shift}${title}${title}`.startsWith(text), `${page}: ${text}`);
-      t.ok(write(text, page).length > 30 - (page === 'utf-8' ? 3 : 2), `${page}: ${text} is as long as it can be`);
+      t.ok(encodeText(text, page).length > 30 - (page === 'utf-8' ? 3 : 2), `${page}: ${text} is as long as it can be`);
     }
   }
   t.end();
 });
 
 t.test('a folder is judged by its first texts, and a text by its beginning', (t) => {
-  const [chinese, russian] = [write('雨停之后的城市', 'gbk'), write('Город после дождя', 'windows-1251')];
+  const [chinese, russian] = [encodeText('雨停之后的城市', 'gbk'), encodeText('Город после дождя', 'windows-1251')];
   const numbered = (text: Uint8Array, count: number): Uint8Array[] =>
     Array.from({ length: count }, (_, i) => Buffer.concat([text, Buffer.from(` ${i}`)]));
   t.equal(codePageOf([...numbered(chinese, 64), ...numbered(russian, 5_000)]), 'gbk');

@@ -4,6 +4,7 @@ import { keyOf } from '../../lib/music/fold.ts';
 import { isAudioExtension } from '../../storage/scanner/formats/formats.ts';
 import { DISC, VARIOUS_ARTISTS, withoutGuests } from '../../storage/scanner/tags/path-words.ts';
 import { safeName, songPathOf } from '../recovery/file-names.ts';
+import { albumNumberOf, type AlbumSong, withAlbumNumber } from './album-folder.ts';
 import { type Examined, folderOf, isSong, type Song } from './examine.ts';
 import { type FileName, nameKey, numbered } from './names.ts';
 import { type Place, Places } from './places.ts';
@@ -86,9 +87,40 @@ function groupsOf(files: readonly Examined[]): Set<Group> {
   return new Set(groups.values());
 }
 
-async function findPlaces({ folders, files, hasFixedNames }: Group, places: Places): Promise<Map<Examined, Place>> {
+const songsIn = ({ folders, files }: Group): AlbumSong[] =>
+  [...files].flatMap(([song, name]) => (isSong(song) ? { song, folders, name } : []));
+
+function splitBy(groups: Iterable<Group>, keyFor: (first: AlbumSong) => string): Group[][] {
+  const parts = new Map<string, Group[]>();
+  for (const group of groups) {
+    const key = keyFor(songsIn(group)[0] as AlbumSong);
+    parts.set(key, [...(parts.get(key) ?? []), group]);
+  }
+  return [...parts.values()];
+}
+
+/** An album is what came from one folder and its disc folders. If track numbers repeat there, years tell albums apart. */
+function albumsOf(groups: Iterable<Group>): Group[][] {
+  const albums = splitBy(groups, ({ song, folders }) => {
+    const source = folderOf(song);
+    const isDisc = DISC.test(posix.basename(source));
+    return JSON.stringify([isDisc ? posix.dirname(source) : source, ...folders.slice(0, 2).map(nameKey)]);
+  });
+  return albums.flatMap((album) => {
+    const positions = album.flatMap(songsIn).flatMap(({ song }) => {
+      const { album: name, disc, track } = tagsOf(song);
+      return name !== '' && track > 0 ? `${folderOf(song)}/${disc}-${track}` : [];
+    });
+    const byYear = splitBy(album, ({ song }) => String(tagsOf(song).year));
+    // A collection of hits may have a year for each song.
+    return new Set(positions).size < positions.length && byYear.every(({ length }) => length > 1) ? byYear : [album];
+  });
+}
+
+async function findPlaces(group: Group, albumNumber: number, places: Places): Promise<Map<Examined, Place>> {
+  const { folders, files, hasFixedNames } = group;
   for (let number = 1; ; number++) {
-    const folder = await places.folder(folders.map((name, i) => numbered(name, hasFixedNames && i === 1 ? number : 1)));
+    const folder = await places.folder(withAlbumNumber(folders, albumNumber + (hasFixedNames ? number - 1 : 0)));
     const found = new Map<Examined, Place>();
     for (const [file, { stem, extension }] of files) {
       const place = await places.find(folder, numbered(stem, hasFixedNames ? 1 : number) + extension, file);
@@ -125,11 +157,17 @@ export async function layOut(
     }
   };
   const loose = new Set(files.filter(({ refusal }) => refusal === undefined));
-  for (const group of groupsOf(files)) {
-    const found = await findPlaces(group, places);
-    const songs = [...found.keys()].filter(isSong);
-    if (songs.some((song) => !known.has(song) || found.get(song)?.exists)) await take(found);
-    for (const file of found.keys()) loose.delete(file);
+  for (const album of albumsOf(groupsOf(files))) {
+    const albumSongs = album.flatMap(songsIn);
+    const shown = new Set(albumSongs.flatMap(({ song }) => song.audio.description.details.cover?.id ?? []));
+    const covers = files.filter(({ companion }) => companion !== undefined && shown.has(companion));
+    const albumNumber = await albumNumberOf(albumSongs, covers, places);
+    for (const group of album) {
+      const found = await findPlaces(group, albumNumber, places);
+      const songs = [...found.keys()].filter(isSong);
+      if (songs.some((song) => !known.has(song) || found.get(song)?.exists)) await take(found);
+      for (const file of found.keys()) loose.delete(file);
+    }
   }
   const songs = files.filter(isSong);
   for (const file of loose) {
@@ -142,7 +180,7 @@ export async function layOut(
     if (album === undefined || otherAlbum !== undefined) continue;
     const name = { ...ownName(file), ...(covered.length > 0 && { stem: 'cover' }) };
     const group = { folders: album.split('/'), files: new Map([[file, name]]), hasFixedNames: false };
-    await take(await findPlaces(group, places));
+    await take(await findPlaces(group, 1, places));
   }
   return placed;
 }

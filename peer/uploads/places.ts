@@ -48,6 +48,10 @@ export class Places {
     return (await areSameFiles(entry.onDisk, staged)) ? { path: entry.path, exists: true } : undefined;
   }
 
+  async names(folder: string): Promise<string[]> {
+    return [...(await this.#entriesOf(folder)).values()].map(({ path }) => posix.basename(path));
+  }
+
   async take({ path }: Place, staged: string): Promise<void> {
     (await this.#entriesOf(posix.dirname(path))).set(nameKey(posix.basename(path)), { path, onDisk: staged });
   }

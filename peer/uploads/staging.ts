@@ -7,7 +7,7 @@ import { mkdir, open, rm, writeFile } from '../../storage/gate/fs.ts';
 import { STAGING, statsOf } from './disk.ts';
 import { stagedPaths, withSlashes } from './names.ts';
 import type { UploadRecord } from './records.ts';
-import type { StagedFile } from './unzip.ts';
+import { checkArchiveStart, isArchive, type StagedFile } from './unzip.ts';
 
 export class Staging {
   readonly folder: string;
@@ -57,6 +57,7 @@ export class Staging {
       if (!file) throw new PeerError('NOT_FOUND', 'the upload has no such file');
       if (offset !== file.receivedBytes || this.abort.signal.aborted) return file.receivedBytes;
       if (offset + bytes.length > file.bytes) throw new PeerError('BAD_USAGE', 'the file is larger than announced');
+      if (offset === 0 && isArchive(file)) checkArchiveStart(file, bytes);
       const handle = await open(file.staged, 'r+');
       const { bytesWritten } = await handle.write(bytes, 0, bytes.length, offset).finally(() => handle.close());
       return (file.receivedBytes += bytesWritten);

@@ -16,7 +16,7 @@ import { examine, type Examined, isSong, type Song } from './examine.ts';
 import { layOut } from './layout.ts';
 import { isSystemFile } from './names.ts';
 import type { Result } from './records.ts';
-import { type StagedFile, unzip, type UnzipOptions } from './unzip.ts';
+import { isArchive, type StagedFile, unzip, type UnzipOptions } from './unzip.ts';
 
 const SAME_LENGTH_MS = 3_000;
 
@@ -53,7 +53,7 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
   const unpacked: StagedFile[] = [];
   for (const [i, file] of uploaded.filter(({ path }) => !isSystemFile(path)).entries()) {
     const zipOptions = { ...options, to: join(staging, `zip${i}`), filesMax: UPLOAD_FILES_MAX - unpacked.length };
-    unpacked.push(...(/\.zip$/i.test(file.path) ? await unzip(file, zipOptions) : [file]));
+    unpacked.push(...(isArchive(file) ? await unzip(file, zipOptions) : [file]));
   }
   const files = await examine(unpacked, tagEncoding, signal);
   await catalog.complete();

@@ -10,10 +10,13 @@ import {
   IMPORT_ZIP_RATIO_MAX,
 } from '../../../lib/limits.ts';
 import { tidy } from '../../../lib/music/playlist-syntax.ts';
+import { decodeZipPaths } from '../../../storage/scanner/tags/code-page.ts';
 import type { ExportFile } from './records.ts';
 import { errorInFile, type Source } from './source.ts';
 
 const TEXT_FILE = /\.(?:json|jsonl|ndjson|csv|tsv|txt|log|xml|m3u8?|pls|xspf|wpl|zpl)$/i;
+const UTF8_FLAG = 0x800;
+const METHODS = { stored: 0, deflate: 8, deflate64: 9 };
 
 export async function isZip(path: string): Promise<boolean> {
   const file = await open(path);
@@ -25,21 +28,53 @@ export async function isZip(path: string): Promise<boolean> {
   }
 }
 
+export interface NamedEntry {
+  /** With slashes, and otherwise unchecked. */
+  readonly path: string;
+  readonly entry: Entry;
+}
+
+/** The path from Info-ZIP's extra field, or from an entry with the UTF-8 flag. */
+function declaredPathOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string | undefined {
+  const path = yauzl.getFileNameLowLevel(UTF8_FLAG, fileNameRaw, extraFields, true);
+  return generalPurposeBitFlag & UTF8_FLAG || path !== String(fileNameRaw) ? path : undefined;
+}
+
+/** @param zip opened without `decodeStrings`, because yauzl takes every undeclared encoding for code page 437 */
+export async function namedEntriesOf(zip: ZipFile): Promise<NamedEntry[]> {
+  const entries: Entry[] = [];
+  for await (const entry of zip.eachEntry()) entries.push(entry);
+  const undeclared = entries.filter((entry) => declaredPathOf(entry) === undefined);
+  const detected = decodeZipPaths(undeclared.map(({ fileNameRaw }) => fileNameRaw)).values();
+  return entries.map((entry) => {
+    const path = declaredPathOf(entry) ?? (detected.next().value as string);
+    return { path: path.replaceAll('\\', '/'), entry };
+  });
+}
+
+/** Continues a sentence about an archive, if yauzl can't unpack this method. Explorer uses Deflate64 above 2 GB. */
+export function compressionProblemOf(method: number): string | undefined {
+  if (method === METHODS.stored || method === METHODS.deflate) return undefined;
+  return `uses ${method === METHODS.deflate64 ? 'Deflate64 compression' : 'a compression method'} that isn't supported`;
+}
+
 /** The announced sizes can be trusted, because yauzl stops a file that grows beyond its size. */
-async function entriesOf(zip: ZipFile): Promise<Entry[]> {
+async function entriesOf(zip: ZipFile): Promise<NamedEntry[]> {
   if (zip.entryCount > IMPORT_ZIP_FILES_MAX)
     throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_ZIP_FILES_MAX.toLocaleString('en')} files`);
-  const entries: Entry[] = [];
-  for await (const entry of zip.eachEntry())
-    if (TEXT_FILE.test(entry.fileName) && entry.fileName.split('/')[0] !== '__MACOSX') entries.push(entry);
-  if (entries.some((entry) => entry.isEncrypted()))
+  const entries = (await namedEntriesOf(zip)).filter(
+    ({ path }) => TEXT_FILE.test(path) && path.split('/')[0] !== '__MACOSX',
+  );
+  if (entries.some(({ entry }) => entry.isEncrypted()))
     throw new PeerError('UNSUPPORTED', 'it is protected by a password; unpack it and import the files');
-  const bytes = entries.reduce((sum, entry) => sum + entry.uncompressedSize, 0);
+  const problem = entries.map(({ entry }) => compressionProblemOf(entry.compressionMethod)).find(Boolean);
+  if (problem) throw new PeerError('BAD_FILE', `it ${problem}; unpack it and import the files`);
+  const bytes = entries.reduce((sum, { entry }) => sum + entry.uncompressedSize, 0);
   const plausibleBytes = Math.max(IMPORT_ITEM_CHARACTERS_MAX, zip.fileSize * IMPORT_ZIP_RATIO_MAX);
   if (bytes > Math.min(plausibleBytes, IMPORT_UNPACKED_BYTES_MAX))
     throw new PeerError('TOO_LARGE', 'it is too large when unpacked; unpack it and import the files you need');
   // ListenBrainz's feedback has to be known before the listens that name its songs.
-  const rank = (entry: Entry): number => (/feedback/i.test(entry.fileName) ? 0 : 1);
+  const rank = ({ path }: NamedEntry): number => (/feedback/i.test(path) ? 0 : 1);
   return entries.sort((a, b) => rank(a) - rank(b));
 }
 
@@ -56,9 +91,9 @@ export async function* bytesOf(zip: ZipFile, entry: Entry): AsyncGenerator<Buffe
 export async function* filesInZip({ path, name }: ExportFile): AsyncGenerator<Source> {
   let opened: ZipFile | undefined;
   try {
-    const zip = (opened = await yauzl.openPromise(path, { autoClose: false }));
-    for (const entry of await entriesOf(zip))
-      yield { name: tidy(entry.fileName.split('/').at(-1) as string), bytes: () => bytesOf(zip, entry) };
+    const zip = (opened = await yauzl.openPromise(path, { autoClose: false, decodeStrings: false }));
+    for (const { path: inside, entry } of await entriesOf(zip))
+      yield { name: tidy(inside.split('/').at(-1) as string), bytes: () => bytesOf(zip, entry) };
   } catch (error) {
     throw errorInFile(name, error);
   } finally {

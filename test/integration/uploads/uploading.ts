@@ -9,6 +9,7 @@ import { STAGING } from '../../../peer/uploads/disk.ts';
 import { flac, mp3, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
+import { encodeText } from '../../fixtures/code-pages.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/cue.ts';
 import { damage } from '../../fixtures/damage.ts';
@@ -102,6 +103,25 @@ t.test('cue sheets still divide their audio, and untagged files keep their names
   ]);
   t.match(await when(done, ({ isCopying }) => !isCopying), { mayDelete: 'songs' });
   t.equal((await songsOf(nas.peer)).filter(({ title }) => title.startsWith('Cue')).length, 4);
+});
+
+t.test(
+  'an album with the name of another keeps its own cover, and untagged songs get their names from a ZIP',
+  async (t) => {
+    const namesake = await upload({ 'a.flac': song('Calm', 380), 'folder.jpg': 'another picture' });
+    t.strictSame(stored(namesake), ['Kite/Sky (2)/01 Calm.flac', 'Kite/Sky (2)/cover.jpg']);
+    const files = { '山田花子/夜のソナタ/01 春の表情.flac': flac({ frequency: 390 }) };
+    const zip = zipOf(files, { encode: (path) => encodeText(path, 'shift_jis') });
+    t.strictSame(stored(await upload({ 'a.zip': zip })), Object.keys(files));
+  },
+);
+
+t.test('a Deflate64 archive is refused at its first piece', async (t) => {
+  const files = { 'big.zip': Buffer.concat([zipOf(ALBUM, { methodOf: () => 9 }), Buffer.alloc(3e6)]) };
+  const states = new Set<string>();
+  const refused = uploadTo(url, files, { onProgress: ({ state }) => states.add(state) });
+  await t.rejects(refused, { code: 'BAD_ZIP', message: /big.zip uses Deflate64/ });
+  t.notOk(states.has('checking'));
 });
 
 t.test('failed and cancelled uploads leave nothing behind', async (t) => {

@@ -84,7 +84,8 @@ export const uploads = {
     INBOX_FULL: 'The music folder for uploads doesn’t have enough room. Raise its limit in Settings > Advanced.',
     DISK_FULL: 'The disk for uploads is full. Free up some space and try again.',
     ZIP_TOO_LARGE: 'This ZIP expands too far. Extract it, and upload only the music.',
-    BAD_ZIP: 'This ZIP is damaged or needs a password. Get it again, or extract it first.',
+    BAD_ZIP:
+      'This ZIP is damaged, has a password or uses unsupported compression, such as Deflate64. Extract it first.',
     NOT_FOUND: 'It was cancelled or has expired.',
     UNREADABLE: 'A file couldn’t be read. It may have been moved or changed, so choose the files again.',
   },

@@ -85,7 +85,8 @@ export const uploads: Texts['uploads'] = {
       'No hay espacio suficiente en la carpeta de música para las subidas. Aumenta su límite en Ajustes > Avanzado.',
     DISK_FULL: 'El disco de las subidas está lleno. Libera espacio y vuelve a intentarlo.',
     ZIP_TOO_LARGE: 'Este ZIP ocupa demasiado al descomprimirse. Extráelo y sube solo la música.',
-    BAD_ZIP: 'Este ZIP está dañado o necesita contraseña. Consíguelo de nuevo o extráelo antes.',
+    BAD_ZIP:
+      'Este ZIP está dañado, tiene contraseña o usa una compresión no compatible, como Deflate64. Extráelo antes.',
     NOT_FOUND: 'Se ha cancelado o ha caducado.',
     UNREADABLE: 'No se ha podido leer un archivo. Quizá se haya movido o modificado; vuelve a elegir los archivos.',
   },

@@ -65,14 +65,16 @@ export async function transcoderFor(core: Core, { format }: Target): Promise<Tra
 export async function sendTranscoding(
   call: Call,
   id: SongId,
-  transcoding: Transcoding & { readonly contentType?: string },
+  wanted: Transcoding & { readonly contentType?: string },
 ): Promise<FastifyReply> {
   const { core, request, reply } = call;
   const signal = goneSignal(reply);
-  const transcoder = await transcoderFor(core, transcoding);
+  const transcoder = await transcoderFor(core, wanted);
   const { streaming } = await core.session();
   const encoding = found((await streaming.encoding(id, { signal })) ?? null, 'song');
-  const { durationMs } = found(await core.songs.get(encoding.id), 'song');
+  const song = found(await core.songs.get(encoding.id), 'song');
+  const { durationMs } = song;
+  const transcoding = { ...wanted, gains: song };
   if (durationMs > 0 && transcoding.fromMs > durationMs)
     throw new PeerError('BAD_USAGE', `fromMs is past the end of the song, which lasts ${durationMs} ms`);
   const output = transcoded(transcoding);

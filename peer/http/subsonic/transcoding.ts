@@ -92,14 +92,17 @@ async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: 
   const transcoder = (await call.peer.session()).streaming.transcoder;
   const { size } = await transcoder.formats();
   if (size === 0) return sendAsItIs(call, song);
-  const output = target ? transcoded(target) : (cut(song.codec) ?? transcoded(targetOf(USUAL, 0)));
+  const output = target
+    ? transcoded(target)
+    : (cut(song.codec, song) ?? transcoded({ ...targetOf(USUAL, 0), gains: song }));
   const bytes = target && estimatedBytes(target, Math.max(0, song.durationMs - fromSeconds * 1_000));
   const stream = transcoder.part(originalOf(call, song), { fromSeconds, output }, requesterOf(call));
   return sendStream(call, song, stream, { output, bytes });
 }
 
 /** @param fromSeconds 0 is the whole song */
-function send(call: Call, song: Source, fromSeconds: number, target?: Target): Promise<null> {
+function send(call: Call, song: Source, fromSeconds: number, wanted?: Target): Promise<null> {
+  const target = wanted && { ...wanted, gains: song };
   if (fromSeconds > 0) return sendFrom(call, song, fromSeconds, target);
   return target ? sendTranscoded(call, song, target) : sendAsItIs(call, song);
 }

@@ -1,5 +1,6 @@
 // Formats that a song can be transcoded into, and how ffmpeg is told to make them.
 import type { Millis } from '../../../lib/time.ts';
+import { gainOptions, type Gains } from './gain-tags.ts';
 
 interface Format {
   readonly encoder: string;
@@ -33,6 +34,7 @@ export interface Target {
   readonly format: FormatName;
   /** Kilobits per second. */
   readonly kbps: number;
+  readonly gains?: Gains;
 }
 
 /** A stream that starts at some time in a song. */
@@ -66,13 +68,13 @@ export interface Output {
 /** Every device plays two channels at 44.1 kHz. */
 const SOUND = ['-ac', '2', '-ar', '44100'];
 
-export function transcoded({ format, kbps }: Target): Output {
+export function transcoded({ format, kbps, gains }: Target): Output {
   const { encoder, muxer, contentType, overhead, options = [] }: Format = FORMATS[format];
   const sound = format === 'opus' ? ['-ac', '2'] : SOUND;
   return {
     contentType,
     kbps: kbps * overhead,
-    options: ['-c:a', encoder, '-b:a', `${kbps}k`, ...sound, ...options, '-f', muxer],
+    options: ['-c:a', encoder, '-b:a', `${kbps}k`, ...sound, ...options, ...gainOptions(format, gains), '-f', muxer],
   };
 }
 
@@ -86,19 +88,20 @@ const CUT: Readonly<Record<string, readonly [muxer: string, contentType: string]
 };
 
 /** The sound as it is, for a player that begins in the middle. @returns undefined where it has to be transcoded */
-export function cut(codec: string): Output | undefined {
+export function cut(codec: string, gains?: Gains): Output | undefined {
+  const tags = gainOptions(codec, gains);
   // Copying FLAC would keep the whole song's length and checksum in the header. Encoding it again loses nothing.
-  if (codec === 'flac') return { contentType: 'audio/flac', options: ['-c:a', 'flac', '-f', 'flac'] };
+  if (codec === 'flac') return { contentType: 'audio/flac', options: ['-c:a', 'flac', ...tags, '-f', 'flac'] };
   const [muxer, contentType] = (Object.hasOwn(CUT, codec) && CUT[codec]) || [];
   return muxer === undefined || contentType === undefined
     ? undefined
-    : { contentType, options: ['-c:a', 'copy', '-f', muxer] };
+    : { contentType, options: ['-c:a', 'copy', ...tags, '-f', muxer] };
 }
 
 /** Only what our scanner takes for music: a playlist in disguise could make ffmpeg open other addresses. */
 const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8,dsf,matroska';
 
-/** No name or tag is among these. The result is the same at each run.
+/** No text from a file's name or tags is among these. The result is the same at each run.
  *  @param input http address of the original */
 export const ffmpegArguments = ({
   input,

@@ -1,6 +1,6 @@
 // Songs in the format and bit rate that a music app asks for. A whole one is made once, whoever waits for it, and then
 // kept beside the cache. Where there is no room for it, each listener has an ffmpeg of its own.
-import type { SongId } from '../../../lib/ids.ts';
+import { contentId, type SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
 import { isStalled, skipIfSlow } from '../../../storage/first-to-read.ts';
@@ -15,6 +15,7 @@ import {
   type Target,
   transcoded,
 } from '../ffmpeg/formats.ts';
+import { gainOptions } from '../ffmpeg/gain-tags.ts';
 import type { Demand } from '../ffmpeg/schedule.ts';
 import { TranscodeJob } from './transcode-job.ts';
 
@@ -175,4 +176,8 @@ export class Transcoder {
   }
 }
 
-const nameOf = (song: SongId, { format, kbps }: Target): string => `${song}.${format}-${kbps}`;
+/** The gains are part of the name, because retagging changes them without changing the song's id. */
+function nameOf(song: SongId, { format, kbps, gains }: Target): string {
+  const tags = gainOptions(format, gains).join();
+  return `${song}.${format}-${kbps}${tags && `-${contentId('gains', tags).slice(0, 8)}`}`;
+}

@@ -1,0 +1,25 @@
+// ReplayGain tags for transcoded songs, because some music apps read them from the stream rather than from the API.
+import type { Loudness } from '../../../lib/music/file-details.ts';
+
+export interface Gains {
+  readonly trackLoudness?: Loudness | null | undefined;
+  readonly albumLoudness?: Loudness | null | undefined;
+}
+
+/** Opus counts gains in 1/256 dB, towards a level that is 5 dB below ReplayGain's (RFC 7845, 5.2.1). */
+const r128Of = (gainDb: number): number => Math.max(-32_768, Math.min(32_767, Math.round(256 * (gainDb - 5))));
+
+function tagsOf(codec: string, scope: 'TRACK' | 'ALBUM', loudness: Loudness | null | undefined): string[] {
+  if (!loudness) return [];
+  const { gainDb, peak } = loudness;
+  if (codec === 'opus') return [`R128_${scope}_GAIN=${r128Of(gainDb)}`];
+  const gain = `REPLAYGAIN_${scope}_GAIN=${gainDb.toFixed(2)} dB`;
+  return peak > 0 ? [gain, `REPLAYGAIN_${scope}_PEAK=${peak.toFixed(6)}`] : [gain];
+}
+
+/** ffmpeg's options that write the tags. Raw AAC and WAV streams have no place for them, and ignore these. */
+export const gainOptions = (codec: string, { trackLoudness, albumLoudness }: Gains = {}): string[] =>
+  [...tagsOf(codec, 'TRACK', trackLoudness), ...tagsOf(codec, 'ALBUM', albumLoudness)].flatMap((tag) => [
+    '-metadata',
+    tag,
+  ]);

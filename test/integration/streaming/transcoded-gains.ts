@@ -1,0 +1,55 @@
+// ReplayGain tags in transcoded streams, read back with ffprobe.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+const skip = spawnSync('ffprobe', ['-version']).status !== 0 && 'ffmpeg is not installed';
+
+async function gainTagsOf(url: string): Promise<Record<string, string>> {
+  const input = Buffer.from(await (await fetch(url)).arrayBuffer());
+  const show = ['-v', 'error', '-show_entries', 'format_tags:stream_tags', '-of', 'json', '-'];
+  // ffprobe may stop reading early, which is no failure.
+  const { format, streams } = JSON.parse(String(spawnSync('ffprobe', show, { input }).stdout));
+  const tags = Object.entries<string>({ ...format.tags, ...streams[0].tags });
+  return Object.fromEntries(tags.filter(([name]) => name !== 'encoder'));
+}
+
+t.test('a transcoded song has its gains and no other tags, also after they were changed', { skip }, async (t) => {
+  const folders = await home(t);
+  const write = async (gainDb: number): Promise<void> => {
+    const tags = ['title=Loud', `REPLAYGAIN_TRACK_GAIN=${gainDb} dB`, 'REPLAYGAIN_TRACK_PEAK=0.5'];
+    const metadata = [...tags, 'REPLAYGAIN_ALBUM_GAIN=-8.00 dB'].flatMap((tag) => ['-metadata', tag]);
+    const draft = join(folders.music, '.draft');
+    execFileSync('ffmpeg', ['-v', 'error', '-f', 'lavfi', '-i', 'sine=d=3', ...metadata, '-f', 'flac', draft]);
+    await rename(draft, join(folders.music, 'Loud.flac'));
+  };
+  await write(-9.5);
+  const peer = await startPeerOf(t, folders, { cacheBytes: 100e6 });
+  const songWith = async (gainDb: number) => {
+    const read = async () => (await songsOf(peer)).find((song) => song.trackLoudness?.gainDb === gainDb);
+    return (await until('the song is scanned', SOON_MS, read, Boolean)).value?.id;
+  };
+  const id = await songWith(-9.5);
+  const password = async () => (await peer.core.appPasswords())[0];
+  const { value: p } = await until('apps have a password', SOON_MS, password, Boolean);
+  const app = `${peer.httpUrl}/rest/stream?u=anna&p=${p}&id=so-${id}`;
+
+  const replayGain = {
+    REPLAYGAIN_TRACK_GAIN: '-9.50 dB',
+    REPLAYGAIN_TRACK_PEAK: '0.500000',
+    REPLAYGAIN_ALBUM_GAIN: '-8.00 dB',
+  };
+  t.strictSame(await gainTagsOf(`${app}&format=mp3`), replayGain);
+  t.strictSame(await gainTagsOf(`${app}&format=opus`), { R128_TRACK_GAIN: '-3712', R128_ALBUM_GAIN: '-3328' });
+  t.strictSame(await gainTagsOf(`${app}&format=mp3&timeOffset=1`), replayGain);
+  t.strictSame(await gainTagsOf(`${app}&timeOffset=1`), replayGain, 'FLAC from the middle');
+  t.strictSame(await gainTagsOf(`${peer.httpUrl}/api/songs/${id}/audio?transcode=mp3`), replayGain);
+
+  await write(-3);
+  await peer.core.folders.rescan();
+  t.equal(await songWith(-3), id);
+  t.match(await gainTagsOf(`${app}&format=mp3`), { REPLAYGAIN_TRACK_GAIN: '-3.00 dB' });
+});

@@ -1,7 +1,12 @@
 // Checks JSON text before it reaches a parser. A parser needs some 70 bytes for each `[` or `{}`, so a limit on the
 // length of the text doesn't protect the heap.
 import { PeerError } from './errors.ts';
-import { PARSED_DEPTH_MAX, PARSED_VALUE_CHARACTERS_MAX, PARSED_VALUES_MAX } from './limits.ts';
+import {
+  PARSED_BLANK_CHARACTERS_MAX,
+  PARSED_DEPTH_MAX,
+  PARSED_VALUE_CHARACTERS_MAX,
+  PARSED_VALUES_MAX,
+} from './limits.ts';
 
 const [QUOTE, COMMA, COLON, BACKSLASH] = [0x22, 0x2c, 0x3a, 0x5c];
 const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
@@ -72,11 +77,13 @@ export interface JsonLine {
 export async function* jsonLines(pieces: AsyncIterable<string>, charactersMax: number): AsyncGenerator<JsonLine> {
   let limits = new JsonLimits({ charactersMax });
   let [line, number] = ['', 1];
+  let [read, inEntries] = [0, 0];
   for await (const piece of pieces) {
     for (const [i, part] of piece.split('\n').entries()) {
       if (i > 0 && line !== '') {
         // Trimming also removes the byte order mark and carriage returns that editors add.
         const text = line.trim();
+        inEntries += text.length;
         if (text !== '') yield { number, text };
         [line, limits] = ['', new JsonLimits({ charactersMax })];
       }
@@ -84,6 +91,9 @@ export async function* jsonLines(pieces: AsyncIterable<string>, charactersMax: n
       limits.check(part);
       line += part;
     }
+    read += piece.length;
+    const blank = read - inEntries - line.length;
+    if (blank > inEntries + PARSED_BLANK_CHARACTERS_MAX) throw new PeerError('TOO_LARGE', 'it is mostly blank lines');
   }
   if (line.trim() !== '') yield { number, text: line.trim() };
 }

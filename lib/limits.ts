@@ -302,6 +302,8 @@ export const IMPORT_SERVER_RESPONSE_MS = 120_000;
 export const IMPORT_SERVER_ITEMS_MAX = 2_000_000;
 /** The size of an export's track or playlist, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
 export const IMPORT_ITEM_CHARACTERS_MAX = 8 * MiB;
+/** Blank space in JSON Lines, beyond as much as the entries before it take. Editors add a few characters to a line. */
+export const PARSED_BLANK_CHARACTERS_MAX = MiB;
 /** Nested lists and objects in an export or a backup. Exports have some 8 levels, and smart playlists 20. */
 export const PARSED_DEPTH_MAX = 64;
 /** The length of a single JSON value or table row. The longest is a backup's cover: 700 kB in Base64. */

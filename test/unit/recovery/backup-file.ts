@@ -43,6 +43,16 @@ t.test('the writer fails rather than finish a backup that the reader would refus
   await t.rejects(write({ type: 'song', id, ...tags, durationMs: -1 }), { message: /song could not be restored/ });
 });
 
+t.test('a small file that unpacks to blank lines is refused early, but double spacing is fine', async (t) => {
+  const end = '{"type":"end","records":0}\n';
+  for (const blank of ['\n', '\r\n', `${' '.repeat(999)}\n`]) {
+    const file = gzipSync(HEADER + blank.repeat(4_000_000 / blank.length) + end);
+    await t.rejects(read(file), { code: 'BAD_FILE', message: /mostly blank lines/ });
+  }
+  const songs = `${JSON.stringify({ type: 'song', id, ...tags })}\r\n\r\n`.repeat(20_000);
+  t.equal((await read(Buffer.from(HEADER + songs + end.replace('0', '20000')))).length, 20_000);
+});
+
 t.test('a small file with a huge or deeply nested line is refused before it is parsed', async (t) => {
   const text = `"${'x'.repeat(1_000_000)}",`;
   // None of the lines is complete, so a parser would report them as damaged instead.

@@ -29,7 +29,8 @@ export async function fetchOnlineDevices(client: Client): Promise<readonly Named
   }));
 }
 
-/** @throws PeerError NOT_FOUND, or BAD_USAGE with the ids of all matches if there are several */
+/** Finds a device by its name, else by the beginning of its ID, else by the beginning of its name.
+ *  @throws PeerError NOT_FOUND, or BAD_USAGE with the ids of all matches if there are several */
 export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
   devices: readonly Device[],
   asked: string,
@@ -38,9 +39,16 @@ export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
   const named = devices.filter(({ called }) => comparable(called) === comparable(asked));
   const isMeant = ({ id }: Device): boolean =>
     asked.length >= ID_CHARACTERS_MIN && [id, shortDeviceId(id)].some((one) => one.startsWith(asked.toLowerCase()));
-  const found = named.length > 0 ? named : devices.filter(isMeant);
+  const begun = devices.filter(
+    ({ called }) => comparable(asked) !== '' && comparable(called).startsWith(comparable(asked)),
+  );
+  const found = [named, devices.filter(isMeant)].find(({ length }) => length > 0) ?? begun;
   const [device, another] = found;
   if (device === undefined) throw new PeerError('NOT_FOUND', printable(notFound));
+  if (another && found === begun) {
+    const names = found.map(({ called, id }) => `${called} (${shortDeviceId(id)})`).join(', ');
+    throw new PeerError('BAD_USAGE', printable(`more than one device begins with '${asked}': ${names}`));
+  }
   if (another) {
     const ids = found.map(({ id }) => shortDeviceId(id)).join(', ');
     throw new PeerError('BAD_USAGE', printable(`more than one device is named '${asked}'; use an ID instead: ${ids}`));

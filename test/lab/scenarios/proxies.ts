@@ -75,6 +75,8 @@ for (const [proxy, configure] of Object.entries(PROXIES)) {
 
     t.equal((await fetch('/')).status, 200);
     t.equal((await fetch('/api/playlists')).status, 403);
+    const edit = `/rest/updatePlaylist?f=json${`&songIdToAdd=so-${'a'.repeat(32)}`.repeat(1_000)}`;
+    t.match((await fetch(edit)).body, 'subsonic-response', 'music apps put whole playlists in the URL');
     const cookies = (await post('/api/login', account)).headers.match(/^set-cookie: .*/gim) ?? [];
     t.ok(cookies.length > 0 && cookies.every((cookie) => cookie.endsWith('; Secure')), 'cookies are secure');
     const login = ['--cookie', /: ([^;]+)/.exec(cookies[0] ?? '')?.[1] ?? ''];

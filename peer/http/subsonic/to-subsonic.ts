@@ -195,7 +195,6 @@ export function artistShown(asker: Person | undefined, artist: ArtistJson): Cont
 }
 
 const NOT_IN_FOLDERS = new Set([
-  'name',
   'songCount',
   'isCompilation',
   'version',
@@ -206,7 +205,8 @@ const NOT_IN_FOLDERS = new Set([
   'discTitles',
 ]);
 
-/** The album as apps get it that know folders and no albums. */
+/** An album for apps that browse by folder. It keeps `name`, which isn't in the specification, because py-opensonic
+ *  requires it. */
 export function folderOf(album: Content): Content {
   const folder: Record<string, unknown> = {};
   for (const field in album) if (album[field] !== undefined && !NOT_IN_FOLDERS.has(field)) folder[field] = album[field];

@@ -53,6 +53,14 @@ t.test('on an open network', async (t) => {
   const albums = async (type: string): Promise<string[]> =>
     (await app.ask('getAlbumList2', { type })).albumList2.album.map(({ name }: any) => name);
 
+  await t.test('albums have a name in the older list too, which py-opensonic requires', async (t) => {
+    const { albumList } = await app.ask('getAlbumList', { type: 'newest' });
+    t.strictSame(
+      albumList.album.map(({ name }: { name: string }) => name),
+      await albums('newest'),
+    );
+  });
+
   await t.test('an album or playlist downloads as an archive of the original files, with safe names', async (t) => {
     const response = await app.send('download', { id: dawn.albumId });
     t.match(response.headers.get('content-disposition'), 'attachment; filename="Nora - Day_Night.zip"');

@@ -81,6 +81,7 @@ export async function metricsOf({ status, stats, version }: Measured): Promise<{
   gauge('spotify_peer_role_held', '1 if this computer holds the role', by('role', ROLES.map((role) => [role, Number(roles[role] === peer.id)])));
   gauge('spotify_peer_catalog_songs', 'Songs in the library', catalog.songs);
   gauge('spotify_peer_catalog_own_songs', "Songs in this computer's music folders", catalog.ownSongs);
+  gauge('spotify_peer_damaged_files', "Damaged files in this computer's music folders", status.verification?.damaged ?? 0);
   gauge('spotify_peer_cache_bytes', 'Size of the chunk cache in bytes', cache.bytes);
   gauge('spotify_peer_cache_limit_bytes', 'Maximum size of the chunk cache in bytes', cache.bytesMax);
   gauge('spotify_peer_cache_songs', 'Songs that are fully or partly cached', cache.songs);
@@ -94,6 +95,7 @@ export async function metricsOf({ status, stats, version }: Measured): Promise<{
     gauge('spotify_peer_copies_lacking_songs', 'Songs with fewer copies than the target even though enough computers were online, at the last count', copies.toDo);
     gauge('spotify_peer_copies_missing_songs', 'Songs with no complete copy on any online computer, at the last count', copies.missing);
     gauge('spotify_peer_copies_shortfall_bytes', 'Space that the online computers lack for the missing copies, at the last count', copies.shortfall?.bytes ?? 0);
+    gauge('spotify_peer_unreadable_folders', 'Music folders that this computer cannot read', copies.unreadable?.find(({ id }) => id === peer.id)?.folders ?? 0);
     gauge('spotify_peer_copies_age_seconds', 'Time since the last count of copies', (copies.ageMs ?? 0) / 1_000);
   }
   gauge('spotify_peer_replication_behind_operations', 'Changes from other computers that have not synced to this one yet', replication.behind);

@@ -612,6 +612,12 @@ export const ALARMS_MAX = 50;
 /** After this long, an alarm would be a surprise, so it is reported as missed instead. */
 export const ALARM_LATE_MS_MAX = 5 * 60_000;
 
+/** An alarm's music gets this long to start, which includes waking the speaker. Then the library plays instead. */
+export const ALARM_MUSIC_START_MS_MAX = 35_000;
+
+/** A speaker that is still silent after this long is given up, so that the fallback starts within a minute. */
+export const ALARM_SPEAKER_START_MS_MAX = 55_000;
+
 /** A longer fade would keep an alarm too quiet to wake anyone on time. */
 export const ALARM_FADE_SECONDS_MAX = 600;
 

@@ -1,5 +1,5 @@
 // Rings one alarm. Each step compares the shared ring with the queue and the speaker, and does what is missing, so
-// another computer can continue at any point.
+// another computer can continue at any point. A ring is 'starting' until its speaker reports that it can be heard.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { contentId, type DeviceId, type SongId } from '../../lib/ids.ts';
 import { ALARM_LATE_MS_MAX, ALARM_RING_MS_MAX } from '../../lib/limits.ts';
@@ -12,6 +12,7 @@ import type { HouseQueue } from '../playback/remote.ts';
 import type { Alarm, AlarmKey } from '../user-data/alarms/alarm.ts';
 import { hasEnded, isActive, type Ring } from '../user-data/alarms/ring.ts';
 import { dueTimes } from '../user-data/alarms/schedule.ts';
+import { Attempt } from './attempt.ts';
 import type { AlarmHost, AlarmOptions } from './host.ts';
 import { fetchAhead, musicOf } from './music.ts';
 import { Fade, findSpeaker, setVolume, type Speaker } from './volume.ts';
@@ -38,7 +39,11 @@ export class Ringer {
   #fetched = { music: '', at: 0 };
   #prepared: { readonly mark: string; songs: Promise<readonly SongId[]> } | undefined;
   #condition = { name: '', since: 0 };
-  #fade = { startMs: 0, fade: new Fade() };
+  #fading = { startMs: 0, fade: new Fade() };
+  /** Set once this computer has started the music. A computer that takes over before it is heard starts it again. */
+  #attempt: Attempt | undefined;
+  /** The start of a ring on the fallback speaker, after the first one had already given up the alarm's music. */
+  #withoutStation: WallClock | undefined;
 
   constructor(options: AlarmOptions, { profile, id }: AlarmKey) {
     this.#options = options;
@@ -117,8 +122,9 @@ export class Ringer {
     if (!hasEnded(ring) && !(alarm?.isOn && isActive(ring, now)))
       return this.#end(ring, alarm?.isOn && ring.state !== 'ringing' ? 'missed' : 'stopped');
     const speaker = await findSpeaker(this.#core, ring.device);
-    if (alarm && ring.state === 'starting') return this.#start(alarm, ring, speaker);
-    if (alarm && ring.state === 'ringing') return this.#watch(alarm, ring, speaker, now);
+    if (alarm && ring.state === 'starting' && this.#attempt?.startMs !== ring.startMs)
+      return this.#start(alarm, ring, speaker);
+    if (alarm && (ring.state === 'starting' || ring.state === 'ringing')) return this.#watch(alarm, ring, speaker, now);
     if (ring.volumeBefore === null) return undefined;
     await this.silence();
     if (!this.#hasLasted('silent', ring)) return undefined;
@@ -128,38 +134,68 @@ export class Ringer {
 
   async #start(alarm: Alarm, ring: Ring, speaker: Speaker | undefined): Promise<unknown> {
     if (!speaker) return this.#fail(alarm, ring);
-    const { catalog, members } = await this.#core.session();
-    await this.#waitUpTo(STEP_MS, this.#fadeOf(ring).step(this.#core, speaker, alarm, 0));
-    const playsStations = speaker.machine === this.#core.id || members.supports(speaker.machine, 'stations');
+    const { core, clock } = this.#options;
+    const { catalog, members } = await core.session();
+    const attempt = new Attempt(clock, ring.startMs);
+    // The volume comes first, or music that is already playing would be heard at its former volume.
+    const fading = this.#fade(alarm, ring, speaker, ring.startMs);
+    await this.#waitUpTo(
+      STEP_MS,
+      fading.then(() => core.house.sound.check(speaker.id, { unmutes: true })),
+    );
+    const canRelay = speaker.machine === core.id || members.supports(speaker.machine, 'stations');
+    const playsStations = canRelay && this.#withoutStation !== ring.startMs;
     const songs = (await (this.#prepared?.songs ?? this.#songsOf(alarm))).filter((song) =>
       isStationId(song) ? playsStations : catalog.isHere(song, members.isOnline),
     );
-    if ((await this.#core.people(({ alarms }) => alarms.ringOf(this.#key))) !== ring) return undefined;
+    if ((await core.people(({ alarms }) => alarms.ringOf(this.#key))) !== ring) return undefined;
     // A playlist is refused if it has only explicit songs and the person has turned them off.
     await this.#play(alarm, ring, songs.slice(0, SONGS_MAX)).catch(() => this.#play(alarm, ring, []));
-    return this.#write(ring, { ...ring, state: 'ringing' });
+    return (this.#attempt = attempt);
   }
 
   async #watch(alarm: Alarm, ring: Ring, speaker: Speaker | undefined, now: WallClock): Promise<unknown> {
-    const { core, onError } = this.#options;
+    const { core } = this.#options;
     const house = await this.#queue();
-    const isPlaying = house?.place.playing === true && house.devices.includes(ring.device);
+    const hasSpeaker = house?.devices.includes(ring.device) === true;
+    const isPlaying = hasSpeaker && house.place.playing;
     const song = house?.queue.songs[house.place.index];
+    const isLibrary = house !== undefined && isEndless(house.queue.source);
     // Only the computer that drives a speaker knows its problem.
-    const { problem, problemCode } = (await core.remote.devices()).find(({ id }) => id === ring.device)?.network ?? {};
-    const hasDropout = isPlaying && song && isStationId(song) && (await core.stations.statusOf(song)).problem;
+    const device = (await core.remote.devices()).find(({ id }) => id === ring.device);
+    const { problem, problemCode, isDriven = true } = device?.network ?? {};
+
+    const attempt = ring.state === 'starting' ? this.#attempt : undefined;
+    const listening = attempt?.listen(async (options) => {
+      if (!speaker || !isPlaying) return 'silent';
+      await this.#fade(alarm, ring, speaker, now);
+      // Older releases only report failures, which are handled below.
+      return (await core.house.sound.check(ring.device, options)) ?? (isDriven ? 'audible' : 'silent');
+    });
+    if (listening) await this.#waitUpTo(TURN_MS, listening);
+    const verdict = attempt?.verdict();
+    if (verdict === 'heard') return this.#write(ring, { ...ring, state: 'ringing' });
+    if (verdict === 'speakerFailed') return this.#fail(alarm, ring, speaker);
+    if (verdict === 'musicFailed' && isPlaying && !isLibrary) return this.#play(alarm, ring, []);
+
     // Later on, a speaker that goes offline has probably been switched off by someone who is awake.
     const isEarly = now - ring.startMs < ALARM_LATE_MS_MAX;
-    const hasBadMusic = hasDropout || (isEarly && !isPlaying && MUSIC_PROBLEMS.includes(problemCode));
-    if (speaker && hasBadMusic && !(house && isEndless(house.queue.source)))
-      return this.#hasLasted('no music', ring) && this.#play(alarm, ring, []);
-    if (isEarly && (!speaker || (!isPlaying && problem && problemCode !== 'taken')))
+    // A device that rejects a stream just stops, which pauses the queue as its stop button does.
+    const wasRejected = attempt !== undefined && hasSpeaker && !isPlaying;
+    const hasFailed = device?.lacksOutput || (problem !== undefined && problemCode !== 'taken');
+    // A speaker keeps trying a station, so that queue goes on playing.
+    const isOnStation = isPlaying && song !== undefined && isStationId(song);
+    const hasBadMusic =
+      (isOnStation && (await core.stations.statusOf(song)).problem) ||
+      (isEarly && (isOnStation || !isPlaying) && MUSIC_PROBLEMS.includes(problemCode)) ||
+      (wasRejected && !hasFailed && problem === undefined);
+    if (speaker && hasBadMusic && !isLibrary) return this.#hasLasted('no music', ring) && this.#play(alarm, ring, []);
+    if (isEarly && (!speaker || wasRejected || (!isPlaying && hasFailed)))
       return this.#hasLasted('no speaker', ring) && this.#fail(alarm, ring, speaker);
     if (!speaker || !isPlaying) return this.#hasLasted('paused', ring) && this.#end(ring, 'stopped');
     this.#condition.name = '';
-    if (ring.volumeBefore === null) return undefined;
-    const fading = this.#fadeOf(ring).step(core, speaker, alarm, now - ring.startMs);
-    return (await fading.catch(onError)) === false && this.#write(ring, { ...ring, volumeBefore: null });
+    if (attempt || ring.volumeBefore === null) return undefined;
+    return !(await this.#fade(alarm, ring, speaker, now)) && this.#write(ring, { ...ring, volumeBefore: null });
   }
 
   async #fail(alarm: Alarm, ring: Ring, failed?: Speaker): Promise<unknown> {
@@ -167,6 +203,8 @@ export class Ringer {
     if (!other) return this.#end(ring, 'missed');
     await this.#waitUpTo(TURN_MS, this.#restoreVolume(ring, failed));
     const startMs = Math.max(ring.startMs + 1, this.#options.clock.wall());
+    const house = await this.#queue();
+    if (house?.queue.songs.length && isEndless(house.queue.source)) this.#withoutStation = startMs;
     return this.#claim(alarm, ring, other, { dueMs: ring.dueMs, startMs });
   }
 
@@ -218,9 +256,11 @@ export class Ringer {
     return this.#core.people(({ alarms }) => alarms.changeRing(this.#key, (now) => (now === old ? ring : undefined)));
   }
 
-  #fadeOf({ startMs }: Ring): Fade {
-    if (this.#fade.startMs !== startMs) this.#fade = { startMs, fade: new Fade() };
-    return this.#fade.fade;
+  /** @returns false if a person has taken over the volume */
+  async #fade(alarm: Alarm, { startMs, state }: Ring, speaker: Speaker, now: WallClock): Promise<boolean> {
+    if (this.#fading.startMs !== startMs) this.#fading = { startMs, fade: new Fade() };
+    const progress = { elapsedMs: now - startMs, wasHeard: state === 'ringing' };
+    return (await this.#fading.fade.step(this.#core, speaker, alarm, progress).catch(this.#options.onError)) !== false;
   }
 
   #hasLasted(condition: string, { startMs }: Ring): boolean {

@@ -32,15 +32,25 @@ export class Fade {
   #levels: readonly number[] = [];
   #reading: number | undefined;
 
-  /** @returns false if a person has changed the volume */
-  async step(core: AlarmHost, speaker: Speaker, { volume, fadeSeconds }: Alarm, elapsedMs: Millis): Promise<boolean> {
+  /** @param ring.wasHeard whether the speaker has been audible, so that only a person can have muted it
+   *  @returns false if a person has changed the volume, or muted the speaker */
+  async step(
+    core: AlarmHost,
+    speaker: Speaker,
+    { volume, fadeSeconds }: Alarm,
+    { elapsedMs, wasHeard }: { readonly elapsedMs: Millis; readonly wasHeard: boolean },
+  ): Promise<boolean> {
     const reading = speaker.volume;
     const hasMoved = this.#levels.length > 0 && reading !== undefined && reading !== (this.#reading ?? reading);
     if (hasMoved && this.#levels.every((level) => Math.abs(level - reading) > ROUNDING)) return false;
     this.#reading = reading;
     const progress = fadeSeconds === 0 ? 1 : Math.min(1, Math.max(0, elapsedMs) / (fadeSeconds * 1_000));
     const level = Math.ceil(volume * (FIRST_SHARE + (1 - FIRST_SHARE) * progress));
-    if (level !== this.#levels.at(-1)) await setVolume(core, speaker, level);
+    if (level !== this.#levels.at(-1)) {
+      // A higher volume would unmute the speaker.
+      if (wasHeard && (await core.house.sound.check(speaker.id, { unmutes: false })) === 'muted') return false;
+      await setVolume(core, speaker, level);
+    }
     this.#levels = [...this.#levels, level].slice(-2);
     return true;
   }

@@ -14,6 +14,7 @@ import { HouseClock, type Others } from './house-clock.ts';
 import { OpenDevices } from './open-devices.ts';
 import { Players } from './players.ts';
 import { type LengthOf, positionAt, queuesByDevice } from './position.ts';
+import { SpeakerSound } from './speaker-sound.ts';
 import { UnsupportedBackoff } from './compat/unsupported-backoff.ts';
 
 const ACTIVITY_METHOD = 'activity';
@@ -54,6 +55,7 @@ export class House {
   readonly devices: OpenDevices;
   /** Clock that all machines share. */
   readonly time: HouseClock;
+  readonly sound: SpeakerSound;
   readonly #options: HouseOptions;
   readonly #backoff = new UnsupportedBackoff();
   #latest:
@@ -68,6 +70,7 @@ export class House {
       options.onDevices(gone);
     });
     this.time = new HouseClock({ session: options.session, clock: options.clock });
+    this.sound = new SpeakerSound({ ...options, devices: this.devices, activities: () => this.activities() });
   }
 
   /** True if sound comes out of this machine. */
@@ -80,6 +83,7 @@ export class House {
   handlers(): ReadonlyMap<string, Handler> {
     return new Map<string, Handler>([
       ...this.time.handlers(),
+      ...this.sound.handlers(),
       [ACTIVITY_METHOD, async () => ({ kind: 'value', value: encodeActivity(await this.#own()) })],
       [
         VOLUME_METHOD,

@@ -31,9 +31,23 @@ export interface NetworkSpeakerState {
   readonly problemCode?: SpeakerProblemCode | undefined;
 }
 
-export interface NetworkSpeaker {
+/** `muted` means that a speaker is playing, but says that it is muted. */
+export const SOUNDS = ['silent', 'muted', 'audible'] as const;
+export type Sound = (typeof SOUNDS)[number];
+
+/** A speaker that reports whether it can be heard. */
+export interface SoundSource {
+  /** Whether it is playing a queue's music right now, rather than loading or buffering it. */
+  isPlaying(): Promise<boolean>;
+  /** Undefined if it doesn't say. */
+  isMuted(): Promise<boolean | undefined>;
+  unmute(): Promise<void>;
+}
+
+export interface NetworkSpeaker extends SoundSource {
   state(): NetworkSpeakerState;
-  /** Only call this when a person asks. @throws PeerError if the device doesn't accept it */
+  /** Only call this when a person asks. Raising the volume unmutes.
+   *  @throws PeerError if the device doesn't accept it */
   setVolume(percent: number): Promise<void>;
 }
 
@@ -58,6 +72,7 @@ export class OpenDevices {
   readonly #off = new WeakMap<OpenDevice, Millis | undefined>();
   readonly #onChange: (gone?: DeviceId) => void;
   readonly #networkSpeakers = new Map<DeviceId, NetworkSpeaker>();
+  readonly #soundSources = new Map<DeviceId, SoundSource>();
   readonly #withoutOutput = new Set<DeviceId>();
 
   /** @param onChange is told which device has left, if one has */
@@ -94,6 +109,15 @@ export class OpenDevices {
 
   networkSpeaker(id: DeviceId): NetworkSpeaker | undefined {
     return this.#networkSpeakers.get(id);
+  }
+
+  /** Registers the player of this computer's speaker. */
+  setSoundSource(id: DeviceId, source: SoundSource): void {
+    this.#soundSources.set(id, source);
+  }
+
+  soundSource(id: DeviceId): SoundSource | undefined {
+    return this.#networkSpeakers.get(id) ?? this.#soundSources.get(id);
   }
 
   /** Notes how far a device is off. @returns whether it is connected here */

@@ -25,9 +25,12 @@ export class DeviceVolume {
   }
 
   async set(percent: number): Promise<void> {
-    await this.#renderer().setVolume(percent);
+    const [renderer, isRaised] = [this.#renderer(), percent > (this.#percent ?? 0)];
+    await renderer.setVolume(percent);
     this.#changes += 1;
     this.#percent = percent;
+    // The new volume has been accepted, even if the device fails at muting, which is optional.
+    if (isRaised && (await renderer.isMuted().catch(() => undefined))) await renderer.unmute().catch(() => undefined);
   }
 
   async #refresh(): Promise<void> {

@@ -109,6 +109,21 @@ export class Driver implements NetworkSpeaker {
     return this.#volume.set(percent);
   }
 
+  async isPlaying(): Promise<boolean> {
+    if (this.#drive) return this.#drive.output()?.isPlaying === true;
+    // Its driver may run an older release, which can't be asked.
+    const { state, url } = await this.#renderer.status();
+    return state === 'playing' && (url === '' || isSongUrl(url));
+  }
+
+  isMuted(): Promise<boolean | undefined> {
+    return this.#renderer.isMuted();
+  }
+
+  unmute(): Promise<void> {
+    return this.#renderer.unmute();
+  }
+
   /** Discovery has found it again, perhaps at another address. */
   found(renderer: Renderer): void {
     this.#enqueue(async () => {

@@ -124,6 +124,11 @@ export class RendererOutput implements Output<SongJson> {
     return this.#jump !== undefined || this.#aim !== undefined;
   }
 
+  /** Whether the device has reported that it is playing what it was last asked to. */
+  get isPlaying(): boolean {
+    return this.#stream !== undefined && this.#state === 'playing' && !this.isLoading;
+  }
+
   play(song: SongJson, { atSeconds, paused }: { readonly atSeconds: number; readonly paused: boolean }): void {
     this.#jump = { song, seconds: atSeconds };
     this.#next = undefined;

@@ -52,6 +52,9 @@ export interface Renderer {
   /** In percent of the device's own scale; undefined if it has no volume control. */
   volume(): Promise<number | undefined>;
   setVolume(percent: number): Promise<void>;
+  /** Muting is separate from the volume. Undefined if the device doesn't say. */
+  isMuted(): Promise<boolean | undefined>;
+  unmute(): Promise<void>;
 }
 
 export interface RendererFinder {

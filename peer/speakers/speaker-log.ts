@@ -19,6 +19,7 @@ const LISTS = {
   stop: 'commands',
   seek: 'commands',
   setVolume: 'commands',
+  unmute: 'commands',
 } as const satisfies Partial<Record<keyof Renderer, string>>;
 type Action = keyof typeof LISTS;
 

@@ -1,7 +1,7 @@
 // Implements `Renderer` with Google's default receiver app. Only `load` launches it, because that interrupts other apps
 // and switches TVs on. Each command first asks what is playing, since any sender may have changed that.
 import { PeerError } from '../../../lib/errors.ts';
-import { RENDERER_COMMAND_TIMEOUT_MS, RENDERER_TIMEOUT_MS } from '../../../lib/limits.ts';
+import { RENDERER_COMMAND_TIMEOUT_MS, RENDERER_TIMEOUT_MS, RENDERER_VOLUME_TIMEOUT_MS } from '../../../lib/limits.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import { RendererError } from '../problem.ts';
 import type { Media, Renderer, RendererStatus } from '../renderer.ts';
@@ -112,6 +112,19 @@ export class CastRenderer implements Renderer {
       throw new PeerError('UNSUPPORTED', `${this.name} has a fixed volume. Use its own remote control.`);
     await this.#askDevice({ type: 'SET_VOLUME', volume: { level: percent / 100 } }, this.#deadline());
     this.#percent = percent;
+  }
+
+  async isMuted(): Promise<boolean> {
+    return (await this.#askDevice(GET_STATUS)).isMuted;
+  }
+
+  /** A speaker may beep at each SET_VOLUME, so none is sent without need. */
+  async unmute(): Promise<void> {
+    if (await this.isMuted())
+      await this.#askDevice(
+        { type: 'SET_VOLUME', volume: { muted: false } },
+        this.#deadline(RENDERER_VOLUME_TIMEOUT_MS),
+      );
   }
 
   disconnect(): void {

@@ -18,6 +18,7 @@ export interface DeviceStatus {
   readonly app: App | undefined;
   /** Undefined if the volume is fixed. */
   readonly percent: number | undefined;
+  readonly isMuted: boolean;
 }
 
 export interface Playback extends RendererStatus {
@@ -53,10 +54,10 @@ export function deviceStatusOf({ status }: Fields): DeviceStatus {
       transportId: textOf(transportId),
       isPlayer: appId === DEFAULT_RECEIVER && listOf(namespaces).some(({ name }) => name === MEDIA),
     }));
-  const { level, controlType } = fieldsOf(volume);
+  const { level, muted, controlType } = fieldsOf(volume);
   const share = controlType === 'fixed' ? undefined : numberOf(level);
   const percent = share === undefined ? undefined : Math.round(Math.min(share, 1) * 100);
-  return { app: apps.find(({ isPlayer }) => isPlayer) ?? apps[0], percent };
+  return { app: apps.find(({ isPlayer }) => isPlayer) ?? apps[0], percent, isMuted: muted === true };
 }
 
 /** Returns undefined if nothing is loaded. */

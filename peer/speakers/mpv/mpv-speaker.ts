@@ -40,8 +40,8 @@ export function mpvSpeaker({ host, program, arguments: more = [], ...options }: 
     core.house.devices.setLacksOutput(options.device, lacksOutput);
     if (!lacksOutput) core.computer.reportSpeakerProblem(null);
   }
-  const open = (onEvent: (event: OutputEvent) => void): Promise<Mpv> =>
-    Mpv.open({
+  async function open(onEvent: (event: OutputEvent) => void): Promise<Mpv> {
+    const mpv = await Mpv.open({
       program,
       arguments: more,
       onEvent(event) {
@@ -49,6 +49,9 @@ export function mpvSpeaker({ host, program, arguments: more = [], ...options }: 
         onEvent(event);
       },
     });
+    core.house.devices.setSoundSource(options.device, mpv);
+    return mpv;
+  }
   // The speaker is made again when its settings change, which may have given it an output.
   core.house.devices.setLacksOutput(options.device, false);
   return new Speaker({ ...options, queues, source: { open, trackOf } });

@@ -1,5 +1,6 @@
 // Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
 import { systemClock } from '../../../lib/time.ts';
+import type { SoundSource } from '../../playback/open-devices.ts';
 import { supportedOptions } from './mpv-options.ts';
 import type { MpvNews, MpvSocket } from './mpv-socket.ts';
 import { type MpvProcess, startMpv } from './mpv-process.ts';
@@ -40,6 +41,9 @@ const NOTHING_PLAYED = 'no audio or video data played';
 const SOON_SECONDS = 0.005;
 const PLACE = ['get_property', 'audio-pts'] as const;
 
+/** mpv's own switch, and the system's for mpv's sound. The latter only exists while a sound card is open. */
+const MUTE_PROPERTIES = ['mute', 'ao-mute'] as const;
+
 /** Track in mpv's playlist. The heard one stands first there, the next one second. */
 interface Entry {
   readonly track: Track;
@@ -48,7 +52,7 @@ interface Entry {
   id?: number | undefined;
 }
 
-export class Mpv implements Output<Track> {
+export class Mpv implements Output<Track>, SoundSource {
   /** More than the time that a message takes. */
   readonly toleranceSeconds: number = 0.3;
   readonly mixer: Mixer = this;
@@ -65,6 +69,7 @@ export class Mpv implements Output<Track> {
   #border: NodeJS.Timeout | undefined;
   #isPaused = false;
   #speed = 1;
+  #gain: number | undefined;
 
   private constructor(started: MpvProcess, onEvent: (event: OutputEvent) => void) {
     this.#process = started;
@@ -141,9 +146,23 @@ export class Mpv implements Output<Track> {
     this.#socket.send(['stop']);
   }
 
-  /** Linear gain from 0 to 1, as in the web player. */
+  /** Linear gain from 0 to 1, as in the web player. Raising it unmutes. */
   set volume(gain: number) {
     this.#set('volume', 100 * Math.cbrt(gain));
+    if (gain > (this.#gain ?? gain)) void this.unmute();
+    this.#gain = gain;
+  }
+
+  async isPlaying(): Promise<boolean> {
+    return (await this.#get('core-idle')) === false;
+  }
+
+  async isMuted(): Promise<boolean> {
+    return (await Promise.all(MUTE_PROPERTIES.map((property) => this.#get(property)))).includes(true);
+  }
+
+  async unmute(): Promise<void> {
+    for (const property of MUTE_PROPERTIES) this.#set(property, false);
   }
 
   /** Speed with its pitch. mpv changes it without a click between 0.99 and 1.01. */
@@ -164,6 +183,10 @@ export class Mpv implements Output<Track> {
 
   close(): Promise<void> {
     return this.#process.close();
+  }
+
+  #get(property: string): Promise<unknown> {
+    return new Promise((resolve) => this.#socket.send(['get_property', property], resolve));
   }
 
   #set(property: string, value: unknown): void {

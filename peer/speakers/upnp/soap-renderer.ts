@@ -96,6 +96,14 @@ export class SoapRenderer implements Renderer {
     return this.#volume.set(percent);
   }
 
+  isMuted(): Promise<boolean | undefined> {
+    return this.#volume.isMuted();
+  }
+
+  unmute(): Promise<void> {
+    return this.#volume.unmute();
+  }
+
   async #state(): Promise<State> {
     const state = (await this.#transport('GetTransportInfo'))('CurrentTransportState');
     if (state === '') throw badResponse(this.#device, 'no playback state');

@@ -87,7 +87,7 @@ export async function readResults(target: SoapTarget, action: string, response: 
 
 function timeoutMsOf(action: string): number {
   if (action.startsWith('Get')) return RENDERER_TIMEOUT_MS;
-  return action.endsWith('Volume') ? RENDERER_VOLUME_TIMEOUT_MS : RENDERER_COMMAND_TIMEOUT_MS;
+  return /(Volume|Mute)$/.test(action) ? RENDERER_VOLUME_TIMEOUT_MS : RENDERER_COMMAND_TIMEOUT_MS;
 }
 
 export async function call(target: SoapTarget, service: Service, action: string, args: Arguments): Promise<Results> {

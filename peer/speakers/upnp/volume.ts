@@ -1,8 +1,8 @@
-// Reads and sets a renderer's volume in percent, whatever scale the device itself uses.
+// Reads and sets a renderer's volume in percent, whatever scale the device itself uses, and unmutes it.
 import { PeerError } from '../../../lib/errors.ts';
 import type { Description } from './description.ts';
 import { badResponse, send } from './http.ts';
-import { call, ignoreRefusal, type Service } from './soap.ts';
+import { type Arguments, call, ignoreRefusal, type Results, type Service } from './soap.ts';
 import { child, descendants, parseXml, textOf } from './xml.ts';
 
 interface Range {
@@ -15,6 +15,9 @@ const INSTANCE = { InstanceID: 0 } as const;
 const MASTER = { ...INSTANCE, Channel: 'Master' } as const;
 
 const integerOf = (text: string): number | undefined => (/^-?\d{1,6}$/.test(text) ? Number(text) : undefined);
+/** UPnP allows three spellings of a boolean. */
+const booleanOf = (text: string): boolean | undefined =>
+  /^(1|true|yes)$/i.test(text) ? true : /^(0|false|no)$/i.test(text) ? false : undefined;
 const clamp = (percent: number): number => Math.min(100, Math.max(0, percent));
 
 /** Fails if the scale can't be read: on an amplifier that counts to 40, a guess would turn 40% into full volume. */
@@ -66,6 +69,23 @@ export class VolumeControl {
     const { min, max } = await this.#rangeOf(rendering);
     const level = Math.round(min + (clamp(percent) * (max - min)) / 100);
     await call(this.#device, rendering, 'SetVolume', { ...MASTER, DesiredVolume: level });
+  }
+
+  async isMuted(): Promise<boolean | undefined> {
+    return booleanOf((await this.#callMute('Get', {}))?.('CurrentMute') ?? '');
+  }
+
+  async unmute(): Promise<void> {
+    await this.#callMute('Set', { DesiredMute: 0 });
+  }
+
+  /** @returns undefined if the device can't be muted */
+  async #callMute(verb: 'Get' | 'Set', args: Arguments): Promise<Results | undefined> {
+    const { rendering, groupRendering } = this.#device;
+    const request = groupRendering
+      ? call(this.#device, groupRendering, `${verb}GroupMute`, { ...INSTANCE, ...args })
+      : rendering && call(this.#device, rendering, `${verb}Mute`, { ...MASTER, ...args });
+    return request?.catch(ignoreRefusal);
   }
 
   async #rangeOf(service: Service): Promise<Range> {

@@ -170,6 +170,19 @@ test('a slow change of the volume succeeds', async (t) => {
   t.equal(mock.volume, 25);
 });
 
+test('raising the volume unmutes a speaker, and lowering it does not', async (t) => {
+  const { client, mock, id } = await start(t);
+  const mutedAt = async (volume: number) => {
+    mock.isMuted = true;
+    await client.api('POST /api/devices/:id', { params: { id }, body: { volume } });
+    return mock.isMuted;
+  };
+  t.strictSame([await mutedAt(50), await mutedAt(40), await mutedAt(41)], [false, true, false]);
+  mock.rewrite = (body) => (body.includes('Mute') ? 'nonsense' : body);
+  await mutedAt(60);
+  t.equal(mock.volume, 60);
+});
+
 test('the queue waits for a device that takes longer to start than the song lasts', async (t) => {
   const { mock, id, songs, eventually, listed, change, queue, hasNext } = await start(t, { seconds: 8 });
   mock.delaysMs.set('SetAVTransportURI', 3_500);
@@ -197,7 +210,7 @@ test('a computer stands back if another one steps in at the same moment', async 
     answersAsDriver += Number(isDriven);
     return { name: mock.name, volume: 20, isDriven, problem: undefined };
   };
-  core.house.devices.setNetworkSpeaker(id, { state, setVolume: async () => {} });
+  core.house.devices.setNetworkSpeaker(id, { state } as never);
   await eventually('they know each other', async () => (await peer.core.house.activities()).has(core.id));
   await change({ songs, devices: [id], playing: true } as QueueUpdate);
   await eventually('it has been asked a few times', () => answersAsDriver > 3 || mock.commands.length > 0);

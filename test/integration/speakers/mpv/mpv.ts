@@ -62,6 +62,25 @@ async function openMpv(t: Test, path = program, platform = process.platform) {
   return { mpv, kinds, hear: (kind: OutputEvent['kind']) => once(told, kind) as Promise<[OutputEvent]> };
 }
 
+t.test('it reports whether it is playing or muted, and raising the volume unmutes it', { skip }, async (t) => {
+  const { track } = await serveSongs(t);
+  const told = new EventEmitter();
+  const mpv = await Mpv.open({
+    program,
+    arguments: [...NO_CARD, '--mute=yes'],
+    onEvent: ({ kind }) => told.emit(kind),
+  });
+  t.teardown(() => mpv.close());
+  t.equal(await mpv.isPlaying(), false);
+  mpv.play(track('long'), { atSeconds: 0, paused: false });
+  await once(told, 'playing');
+  for (const gain of [0.5, 0.4]) mpv.volume = gain;
+  t.strictSame([await mpv.isPlaying(), await mpv.isMuted()], [true, true]);
+  mpv.volume = 0.6;
+  mpv.pause();
+  t.strictSame([await mpv.isPlaying(), await mpv.isMuted()], [false, false]);
+});
+
 t.test('one mpv plays song after song', { skip }, async (t) => {
   const { track, names } = await serveSongs(t);
   // The shell becomes mpv, and keeps its number.

@@ -90,6 +90,15 @@ t.test('a fixed volume is neither shown nor set', async (t) => {
   t.strictSame([await renderer.volume(), receiver.volume.level], [undefined, 0.25]);
 });
 
+t.test('it is unmuted only if it is muted, and keeps its volume', async (t) => {
+  const { receiver, renderer } = await castPair(t);
+  await renderer.unmute();
+  receiver.volume.muted = true;
+  t.equal(await renderer.isMuted(), true);
+  await renderer.unmute();
+  t.strictSame([await renderer.isMuted(), receiver.volume.level, commandsOf(receiver)], [false, 0.4, ['SET_VOLUME']]);
+});
+
 t.test('each failure has its code, and the next request works', async (t) => {
   const { receiver, renderer } = await castPair(t);
   const faults = [

@@ -105,6 +105,24 @@ t.test('a Sonos has its room name and group volume, and a 403 names the setting'
   await t.rejects(renderer.play(), { code: 'FORBIDDEN', message: /Sonos app, turn on UPnP/ });
 });
 
+t.test('a speaker or a Sonos group is unmuted, and one without muting reports nothing', async (t) => {
+  for (const sonos of [false, true]) {
+    const mock = await MockRenderer.start(t, { sonos });
+    const renderer = await mock.connect();
+    const name = sonos ? 'GroupMute' : 'Mute';
+    mock.isMuted = true;
+    for (const spelling of ['1', 'True', 'yes']) {
+      mock.rewrite = (body) => body.replace('Mute>1<', `Mute>${spelling}<`);
+      t.equal(await renderer.isMuted(), true);
+    }
+    await renderer.unmute();
+    t.strictSame([await renderer.isMuted(), mock.commands], [false, [`Set${name}`]]);
+    for (const verb of ['Get', 'Set']) mock.refusals.set(verb + name, 401);
+    await renderer.unmute();
+    t.equal(await renderer.isMuted(), undefined);
+  }
+});
+
 t.test('each kind of misbehaviour ends in an error that names the speaker', async (t) => {
   const codes: Record<Fault, string> = {
     hang: 'TIMED_OUT',

@@ -3,6 +3,7 @@ import { LYRICS_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Id3v2 } from './id3v2.ts';
 import { id3Lyrics } from './id3-lyrics.ts';
 import { type Lyrics, parseLyrics } from './lyrics.ts';
+import { SLASHED } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
 
 /** Vorbis comments and APE, MP4, Windows Media, and ID3v2 within WAV and AIFF. */
@@ -17,11 +18,17 @@ const LYRICS_TAGS: ReadonlySet<string> = new Set([
   'ULT',
 ]);
 
-/** MP4 has a tag of this kind for whatever a program calls otherwise. */
-const OWN_MP4_TAG = /^----:com\.apple\.iTunes:/;
+/** MP4 and ID3v2 keep tags with free-form names under these prefixes. ffmpeg writes an MP3's lyrics there. */
+const FREE_FORM = /^(?:----:com\.apple\.iTunes|TXXX):/;
 
-function lyricsOf(value: unknown): Lyrics | undefined {
-  if (typeof value === 'string') return parseLyrics(value.slice(0, LYRICS_BYTES_MAX));
+/** ffmpeg renames a USLT frame after its description and language: 'lyrics-eng', 'lyrics-Verse-XXX'. */
+const RENAMED_USLT = /^lyrics-(?:.*-)?([a-z]{3})$/is;
+
+function lyricsOf({ id, value }: { readonly id: string; readonly value: unknown }): Lyrics | undefined {
+  const name = id.replace(FREE_FORM, '');
+  const named = RENAMED_USLT.exec(name)?.[1];
+  if (named === undefined && !LYRICS_TAGS.has(name.toUpperCase())) return undefined;
+  if (typeof value === 'string') return parseLyrics(value.slice(0, LYRICS_BYTES_MAX), named);
   const { text, language } = (value ?? {}) as { readonly text?: unknown; readonly language?: unknown };
   return typeof text === 'string'
     ? parseLyrics(text.slice(0, LYRICS_BYTES_MAX), typeof language === 'string' ? language : '')
@@ -34,8 +41,8 @@ export const bestLyrics = (lyrics: readonly Lyrics[]): Lyrics | undefined =>
 
 export function lyricsInTags(parsed: ParsedTags, id3v2: Id3v2 | undefined): Lyrics | undefined {
   const { native, lyricsFrames = id3v2?.lyrics ?? [] } = parsed;
-  const tags = Object.values(native)
-    .flat()
-    .filter(({ id }) => LYRICS_TAGS.has(id.replace(OWN_MP4_TAG, '').toUpperCase()));
-  return bestLyrics([...id3Lyrics(lyricsFrames), ...tags.flatMap(({ value }) => lyricsOf(value) ?? [])]);
+  // The parser cuts these tags' texts at every '/'.
+  const uncut = parsed.id3v2 && SLASHED.has(parsed.id3v2.type) ? parsed.id3v2.texts : [];
+  const tags = [...uncut, ...Object.values(native).flat()];
+  return bestLyrics([...id3Lyrics(lyricsFrames), ...tags.flatMap((tag) => lyricsOf(tag) ?? [])]);
 }

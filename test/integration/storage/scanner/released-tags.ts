@@ -8,6 +8,7 @@ import { decodeHolding, encodeHolding, type FileDescription } from '../../../../
 import { systemClock } from '../../../../lib/time.ts';
 import { albumIdOf, artistIdOf } from '../../../../storage/library/names.ts';
 import { formerIdsOf } from '../../../../storage/scanner/former-ids.ts';
+import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { m4a, opus, wav } from '../../../fixtures/audio.ts';
 import { describeFile } from '../../../fixtures/description.ts';
@@ -29,7 +30,7 @@ interface Reread {
 }
 
 async function reread(t: Test, files: Readonly<Record<string, Buffer>>): Promise<Record<string, Reread>> {
-  const { scanFile } = await released('storage/scanner/scan-file.js');
+  const oldScanner = await released('storage/scanner/scan-file.js');
   const old = await released('lib/song.js');
   const folder = t.testdir({});
   const store = new MemoryFileStore();
@@ -38,7 +39,7 @@ async function reread(t: Test, files: Readonly<Record<string, Buffer>>): Promise
     const path = join(folder, name);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, bytes);
-    const { description, sizeBytes, mtimeMs, inode } = await scanFile(path, { name });
+    const { description, sizeBytes, mtimeMs, inode } = await oldScanner.scanFile(path, { name });
     const registerBefore = Buffer.from(old.encodeHolding(description));
     const before = decodeHolding(description, registerBefore);
     const stamp = { sizeBytes, mtimeMs, inode, ctimeMs: statSync(path).ctimeMs };
@@ -119,6 +120,26 @@ t.test('release 0.2 reads a register with the new tags, and sees all that it saw
   t.equal(after.details.comment, 'Take 2');
   const old = await released('lib/song.js');
   t.strictSame(Buffer.from(old.encodeHolding(old.decodeHolding(after, encodeHolding(after)))), registerBefore);
+});
+
+t.test('lyrics that release 0.4 overlooked are found after the update', async (t) => {
+  const folder = t.testdir({ 'a.mp3': await id3File(4, { TIT2: 'Ballad', 'TXXX:USLT': 'First line' }) });
+  const path = join(folder, 'a.mp3');
+  const { description, sizeBytes, mtimeMs, inode } = await scanFile(path);
+  const before = { ...description, details: { ...description.details, hasLyrics: false } };
+  const stamp = { sizeBytes, mtimeMs, inode, ctimeMs: statSync(path).ctimeMs };
+  const files = new MemoryFileStore();
+  files.files.set(path, { path, ...stamp, description: before, readAs: '5 ', problem: null, disk: '' });
+  const ignore = (): void => {};
+  const listener = { onFound: ignore, onChanged: ignore, onLost: ignore };
+  const scanner = new Scanner({ folders: [folder], files, clock: systemClock, ...listener });
+  try {
+    await scanner.start();
+    const hasLyrics = () => files.files.get(path)?.description?.details.hasLyrics;
+    await t.resolves(until('the song has lyrics', SOON_MS, hasLyrics, Boolean));
+  } finally {
+    await scanner.close();
+  }
 });
 
 t.test('former ids accumulate over retagging, and a name that returns is no longer former', async (t) => {

@@ -6,10 +6,12 @@ import { bufferSource } from '../../../../storage/scanner/byte-source.ts';
 import { id3Lyrics } from '../../../../storage/scanner/tags/id3-lyrics.ts';
 import { readId3v2 } from '../../../../storage/scanner/tags/id3v2.ts';
 import { type Lyrics, parseLyrics } from '../../../../storage/scanner/tags/lyrics.ts';
+import { parseTags } from '../../../../storage/scanner/tags/parse-tags.ts';
 import { readPlainText } from '../../../../storage/scanner/tags/plain-text.ts';
+import { lyricsInTags } from '../../../../storage/scanner/tags/tag-lyrics.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
-import { mp3 } from '../../../fixtures/audio.ts';
-import { frame, tag } from '../../../fixtures/id3v2-frames.ts';
+import { flac, mp3 } from '../../../fixtures/audio.ts';
+import { frame, latin1, tag, utf16 } from '../../../fixtures/id3v2-frames.ts';
 
 const shown = (lyrics: Lyrics | undefined): readonly string[] =>
   (lyrics?.lines ?? []).map(({ startMs, text }) => `${startMs} ${text}`);
@@ -122,6 +124,29 @@ t.test('USLT: text in UTF-16 of either order, and LRC within it', async (t) => {
   const little = Buffer.from('\ufeff\0\ufeff[00:01.00]Ça va', 'utf16le');
   for (const bytes of [little, Buffer.from(little).swap16()])
     t.strictSame(lyricsIn(text(bytes)).map(shown), [['1000 Ça va']]);
+});
+
+async function lyricsInFile(container: 'mp3' | 'flac', bytes: Buffer): Promise<Lyrics | undefined> {
+  const source = bufferSource(bytes);
+  const id3v2 = readId3v2(source);
+  const layout = { container, payload: { start: id3v2?.bytes ?? 0, end: bytes.length } };
+  const options = { start: layout.payload.start, id3v2, decode: readPlainText };
+  return lyricsInTags(await parseTags({ source, layout, stream: undefined }, options), id3v2);
+}
+
+t.test('lyrics are found under the names that ffmpeg gives them when it converts a song', async (t) => {
+  const audio = await mp3();
+  const inMp3 = (version: 3 | 4, content: Buffer): Promise<Lyrics | undefined> =>
+    lyricsInFile('mp3', Buffer.concat([tag(version, [frame(version, 'TXXX', content)]), audio]));
+  const [text, lines] = ['Day / night\nÇa va', ['null Day / night', 'null Ça va']];
+  for (const name of ['USLT', 'LYRICS', 'UNSYNCEDLYRICS', 'lyrics-eng', 'lyrics-Verse one-XXX']) {
+    t.strictSame(shown(await inMp3(4, Buffer.from(`\x03${name}\0${text}\0`))), lines, name);
+    t.strictSame(shown(await inMp3(3, utf16(`${name}\0\ufeff${text}\0`))), lines, name);
+  }
+  t.strictSame(shown(await inMp3(3, latin1('USLT\0[00:01.00]Up'))), ['1000 Up']);
+  t.match(await lyricsInFile('flac', flac({ tags: { comments: [['lyrics-fra', text]] } })), { language: 'fra' });
+  for (const name of ['LYRICIST', 'LYRICS_SOURCE', 'lyrics-rating'])
+    t.equal(await inMp3(3, latin1(`${name}\0Ada`)), undefined, name);
 });
 
 t.test('lyrics beside a song have an id, and those with times are chosen', async (t) => {

@@ -413,8 +413,16 @@ export const GONE_PAGE_LIFE_MS = 24 * 3_600_000;
 export const HTTP_PORT_TRIES = 32;
 /** Files that cannot be shared, as listed for a person. */
 export const FILE_PROBLEMS_MAX = 10_000;
-/** An ignore file is only read to see whether it has more than comments. */
-export const IGNORE_FILE_BYTES_MAX = 4_096;
+/** An ignore file is read at every look at its folder. This is room for about two thousand patterns. */
+export const IGNORE_FILE_BYTES_MAX = 64 * KiB;
+/** Compiling a pattern takes quadratic time. */
+export const IGNORE_PATTERN_CHARACTERS_MAX = 1_024;
+/** Each run of stars in a pattern multiplies the time that a match can take by the length of the path. */
+export const IGNORE_PATTERN_WILDCARDS_MAX = 5;
+/** Numbered names tried for an upload's folder while they are left out. A pattern may match every one. */
+export const IGNORED_NAMES_TRIED_MAX = 20;
+/** Folders listed to find out whether a dot folder holds music. Music turns up within a few, and caches are endless. */
+export const DOT_FOLDER_LISTINGS_MAX = 50;
 
 // --- music files (a file is as untrusted as a datagram: anybody can drop one into a folder)
 

@@ -28,6 +28,7 @@ export type LogEvent =
   | 'shortfall'
   | 'mass-deletion'
   | 'left-out'
+  | 'held-songs'
   | 'disk-recovered'
   | 'coordinator'
   | 'handover'

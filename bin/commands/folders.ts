@@ -6,7 +6,8 @@ import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
-import { formatBytes, printable } from '../output/text.ts';
+import { heldSongsIn } from '../output/left-out.ts';
+import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
 interface FolderOptions extends DataOptions {
@@ -57,6 +58,14 @@ export async function rescan(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   await client.api('POST /api/folders/rescan');
   print(`Checked the music folders. ${SCANNING}`);
+}
+
+export async function applyIgnore(options: FolderOptions): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  const songs = heldSongsIn(await client.api('GET /api/folders'));
+  if (songs === 0) return print('No songs are waiting for confirmation.');
+  await client.api('POST /api/folders/apply-ignore');
+  print(`Stopped sharing ${plural(songs, 'song')}. No files were deleted.`);
 }
 
 export async function inbox(

@@ -1,6 +1,6 @@
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { SHARE_LEFT_OUT } from '../output/left-out.ts';
+import { APPLY_IGNORE, heldSongsIn, SHARE_LEFT_OUT } from '../output/left-out.ts';
 import { statusText } from '../output/status.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
@@ -19,6 +19,7 @@ export async function status({ files, json, ...options }: StatusOptions): Promis
     // Older releases have no list of folders.
     const folders = json ? [] : await client.api('GET /api/folders').catch(() => []);
     if (folders.some(({ leftOut }) => leftOut?.length)) lines.push('', SHARE_LEFT_OUT);
+    if (heldSongsIn(folders) > 0) lines.push('', APPLY_IGNORE);
     process.stdout.write(lines.length > 0 ? `${lines.join('\n')}\n` : 'All music files on this computer can be shared\n');
     return;
   }

@@ -30,7 +30,7 @@ import {
 } from './role-lines.ts';
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import { shortfallLines } from '../output/copies.ts';
-import { newlyLeftOutText } from '../output/left-out.ts';
+import { heldSongsText, newlyLeftOutText } from '../output/left-out.ts';
 import { massDeletionText } from '../output/recovery.ts';
 import { VPN_ADVICE, vpnUrls } from '../output/locations.ts';
 
@@ -193,6 +193,8 @@ export async function peopleConsole(): Promise<Console> {
           return warn(massDeletionText(facts as { songs: number; atMs: number }));
         case 'left-out':
           return warn(newlyLeftOutText(facts as { path: string; reason: string }));
+        case 'held-songs':
+          return warn(heldSongsText(facts.songs as number));
         case 'shortfall':
           for (const line of shortfallLines(facts as unknown as ShortfallJson)) warn(line);
           return;

@@ -18,6 +18,7 @@ const FoldersSchema = array(
       leftOut: array(object({ path, label, reason: text }), {
         description: 'Folders inside it that are left out. Adding one shares it.',
       }),
+      heldSongs: { ...count, description: 'Songs that match an ignore file, but stay shared until that is confirmed' },
     },
   ),
 );
@@ -121,6 +122,11 @@ export const computerRoutes = {
   'POST /api/folders/rescan': {
     summary: 'Check the music folders for changes. The scan continues after the response.',
     audience: 'owner',
+    response: OkSchema,
+  },
+  'POST /api/folders/apply-ignore': {
+    summary: 'Stop sharing the songs that match an ignore file and are waiting for confirmation',
+    audience: 'machine',
     response: OkSchema,
   },
   'GET /api/computer': {

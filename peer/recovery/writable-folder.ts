@@ -6,7 +6,7 @@ import { diskProblem } from '../../storage/disks/disk-error.ts';
 import { exists, makeFolder } from '../../storage/durable.ts';
 import { mkdtemp, realpath, rmdir } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
-import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
+import { isSharedWith } from '../../storage/scanner/folders/is-shared.ts';
 
 /** Puts folders that somebody has named behind gates while `work` runs. It is left to refuse relative paths. */
 export function withTypedFolders<T>([typed, ...others]: readonly string[], work: () => Promise<T>): Promise<T> {

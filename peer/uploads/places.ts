@@ -1,6 +1,8 @@
 // Finds free paths in the inbox without writing to it. Names are compared as Windows and macOS compare them.
 import { join, posix } from 'node:path';
-import { isSharedWith } from '../../storage/scanner/folders/folder.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { IGNORED_NAMES_TRIED_MAX } from '../../lib/limits.ts';
+import { isSharedWith } from '../../storage/scanner/folders/is-shared.ts';
 import { areSameFiles, namesIn, statsOf } from './disk.ts';
 import { nameKey, numbered } from './names.ts';
 
@@ -31,14 +33,20 @@ export class Places {
     if (name === undefined) return '';
     const parent = await this.folder(names.slice(0, -1));
     const entries = await this.#entriesOf(parent);
-    for (let number = 1; ; number++) {
+    for (let number = 1, leftOut = 0; leftOut < IGNORED_NAMES_TRIED_MAX; number++) {
       const key = nameKey(numbered(name, number));
       const entry = entries.get(key) ?? this.#entry(parent, numbered(name, number));
       if ((await statsOf(entry.onDisk))?.isDirectory() === false) continue;
-      if (!(await isSharedWith(entry.onDisk, { root: join(this.#root, parent) }))) continue;
-      entries.set(key, entry);
-      return entry.path;
+      if (await isSharedWith(entry.onDisk, { root: this.#root })) {
+        entries.set(key, entry);
+        return entry.path;
+      }
+      leftOut += 1;
     }
+    throw new PeerError(
+      'BAD_USAGE',
+      `an ignore file in the music folder for uploads leaves out "${name}"; remove its pattern`,
+    );
   }
 
   /** @returns undefined if another file has that name */

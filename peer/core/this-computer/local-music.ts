@@ -107,6 +107,7 @@ export class OwnMusic implements MachineMusic {
       onChanged: (before, after) => this.#share({ before, after }),
       onLost: (file, cause) => this.#share({ before: file, ...cause }),
       onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
+      onHeld: (songs) => log('held-songs', { songs }),
       onFolderProblems: () => this.#tellUnreadable(),
       onProgress: (progress) => {
         this.#announcer.setScanning(progress.scanning);
@@ -167,6 +168,15 @@ export class OwnMusic implements MachineMusic {
   /** The folders inside the music folders that are left out, and why. */
   get excludedFolders(): readonly Problem[] {
     return this.#scanner.excludedFolders;
+  }
+
+  /** The songs that stay shared despite an ignore file, until `applyIgnoreFiles` is called. */
+  get heldSongs(): readonly Problem[] {
+    return this.#scanner.heldSongs;
+  }
+
+  applyIgnoreFiles(): Promise<void> {
+    return this.#scanner.applyIgnoreFiles();
   }
 
   /** The path under which a folder is being shared, if it is. */

@@ -8,7 +8,7 @@ import { displayPath } from '../../../lib/path-bytes.ts';
 import { SerialQueue } from '../../../lib/serial-queue.ts';
 import { lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
-import { isSharedWith } from '../../../storage/scanner/folders/folder.ts';
+import { isSharedWith } from '../../../storage/scanner/folders/is-shared.ts';
 import type { OwnMusic } from './local-music.ts';
 import type { Settings } from '../settings/settings.ts';
 import { browse, fullPath, readFolder, realPathOf } from './folder-browser.ts';
@@ -18,7 +18,10 @@ export interface MusicFoldersOptions {
   readonly paths: readonly string[];
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly settings: Pick<Settings, 'changeStart' | 'start'>;
-  readonly music: Pick<OwnMusic, 'excludedFolders' | 'folderProblems' | 'setFolders' | 'sharedAs'>;
+  readonly music: Pick<
+    OwnMusic,
+    'applyIgnoreFiles' | 'excludedFolders' | 'folderProblems' | 'heldSongs' | 'setFolders' | 'sharedAs'
+  >;
   readonly onChange: () => void;
 }
 
@@ -43,11 +46,13 @@ export class MusicFolders {
   }
 
   async list(): Promise<FolderJson[]> {
-    const { folderProblems, excludedFolders } = this.#options.music;
+    const { folderProblems, excludedFolders, heldSongs } = this.#options.music;
     const folders = await this.#resolve(this.#paths);
     const innermostFirst = folders.map(({ realPath }) => realPath).sort((a, b) => b.length - a.length);
+    const parentOf = (path: string): string | undefined => innermostFirst.find((folder) => isBelow(path, folder));
+    const heldIn = heldSongs.map(({ path }) => parentOf(path));
     const leftOut = excludedFolders.slice(0, FILE_PROBLEMS_MAX).map(({ path, reason }) => ({
-      parent: innermostFirst.find((folder) => isBelow(path, folder)),
+      parent: parentOf(path),
       json: { path, label: displayPath(path), reason },
     }));
     return folders.map(({ path, realPath }) => ({
@@ -55,6 +60,7 @@ export class MusicFolders {
       label: displayPath(path),
       problem: folderProblems.find((problem) => problem.path === realPath)?.reason ?? null,
       leftOut: leftOut.filter(({ parent }) => parent === realPath).map(({ json }) => json),
+      ...(heldIn.includes(realPath) && { heldSongs: heldIn.filter((parent) => parent === realPath).length }),
     }));
   }
 
@@ -99,6 +105,11 @@ export class MusicFolders {
       'BAD_USAGE',
       `${displayPath(path)} is off the list, but a link still shares it as ${displayPath(link)}; delete the link to stop that`,
     );
+  }
+
+  async applyIgnoreFiles(): Promise<void> {
+    await this.#options.music.applyIgnoreFiles();
+    this.#options.onChange();
   }
 
   /** Resolves when the changes have been found. Reading the new files takes longer. */

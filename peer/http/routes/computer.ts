@@ -17,6 +17,11 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
     return { ok: true };
   },
 
+  'POST /api/folders/apply-ignore': async ({ core }) => {
+    await core.folders.applyIgnoreFiles();
+    return { ok: true };
+  },
+
   'GET /api/computer': ({ core }) => core.computer.describe(),
 
   'POST /api/computer': ({ core, body }) => core.computer.change(body),

@@ -5,11 +5,15 @@ import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
 import { gateOf } from '../../gate/gates.ts';
 import { isDeadMount, isDiskFault, probe } from '../../gate/presence.ts';
+import { hiddenMusicIn } from './dot-folders.ts';
 import { type FileIndex, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
 import { deviceOf, DISK_AWAY, identityOf, isSkippedName, isUnresponsive, reasonOf } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
 import type { FolderGates } from './folder-gates.ts';
+import type { HeldSongs } from './held-songs.ts';
+import { areSameRules, everythingBy, type IgnoreFile, ignorerOf, type IgnoreRules, problemsOf, readIgnoreFiles, rulesWith } from './ignore-rules.ts';
+import { ignoredReason, withoutIgnored } from './ignored.ts';
 import { isBelow } from './is-below.ts';
 import { FolderLister } from './folder-lister.ts';
 import type { LeftOut } from './left-out.ts';
@@ -37,6 +41,7 @@ export interface FolderLookOptions {
   readonly nested?: readonly string[];
   readonly index: FileIndex;
   readonly folders: KnownFolders;
+  readonly held: HeldSongs;
   readonly stat: StatOf;
   /** Folders to look at, without those below that are known; undefined looks at all. */
   readonly asked: ReadonlySet<string> | undefined;
@@ -83,13 +88,24 @@ const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): b
   files.length + folders.length + deadLinks.length + unreadable.length + leftOut.length === 0;
 
 /** The listing of a folder that is left out. One without audio or subfolders is not worth a mention. */
-function withoutContent(path: string, listing: Listing): Listing {
-  const { exclusion } = listing;
+function withoutContent(path: string, listing: Listing, exclusion: string | undefined): Listing {
   const leftOut: LeftOut[] = exclusion === undefined || isEmpty(listing) ? [] : [{ kind: 'folder', path, reason: exclusion }];
-  return { files: [], folders: [], loneSheets: [], deadLinks: [], unreadable: [], leftOut, exclusion };
+  return { ...listing, files: [], folders: [], loneSheets: [], deadLinks: [], unreadable: [], leftOut };
 }
 
 const ROOT_AWAY = 'is empty; its songs are kept in case its disk is not mounted';
+
+interface Contents {
+  readonly listing: Listing;
+  readonly ignoreFiles: readonly IgnoreFile[];
+}
+
+/** A folder's listing without what is left out. */
+interface Sifted {
+  readonly listing: Listing;
+  readonly isExcluded: boolean;
+  readonly rules: IgnoreRules;
+}
 
 interface Visit {
   readonly depth: number;
@@ -200,12 +216,13 @@ export class FolderLook {
     if (isWithin(path, this.#away)) return;
     this.#listed.add(path);
     if (isNew) await this.#options.onFolder({ path, device: deviceOf(identity), isTreeTop });
-    const whole = await this.#list(place);
-    if (whole === undefined) return;
-    const isExcluded = this.#isExcluded(path, whole);
-    const hasSwitched = isExcluded !== this.#folders.isExcluded(path);
-    const listing = await this.#withWaysToNested(path, isExcluded ? withoutContent(path, whole) : whole);
-    this.#folders.add(place, { isExcluded, leftOut: listing.leftOut });
+    const contents = await this.#list(place);
+    if (contents === undefined) return;
+    const { isExcluded, rules, listing: sifted } = await this.#sift(path, contents);
+    const hasSwitched = isExcluded !== this.#folders.isExcluded(path) || !areSameRules(rules, this.#folders.rulesIn(path));
+    const listing = await this.#withWaysToNested(path, sifted);
+    this.#folders.add(place, { isExcluded, rules, leftOut: listing.leftOut });
+    this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
     this.#takeIn(path, listing);
     this.#problems.push(...listing.loneSheets);
     const below = { depth: depth + 1, isParentNew: isNew || hasSwitched, isAsked: this.#isFull };
@@ -219,10 +236,27 @@ export class FolderLook {
     }
   }
 
-  #isExcluded(path: string, { exclusion }: Listing): boolean {
-    const { roots, nested = [] } = this.#options;
-    if (roots.includes(path) || nested.includes(path)) return false;
-    return exclusion !== undefined || (nested.length > 0 && (this.#folders.isExcluded(dirname(path)) || isSkippedName(path)));
+  async #sift(path: string, { listing, ignoreFiles }: Contents): Promise<Sifted> {
+    const { roots, nested = [], held, gates } = this.#options;
+    const isNamed = roots.includes(path) || nested.includes(path);
+    const inherited = isNamed ? [] : this.#folders.rulesIn(dirname(path));
+    const ignorer = isNamed ? undefined : ignorerOf(path, ignoreFiles, inherited);
+    const isOnlyAWay = nested.length > 0 && (this.#folders.isExcluded(dirname(path)) || isSkippedName(path));
+    if (!isNamed && (listing.exclusion !== undefined || isOnlyAWay || (ignorer && !this.#hasHeldSongs(path)))) {
+      const reason = listing.exclusion ?? (ignorer && ignoredReason(path, ignorer));
+      return { isExcluded: true, rules: [], listing: withoutContent(path, listing, reason) };
+    }
+    this.#problems.push(...problemsOf(ignoreFiles));
+    const rules = ignorer ? everythingBy(ignorer) : rulesWith(ignoreFiles, inherited);
+    const rest = withoutIgnored(path, listing, rules, held);
+    const hidden = await hiddenMusicIn(path, listing.hidden, { nested, gates });
+    return { isExcluded: false, rules, listing: { ...rest, leftOut: [...rest.leftOut, ...hidden] } };
+  }
+
+  #hasHeldSongs(folder: string): boolean {
+    const { index, held, nested = [] } = this.#options;
+    const named = new Set(nested.filter((path) => isBelow(path, folder)));
+    return index.folders([folder]).some((each) => !isWithin(each, named) && index.filesIn(each).some((path) => held.holds(path)));
   }
 
   /** Adds the subfolders that lead to a folder that is shared by name. */
@@ -243,15 +277,16 @@ export class FolderLook {
   }
 
   /** @returns undefined when what the folder holds cannot be known now */
-  async #list(place: Place): Promise<Listing | undefined> {
+  async #list(place: Place): Promise<Contents | undefined> {
     const { path } = place;
     const isRoot = this.#options.roots.includes(path);
     try {
       const listing = await this.#lister.list(place);
-      if (!isEmpty(listing) || !this.#options.index.isPopulated(path)) return listing;
+      const contents = { listing, ignoreFiles: await readIgnoreFiles(path, listing.ignoreFiles) };
+      if (!isEmpty(listing) || !this.#options.index.isPopulated(path)) return contents;
       if (isRoot ? this.#isRootAway(place) : await this.#isUnmounted(place)) this.#fail({ path, reason: isRoot ? ROOT_AWAY : DISK_AWAY });
       else if (await isDeadMount(this.#topOf(place))) this.#failPlace(this.#topOf(place), isRoot ? ROOT_AWAY : DISK_AWAY);
-      else return listing;
+      else return contents;
     } catch (error) {
       // The folder may have gone since the one around it was listed.
       if (codeOf(error) === 'ENOENT' && !isRoot) this.#lost.add(path);

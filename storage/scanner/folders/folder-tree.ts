@@ -7,6 +7,7 @@ import type { FileIndex } from './file-index.ts';
 import type { FolderGates } from './folder-gates.ts';
 import { FolderLook, type FoundFolder, isBelow, type Look, placesOf } from './folder-look.ts';
 import { deviceOf, identityOf, isEmptyOfMusic, type StatOf, statOf } from './folder.ts';
+import { HeldSongs } from './held-songs.ts';
 import { KnownFolders } from './known-folders.ts';
 
 export interface FolderTreeOptions {
@@ -18,6 +19,8 @@ export interface FolderTreeOptions {
   readonly gates?: FolderGates;
   readonly closing?: AbortSignal;
   readonly index: FileIndex;
+  /** Carries over from an earlier tree. */
+  readonly held?: HeldSongs;
   readonly stat?: StatOf;
   /** Skips files that seem to be stored only in the cloud. */
   readonly skipsPlaceholders?: boolean;
@@ -29,11 +32,13 @@ export class FolderTree {
   readonly #options: FolderTreeOptions;
   readonly #stat: StatOf;
   readonly #folders: KnownFolders;
+  readonly #held: HeldSongs;
 
   constructor(options: FolderTreeOptions) {
     this.#options = options;
     this.#stat = options.stat ?? statOf;
     this.#folders = new KnownFolders(this.#stat);
+    this.#held = options.held ?? new HeldSongs(options.index);
   }
 
   /**
@@ -62,7 +67,13 @@ export class FolderTree {
     await Promise.all(
       disks.map(async (disk) => (disk.endsWith(sep) ? gates?.addLink(resolve(disk)) : gates?.add(disk))),
     );
-    return new FolderLook({ ...this.#options, stat: this.#stat, folders: this.#folders, asked }).run();
+    return new FolderLook({
+      ...this.#options,
+      stat: this.#stat,
+      folders: this.#folders,
+      held: this.#held,
+      asked,
+    }).run();
   }
 
   /** The music folders, the disks inside them, and any other folders that are missing. */

@@ -34,6 +34,8 @@ const SYSTEM_FOLDERS: ReadonlySet<string> = new Set([
   ...['lost+found', 'LOST.DIR'],
 ]);
 
+export const IGNORE_FILE_NAMES: readonly string[] = ['.ndignore', '.mpdignore'];
+
 export const PICTURE = /\.(jpe?g|png|webp|gif)$/i;
 export const LYRICS = /\.(lrc|txt)$/i;
 
@@ -88,6 +90,10 @@ export interface Listing {
   readonly leftOut: readonly LeftOut[];
   /** Why the whole folder is left out, unless it is shared by name. */
   readonly exclusion: string | undefined;
+  /** The names of its ignore files, which have not been applied. */
+  readonly ignoreFiles: readonly string[];
+  /** The audio files, folders and links whose names begin with a dot. */
+  readonly hidden: readonly { readonly name: string; readonly isFile: boolean; readonly isLink: boolean }[];
 }
 
 export interface DiskStats extends Stats {
@@ -194,17 +200,6 @@ export const isMusic = (entry: Entry): boolean => !isHidden(entry.name) && (entr
 
 export const isSkippedName = (folder: string): boolean => isHidden(basename(folder)) || SYSTEM_FOLDERS.has(basename(folder));
 
-/** Whether sharing `root` shares this folder too. Both are real paths. */
-export async function isSharedWith(folder: string, { root }: { readonly root: string }): Promise<boolean> {
-  const way: string[] = [];
-  for (let at = folder; at !== root; at = dirname(at)) {
-    if (at === dirname(at) || isSkippedName(at)) return false;
-    way.push(at);
-  }
-  for (const at of way) if (await exclusionOf(at, await entriesOf(at).catch(() => []))) return false;
-  return true;
-}
-
 /** The audio files that have a stub. "._.song.mp3.icloud" only holds a stub's attributes. */
 const stubbedIn = (entries: readonly Entry[]): string[] =>
   entries
@@ -258,7 +253,12 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
   folders.sort((a, b) => Number(a.link) - Number(b.link) || (a.path < b.path ? -1 : 1));
   const skipped = new Set(leftOut.map(({ path }) => path));
   const shared = skipped.size === 0 ? files : files.filter(({ path }) => !skipped.has(path));
-  return { files: shared, folders, loneSheets, deadLinks, unreadable, leftOut, exclusion: await exclusionOf(folder, entries) };
+  const dotted = entries.filter(({ name }) => isHidden(name));
+  const ignoreFiles = dotted.map(({ name }) => name).filter((name) => IGNORE_FILE_NAMES.includes(name));
+  const hidden = dotted
+    .filter((entry) => !entry.isFile() || isAudioName(entry.name))
+    .map((entry) => ({ name: entry.name, isFile: entry.isFile(), isLink: entry.isSymbolicLink() }));
+  return { files: shared, folders, loneSheets, deadLinks, unreadable, leftOut, exclusion: exclusionOf(folder, entries), ignoreFiles, hidden };
 }
 
 /** The lyrics and pictures that a folder's songs may use: also those in a folder of scans, and those of a box set. */

@@ -2,7 +2,14 @@
 import { dirname } from 'node:path';
 import { identityOf, type Place, type StatOf } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
+import type { IgnoreRules } from './ignore-rules.ts';
 import type { LeftOut } from './left-out.ts';
+
+interface Findings {
+  readonly isExcluded: boolean;
+  readonly leftOut: readonly LeftOut[];
+  readonly rules: IgnoreRules;
+}
 
 export class KnownFolders {
   readonly #places = new FolderMap<Place>();
@@ -14,6 +21,7 @@ export class KnownFolders {
   readonly #excluded = new Set<string>();
   /** What was left out, by the folder whose listing showed it. */
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
+  readonly #rules = new Map<string, IgnoreRules>();
   readonly #stat: StatOf;
 
   constructor(stat: StatOf) {
@@ -24,13 +32,11 @@ export class KnownFolders {
     return this.#places.get(path);
   }
 
-  add(
-    place: Place,
-    { isExcluded, leftOut }: { readonly isExcluded: boolean; readonly leftOut: readonly LeftOut[] },
-  ): void {
+  add(place: Place, { isExcluded, leftOut, rules }: Findings): void {
     this.#disown(place.path);
     this.#places.set(place.path, place);
     if (leftOut.length > 0) this.#leftOut.set(place.path, leftOut);
+    if (rules.length > 0) this.#rules.set(place.path, rules);
     // Another path to an excluded folder may be shared.
     if (isExcluded) this.#excluded.add(place.path);
     else this.#owners.set(place.identity, place.path);
@@ -38,6 +44,10 @@ export class KnownFolders {
 
   isExcluded(path: string): boolean {
     return this.#excluded.has(path);
+  }
+
+  rulesIn(folder: string): IgnoreRules {
+    return this.#rules.get(folder) ?? [];
   }
 
   leftOut(): LeftOut[] {
@@ -52,6 +62,7 @@ export class KnownFolders {
   #disown(path: string): void {
     this.#excluded.delete(path);
     this.#leftOut.delete(path);
+    this.#rules.delete(path);
     const identity = this.#places.get(path)?.identity;
     if (identity !== undefined && this.#owners.get(identity) === path) this.#owners.delete(identity);
   }

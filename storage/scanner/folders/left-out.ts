@@ -1,13 +1,10 @@
 // The rules for audio that is in a music folder but is not shared: projects and recordings of other programs, folders
-// with an ignore file, and the conflict copies and stubs of sync programs. They depend only on the files.
+// with a .nomedia file, and the conflict copies and stubs of sync programs. They depend only on the files.
 import { basename, dirname, extname, join } from 'node:path';
-import { codeOf } from '../../../lib/errors.ts';
-import { IGNORE_FILE_BYTES_MAX } from '../../../lib/limits.ts';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
-import { readFile, stat } from '../../gate/fs.ts';
 
 export interface LeftOut {
-  readonly kind: 'folder' | 'conflict' | 'stub';
+  /** A held song is still shared; see held-songs.ts. */
+  readonly kind: 'folder' | 'file' | 'stub' | 'held';
   /** For a stub, the path of the file that it stands for. */
   readonly path: string;
   /** Continues a sentence that begins with the path. */
@@ -28,33 +25,14 @@ const NOT_MUSIC: ReadonlyMap<string, string> = new Map([
   ['Ringtones', 'ringtones'],
 ]);
 
-/** An .ndignore file with patterns means only some of the files. Patterns are not supported, apart from "everything". */
-async function ignoresAll(path: string): Promise<boolean> {
-  try {
-    const { size } = await stat(pathOnDisk(path));
-    if (size > IGNORE_FILE_BYTES_MAX) return false;
-    const text = size === 0 ? '' : await readFile(pathOnDisk(path), 'utf8');
-    return text.split('\n').every((line) => /^(?:#.*|\**)$/.test(line.trim()));
-  } catch (error) {
-    if (codeOf(error) === 'ENOENT' || codeOf(error) === 'EACCES') return false;
-    throw error;
-  }
-}
-
-/** Why a folder and everything below it is left out, unless it is shared by name. @throws the errors of the disk */
-export async function exclusionOf(
-  folder: string,
-  entries: readonly { readonly name: string; isFile(): boolean }[],
-): Promise<string | undefined> {
+/** Why a folder and everything below it is left out, unless it is shared by name. */
+export function exclusionOf(folder: string, entries: readonly { readonly name: string }[]): string | undefined {
   const program = PROJECTS.get(extname(folder));
   if (program) return `is left out because it is a ${program} project`;
   const content = NOT_MUSIC.get(basename(folder, '.localized'));
   if (content && APPLE_MEDIA.test(dirname(folder))) return `is left out because it contains ${content}`;
   // Android writes into .nomedia files, so their content means nothing.
   if (entries.some(({ name }) => name === '.nomedia')) return 'is left out because it contains a .nomedia file';
-  const hasIgnoreFile = entries.some((entry) => entry.name === '.ndignore' && entry.isFile());
-  if (hasIgnoreFile && (await ignoresAll(join(folder, '.ndignore'))))
-    return 'is left out because it contains an .ndignore file';
   return undefined;
 }
 
@@ -86,7 +64,7 @@ export function filesLeftOut(
   for (const { path } of files) {
     const original = conflictOriginalOf(basename(path));
     if (original !== undefined && (sizes.get(original) || inCloud.has(original)))
-      leftOut.push({ kind: 'conflict', path, reason: 'is left out because it is a conflict copy of a file beside it' });
+      leftOut.push({ kind: 'file', path, reason: 'is left out because it is a conflict copy of a file beside it' });
   }
   return leftOut;
 }

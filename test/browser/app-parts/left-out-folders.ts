@@ -28,3 +28,23 @@ appTest('a folder that is left out is announced, and can be shared in the settin
   await page.getByText('hall shares 2 songs').waitFor();
   t.strictSame(peer.core.folders.paths, [folders.music, lessons]);
 });
+
+appTest('songs that match an ignore file at startup stay until that is confirmed in the settings', async (t, watch) => {
+  const page = await watch.open();
+  const folders = await home(t);
+  await writeFile(join(folders.music, 'Morning.wav'), wav({ seconds: 1 }));
+  await writeFile(join(folders.music, 'Scales.wav'), wav({ seconds: 2 }));
+  await (await computer(t, 'hall', folders)).peer.stop();
+  await writeFile(join(folders.music, '.ndignore'), 'Scales*');
+  const { peer, api } = await computer(t, 'hall', folders);
+  await api.act('playlists', { name: 'Mornings' });
+  await visit(page, peer.loginLink());
+  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.getByText('hall shares 2 songs').waitFor();
+
+  await page.getByRole('button', { name: 'Stop sharing' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Stop sharing' }).click();
+  await page.getByText('hall shares 1 song').waitFor();
+  await page.getByText('Still sharing 1 song').waitFor({ state: 'detached' });
+  t.pass('the song and the question are gone');
+});

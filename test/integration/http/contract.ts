@@ -299,6 +299,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   const folder = { body: { path: (await home(t)).music } };
   for (const action of ['browse', 'add', 'remove'] as const) await api(`POST /api/folders/${action}`, folder);
   await api('POST /api/folders/rescan');
+  await api('POST /api/folders/apply-ignore');
   await api('POST /api/diagnostics/access');
   await api('POST /api/computer', { body: { speaker: false } });
   await api('POST /api/stop');

@@ -86,6 +86,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/folders/add': ['machine', DRY],
   'POST /api/folders/remove': ['machine', DRY],
   'POST /api/folders/rescan': ['owner'],
+  'POST /api/folders/apply-ignore': ['machine'],
   'GET /api/computer': ['owner'],
   'POST /api/computer': ['owner', DRY],
   'POST /api/diagnostics/access': ['machine'],

@@ -98,6 +98,10 @@ export const folders = {
     plural(count, { one: '1 folder is left out', other: `${number(count)} folders are left out` }),
   newlyLeftOut: (songs: number): string =>
     `Stopped sharing ${common.songs(songs)} in folders that are now left out. To share them, open Settings > Advanced on their computer.`,
+  held: (songs: number): string => `Still sharing ${common.songs(songs)} that an ignore file leaves out.`,
+  applyIgnore: 'Stop sharing',
+  applyIgnoreTitle: 'Stop sharing these songs?',
+  applyIgnoreMore: 'Songs that aren’t in another music folder will go to the trash. Your files won’t be deleted.',
   share: 'Share',
   shareTitle: 'Share this folder?',
   shareMore: (folder: string): string => `Everyone who uses your library will be able to play the audio in ${folder}.`,

@@ -91,6 +91,11 @@ export const folders: Texts['folders'] = {
   leftOut: (count) => plural(count, { one: '1 carpeta excluida', other: `${number(count)} carpetas excluidas` }),
   newlyLeftOut: (songs) =>
     `Hay carpetas recién excluidas, con ${common.songs(songs)}. Para compartirlas, abre Ajustes > Avanzado en su ordenador.`,
+  held: (songs) => `Sigues compartiendo ${common.songs(songs)} que un archivo de exclusión deja fuera.`,
+  applyIgnore: 'Dejar de compartir',
+  applyIgnoreTitle: '¿Dejar de compartir estas canciones?',
+  applyIgnoreMore:
+    'Las canciones que no estén en otra carpeta de música irán a la papelera. Tus archivos no se eliminarán.',
   share: 'Compartir',
   shareTitle: '¿Compartir esta carpeta?',
   shareMore: (folder) => `Todas las personas que usan tu biblioteca podrán reproducir el audio de ${folder}.`,

@@ -51,6 +51,23 @@ function LeftOut({ folders }: { readonly folders: NonNullable<FolderJson['leftOu
   );
 }
 
+function HeldSongs({ songs }: { readonly songs: number }): VNode | null {
+  if (songs === 0) return null;
+  const apply = (): void =>
+    askToConfirm({
+      title: words.applyIgnoreTitle,
+      text: words.applyIgnoreMore,
+      action: words.applyIgnore,
+      act: () => apiHere('POST /api/folders/apply-ignore'),
+    });
+  return (
+    <div class="setting">
+      <span class="setting-text">{words.held(songs)}</span>
+      <Button onClick={apply}>{words.applyIgnore}</Button>
+    </div>
+  );
+}
+
 /** Needs the computer's own login. @param children more buttons */
 export function FolderList({ children }: { readonly children?: ComponentChildren }): VNode {
   const { value: folders = [] } = useQuery('GET /api/folders', {}, ['scan', 'catalog']).value;
@@ -75,6 +92,7 @@ export function FolderList({ children }: { readonly children?: ComponentChildren
         </ul>
       )}
       <LeftOut folders={folders.flatMap(({ leftOut = [] }) => leftOut)} />
+      <HeldSongs songs={folders.reduce((sum, { heldSongs = 0 }) => sum + heldSongs, 0)} />
       <div class="line wrap">
         <Button icon="folder" class={folders.length === 0 ? 'main' : ''} onClick={openFolderPicker}>
           {words.add}

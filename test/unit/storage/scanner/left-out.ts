@@ -1,37 +1,12 @@
 // What the scanner leaves out of a music folder, and which copies inherit the history of deleted files.
-import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
-import t, { type Test } from 'tap';
+import { rm } from 'node:fs/promises';
+import t from 'tap';
 import { systemClock } from '../../../../lib/time.ts';
-import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
 import { ENTRIES_WITHOUT_WORKER } from '../../../../storage/scanner/folders/folder-lister.ts';
-import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-
-async function musicFolder(t: Test, names: readonly string[], nested: readonly string[] = []) {
-  const root = await realpath(await mkdtemp(join(tmpdir(), 'left-out-')));
-  t.teardown(() => rm(root, { recursive: true }));
-  const at = (name: string): string => join(root, name);
-  const put = async (name: string, content: Buffer | string = ''): Promise<void> => {
-    await mkdir(dirname(at(name)), { recursive: true });
-    await writeFile(at(name), content);
-  };
-  for (const name of names) await put(name, 'x');
-  const index = new FileIndex();
-  const tree = new FolderTree({ roots: [root], nested: nested.map(at), index, onFolder() {} });
-  const namesOf = (paths: readonly string[]) => paths.map((path) => relative(root, path).replaceAll('\\', '/')).sort();
-  const look = async (...asked: string[]) => {
-    const { changed, gone, leftOut } = await tree.look(asked.length > 0 ? new Set(asked.map(at)) : undefined);
-    for (const file of changed) index.set(file.path, { ...file, song: true });
-    for (const path of gone) index.delete(path);
-    const shared = namesOf(index.folders().flatMap((folder) => index.filesIn(folder)));
-    return { shared, leftOut: namesOf(leftOut.map(({ path }) => path)) };
-  };
-  return { root, at, put, tree, look };
-}
+import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
 
 t.test('the rules leave out what they name, and nothing that only resembles it', async (t) => {
   const folders = ['A.band', 'B.logicx', 'iTunes Music/Ringtones', 'Media.localized/Voice Memos', 'Phone', 'Remark'];
@@ -72,12 +47,12 @@ t.test('an ignore file applies when it comes and goes, except to folders that ar
   const all = [...named, 'top/a.mp3', 'top/other/a.mp3', 'top/way/a.mp3'].sort();
   const others = ['.hidden/a.mp3', 'top/way/named/.nomedia'];
   const { at, put, look } = await musicFolder(t, [...all, ...others], ['top/way/named', '.hidden/named']);
-  t.strictSame(await look(), { shared: all, leftOut: [] });
+  t.strictSame(await look(), { shared: all, leftOut: ['.hidden'] });
   await put('top/.nomedia');
   for (const asked of [['top/other', 'top/way', 'top'], ['top/way'], ['top/other'], ['.'], []])
-    t.strictSame(await look(...asked), { shared: named, leftOut: ['top'] });
+    t.strictSame(await look(...asked), { shared: named, leftOut: ['.hidden', 'top'] });
   await rm(at('top/.nomedia'));
-  t.strictSame(await look('top'), { shared: all, leftOut: [] });
+  t.strictSame(await look('top'), { shared: all, leftOut: ['.hidden'] });
 });
 
 t.test('a music folder with only stubs is not missing, and a song goes with its stub', async (t) => {

@@ -25,6 +25,7 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
     file.sheetStamp ?? null,
     file.cue !== undefined,
     file.isDamaged === true,
+    file.companionStamp ?? null,
   ]);
 
 export const encodeCue = ({ tracks, problems }: CueTracks): Buffer =>
@@ -53,7 +54,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
     decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }),
     5,
   );
-  const [sheetStamp, hasCue, isDamaged] = later;
+  const [sheetStamp, hasCue, isDamaged, companionStamp] = later;
   const description = described === null ? null : decodeDescription(described);
   const file = {
     path,
@@ -66,6 +67,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
     problem: description ? null : String(problem),
     description,
     ...(typeof sheetStamp === 'number' && { sheetStamp }),
+    ...(typeof companionStamp === 'number' && { companionStamp }),
     ...(isDamaged === true && { isDamaged }),
   };
   return { file, hasCue: hasCue === true };

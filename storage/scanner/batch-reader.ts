@@ -85,9 +85,9 @@ export class BatchReader {
   }
 
   /** Reads a known file in full. @throws if it can't be read */
-  async readOne({ path, disk, sheetStamp }: KnownFile, how?: Acceptance): Promise<void> {
+  async readOne({ path, disk, sheetStamp, companionStamp }: KnownFile, how?: Acceptance): Promise<void> {
     const { size: sizeBytes, mtimeMs, ctimeMs, ino: inode, dev: device } = await stat(pathOnDisk(path));
-    const stamp = { path, sizeBytes, mtimeMs, ctimeMs, inode, device, disk, isPlaceholder: false };
+    const stamp = { path, sizeBytes, mtimeMs, ctimeMs, inode, device, disk, companionStamp, isPlaceholder: false };
     const file = sheetStamp === undefined ? stamp : { ...stamp, sheetStamp };
     const result = (await this.#run([this.#requestFor(file)])).results[0] as ScanResult;
     if (this.#closing.signal.aborted) throw new PeerError('CLOSED', 'spotify-peer is stopping');

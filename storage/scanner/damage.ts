@@ -34,8 +34,8 @@ export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefine
     // A file that can't be read a second time is not trusted either.
     if (!isFileError(error)) throw error;
   }
-  const { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, readAs } = after;
-  return { ...before, sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, readAs, isDamaged: true };
+  const { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, readAs } = after;
+  return { ...before, sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, readAs, isDamaged: true };
 }
 
 /** Whether the file has changed again, or was repaired, since this scan. The next scan decides then. */

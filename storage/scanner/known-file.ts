@@ -19,6 +19,8 @@ export interface KnownFile {
   readonly disk: string;
   /** The state of the folder's cue sheets when the file was read. Missing if there were none. */
   readonly sheetStamp?: number | undefined;
+  /** See `SeenFile.companionStamp`. */
+  readonly companionStamp?: number | undefined;
   readonly cue?: CueTracks;
   /** The file no longer has the bytes that `description` and `cue` describe. Its size and times are the current ones. */
   readonly isDamaged?: boolean;

@@ -4,13 +4,14 @@
 import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
+import { companionsOf } from '../../lib/music/sidecars.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { isOriginal } from '../verify-original.ts';
 import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
 import { recordToKeep } from './damage.ts';
-import { FileIndex, isAlike, UNKNOWN_TIME } from './folders/file-index.ts';
+import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { formerIdsOf } from './former-ids.ts';
 import { heirsOf, withHistoryOfHeir } from './heirs.ts';
@@ -123,21 +124,26 @@ export class KnownFiles {
 
   /** Records a file that was scanned as a song. */
   learn(seen: SeenFile, { description, manifest, hasUnreadSheets, ...scanned }: ScannedFile, how?: Acceptance): void {
-    const { path, ctimeMs, disk } = seen;
+    const { path, ctimeMs, disk, companionStamp = NO_COMPANIONS } = seen;
     const sheetStamp = hasUnreadSheets ? UNREAD_SHEETS : seen.sheetStamp;
     const { readAs } = this.#options;
-    this.#keep({ path, ctimeMs, disk, sheetStamp, ...scanned, description, readAs, problem: null }, manifest, how);
+    this.#keep(
+      { path, ctimeMs, disk, sheetStamp, companionStamp, ...scanned, description, readAs, problem: null },
+      manifest,
+      how,
+    );
   }
 
   /** Records that a file isn't a song, so that it is skipped until it changes. */
-  refuse({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk }: SeenFile, problem: string, how?: Acceptance): void {
-    const { readAs } = this.#options;
-    this.#keep({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk, description: null, readAs, problem }, null, how);
+  refuse(seen: SeenFile, problem: string, how?: Acceptance): void {
+    const { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, companionStamp = NO_COMPANIONS } = seen;
+    const stamp = { sizeBytes, mtimeMs, ctimeMs, inode, disk, companionStamp };
+    this.#keep({ path, ...stamp, description: null, readAs: this.#options.readAs, problem }, null, how);
   }
 
   /** Keeps the description of a song whose tags can no longer be read, and doesn't retry them. */
-  leave(before: KnownFile, { ctimeMs, disk, sheetStamp }: SeenFile): void {
-    this.#keep({ ...before, ctimeMs, disk, sheetStamp, readAs: this.#options.readAs }, null);
+  leave(before: KnownFile, { ctimeMs, disk, sheetStamp, companionStamp = NO_COMPANIONS }: SeenFile): void {
+    this.#keep({ ...before, ctimeMs, disk, sheetStamp, companionStamp, readAs: this.#options.readAs }, null);
   }
 
   /** Records the result of verifying a file, unless it has been scanned again meanwhile. */
@@ -241,7 +247,10 @@ export class KnownFiles {
   #remember(file: KnownFile): void {
     const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
     const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
-    this.index.set(path, { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, song: description !== null });
+    const song = description !== null;
+    const usesCompanions = song && companionsOf(description.details).length > 0;
+    const companionStamp = usesCompanions ? (file.companionStamp ?? UNKNOWN_COMPANIONS) : undefined;
+    this.index.set(path, { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, song });
     if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);
     else this.#cueProblems.delete(path);
     if (problem === null) this.problems.delete(path);

@@ -13,7 +13,14 @@ export interface Stamp {
   /** As `KnownFile.disk`. The index keeps one string for all files of a disk. */
   readonly disk: string;
   readonly sheetStamp?: number | undefined;
+  /** Only set for a song whose cover or lyrics are in a file beside it. */
+  readonly companionStamp?: number | undefined;
 }
+
+/** The companion stamp that is recorded for a folder without pictures and lyrics. */
+export const NO_COMPANIONS = 0;
+/** No folder has this companion stamp. It stands in where an earlier version recorded none. */
+export const UNKNOWN_COMPANIONS = -1;
 
 /** No file has it: one that is known with it as its mtime is read anew, as its ctime only its tags. */
 export const UNKNOWN_TIME = Number.NaN;
@@ -41,13 +48,17 @@ export const isOnNewDisk = (known: Pick<Stamp, 'disk'> | undefined, seen: Pick<S
 export const hasOtherSheets = (known: Stamp | undefined, seen: Pick<SeenFile, 'sheetStamp'>): boolean =>
   known?.song === true && known.sheetStamp !== seen.sheetStamp;
 
+/** Whether a song's cover or lyrics file may be gone. Unlike a new ctime, this causes none of the song to be hashed. */
+export const hasOtherCompanions = (known: Stamp | undefined, seen: Pick<SeenFile, 'companionStamp'>): boolean =>
+  known?.companionStamp !== undefined && known.companionStamp !== (seen.companionStamp ?? NO_COMPANIONS);
+
 export interface Renamed {
   readonly from: string;
   readonly file: SeenFile;
 }
 
 /** A stamp is stored as this many numbers, which take a third of the memory of an object. */
-const STAMP_NUMBERS = 6;
+const STAMP_NUMBERS = 7;
 
 /** V8 keeps the whole of a string alive for as long as a slice of it is. */
 const detached = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
@@ -77,12 +88,13 @@ export class FileIndex {
       ctimeMs: stamps[at + 2]!,
       inode: stamps[at + 3]!,
       sheetStamp: Number.isNaN(stamps[at + 4]) ? undefined : stamps[at + 4],
+      companionStamp: Number.isNaN(stamps[at + 6]) ? undefined : stamps[at + 6],
       disk: this.#disks[diskAndSong >> 1]!.disk,
       song: (diskAndSong & 1) === 1,
     };
   }
 
-  set(path: string, { sizeBytes, mtimeMs, ctimeMs, inode, sheetStamp = Number.NaN, disk, song }: Stamp): void {
+  set(path: string, { sizeBytes, mtimeMs, ctimeMs, inode, sheetStamp = Number.NaN, companionStamp = Number.NaN, disk, song }: Stamp): void {
     const [folder, name] = [dirname(path), basename(path)];
     let files = this.#folders.get(folder);
     if (files === undefined) this.#folders.set(detached(folder), (files = new Map()));
@@ -90,7 +102,7 @@ export class FileIndex {
     const diskNumber = this.#diskNumbers.get(disk) ?? this.#disks.push({ disk, files: 0 }) - 1;
     this.#diskNumbers.set(disk, diskNumber);
     const at = this.#freeOffsets.pop() ?? this.#stamps.length;
-    const numbers = [sizeBytes, mtimeMs, ctimeMs, inode, sheetStamp, 2 * diskNumber + Number(song)];
+    const numbers = [sizeBytes, mtimeMs, ctimeMs, inode, sheetStamp, 2 * diskNumber + Number(song), companionStamp];
     for (let i = 0; i < STAMP_NUMBERS; i++) this.#stamps[at + i] = numbers[i]!;
     files.set(detached(name), at);
     this.#count(at, 1);

@@ -6,7 +6,7 @@ import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
 import { gateOf } from '../../gate/gates.ts';
 import { isDeadMount, isDiskFault, probe } from '../../gate/presence.ts';
 import { hiddenMusicIn } from './dot-folders.ts';
-import { type FileIndex, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
+import { type FileIndex, hasOtherCompanions, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
 import { deviceOf, DISK_AWAY, identityOf, isSkippedName, isUnresponsive, reasonOf } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
@@ -402,7 +402,7 @@ export class FolderLook {
     const moved: Renamed[] = [];
     for (const file of this.#files.values()) {
       const known = index.get(file.path);
-      if (isUnchanged(known, file) && !isOnNewDisk(known, file) && !hasOtherSheets(known, file)) continue;
+      if (isUnchanged(known, file) && !isOnNewDisk(known, file) && !hasOtherSheets(known, file) && !hasOtherCompanions(known, file)) continue;
       const from = known === undefined ? this.#findOn(missingDisks, file) : undefined;
       if (from === undefined) changed.push(file);
       else moved.push({ from, file });

@@ -1,7 +1,8 @@
 // What lies in one folder, by the rules of a music library. Audio files count by their extension, and their content decides later.
 // Hidden files and the folders that systems make for themselves are left out. Links are followed, unless they lead nowhere.
+import { createHash } from 'node:crypto';
 import type { Dirent, Stats } from 'node:fs';
-import { basename, dirname, extname, join } from 'node:path';
+import { basename, dirname, extname, join, relative } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { mayBeLossy, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
 import { open, readdir, realpath, stat } from '../../gate/fs.ts';
@@ -53,6 +54,8 @@ export interface SeenFile {
   readonly disk: string;
   /** Identifies the state of the folder's cue sheets (`stampSheets`). Missing if it has none. */
   readonly sheetStamp?: number;
+  /** Identifies the names of the pictures and lyrics beside it, since a deleted one leaves no time. Missing if there are none. */
+  readonly companionStamp?: number | undefined;
 }
 
 /** A folder that is looked at, or was. */
@@ -238,9 +241,11 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
   };
   const music = entries.filter(isMusic);
   for (let i = 0; i < music.length; i += STATS_AT_ONCE) await Promise.all(music.slice(i, i + STATS_AT_ONCE).map(look));
-  if (files.length > 0) {
-    const besideMs = await lastChangeOf(await companionsOf(folder, entries), statOf);
-    if (besideMs > 0) files.splice(0, files.length, ...files.map((file) => ({ ...file, ctimeMs: Math.max(file.ctimeMs, besideMs) })));
+  const companions = files.length > 0 ? await companionsOf(folder, entries) : [];
+  if (companions.length > 0) {
+    const besideMs = await lastChangeOf(companions, statOf);
+    const companionStamp = stampNames(companions.map((path) => relative(folder, path)));
+    for (const [i, file] of files.entries()) files[i] = { ...file, ctimeMs: Math.max(file.ctimeMs, besideMs), companionStamp };
   }
   const sheets = entries.map(({ name }) => name).filter(isSheetName);
   if (sheets.length > 0 && files.length > 0) {
@@ -274,6 +279,8 @@ async function companionsOf(folder: string, entries: readonly Entry[]): Promise<
   }
   return paths;
 }
+
+const stampNames = (names: readonly string[]): number => createHash('sha256').update(names.toSorted().join('\0')).digest().readUIntBE(0, 6);
 
 async function lastChangeOf(paths: readonly string[], statOf: StatOf): Promise<number> {
   let last = 0;

@@ -568,6 +568,9 @@ export const URL_CHARACTERS_MAX = 2_048;
 /** The longest wait for a name, a response, a small file or the next bytes of a stream. */
 export const INTERNET_TIMEOUT_MS = 10_000;
 
+/** Node then abandons one address of a server for the next. Its default of 250 ms is too short for another continent. */
+export const INTERNET_ATTEMPT_MS = 2_000;
+
 /** Stations pass a listener through up to four load balancers and advertising servers. */
 export const INTERNET_REDIRECTS_MAX = 8;
 

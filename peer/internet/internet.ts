@@ -7,8 +7,14 @@ import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { addAbortSignal, Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { INTERNET_REDIRECTS_MAX, INTERNET_TIMEOUT_MS, URL_CHARACTERS_MAX } from '../../lib/limits.ts';
+import {
+  INTERNET_ATTEMPT_MS,
+  INTERNET_REDIRECTS_MAX,
+  INTERNET_TIMEOUT_MS,
+  URL_CHARACTERS_MAX,
+} from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
+import { isFakeIp, isKnownService } from './fake-ip.ts';
 import { isLocalAddress } from './local-address.ts';
 
 /** Tests replace these, so that their own servers stand for the internet. */
@@ -16,6 +22,7 @@ export interface InternetOptions {
   readonly resolve?: (hostname: string) => Promise<readonly string[]>;
   readonly findServers?: (service: string) => Promise<readonly string[]>;
   readonly isLocal?: (address: string) => boolean;
+  readonly isFakeIp?: (address: string) => boolean;
   readonly clock?: Clock;
 }
 
@@ -49,6 +56,8 @@ export function parseUrl(text: string, base?: URL): URL {
   return url;
 }
 
+const EACH_ADDRESS_IN_TURN = { autoSelectFamily: true, autoSelectFamilyAttemptTimeout: INTERNET_ATTEMPT_MS };
+
 const hostnameOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, '');
 const resolveByDns = async (name: string): Promise<string[]> =>
   (await lookup(name, { all: true })).map(({ address }) => address);
@@ -72,13 +81,26 @@ export class Internet {
   readonly #userAgent: string;
 
   constructor(version: string, options: InternetOptions = {}) {
-    this.#options = { resolve: resolveByDns, findServers, isLocal: isLocalAddress, clock: systemClock, ...options };
+    this.#options = {
+      resolve: resolveByDns,
+      findServers,
+      isLocal: isLocalAddress,
+      isFakeIp,
+      clock: systemClock,
+      ...options,
+    };
     this.#userAgent = `spotify-peer/${version}`;
   }
 
-  /** Whether the address only leads into the local network. @throws PeerError INTERNET_FAILED */
+  /** Whether the address needs an owner's permission. @throws PeerError INTERNET_FAILED */
   async isLocal(url: URL): Promise<boolean> {
-    return (await this.#resolve(url)).every((address) => this.#options.isLocal(address));
+    return (await this.refusalOf(url)) !== undefined;
+  }
+
+  /** The error that a request would get without an owner's permission. @throws PeerError INTERNET_FAILED */
+  async refusalOf(url: URL): Promise<PeerError | undefined> {
+    const addresses = await this.#resolve(url);
+    return addresses.some((address) => this.#isPublic(url, address)) ? undefined : this.#refusal(url, addresses);
   }
 
   /** The origins in a service's SRV records. @throws PeerError INTERNET_FAILED */
@@ -136,15 +158,27 @@ export class Internet {
   }
 
   async #connect(url: URL, { localHost, signal }: RequestOptions): Promise<Socket> {
-    const allowed = (await this.#resolve(url)).filter((one) => url.host === localHost || !this.#options.isLocal(one));
-    if (allowed.length === 0)
-      throw new PeerError('LOCAL_ADDRESS', `${url.host} is a local address, which only an owner can add`);
+    const resolved = await this.#resolve(url);
+    const allowed = resolved.filter((address) => url.host === localHost || this.#isPublic(url, address));
+    if (allowed.length === 0) throw this.#refusal(url, resolved);
     const addresses = allowed.map((address) => ({ address, family: isIP(address) }));
     const checked: LookupFunction = (_name, _options, done) => process.nextTick(done, null, addresses);
     const [host, isTls] = [hostnameOf(url), url.protocol === 'https:'];
-    const to = { host, port: Number(url.port || (isTls ? 443 : 80)), lookup: checked, autoSelectFamily: true };
+    const to = { host, port: Number(url.port || (isTls ? 443 : 80)), lookup: checked, ...EACH_ADDRESS_IN_TURN };
     const socket = isTls ? connectTls({ ...to, servername: isIP(host) ? '' : host }) : connect(to);
     return signal ? addAbortSignal(signal, socket).on('error', () => {}) : socket;
+  }
+
+  #isPublic(url: URL, address: string): boolean {
+    return !this.#options.isLocal(address) || (this.#options.isFakeIp(address) && isKnownService(url));
+  }
+
+  #refusal(url: URL, addresses: readonly string[]): PeerError {
+    const why =
+      !isIP(hostnameOf(url)) && addresses.some(this.#options.isFakeIp)
+        ? "may be local, because a proxy hides its address; turn off the proxy's fake-IP mode for this name"
+        : 'is a local address, which only an owner can add, in the web app or with a command';
+    return new PeerError('LOCAL_ADDRESS', `${url.host} ${why}`);
   }
 
   async #resolve(url: URL): Promise<readonly string[]> {

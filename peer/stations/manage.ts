@@ -50,9 +50,9 @@ export async function saveStation(
   const url = addressOf(entered.url ?? edited?.url ?? '');
   // An owner who only renames a station hasn't approved its address.
   const keepsAddress = edited?.url === url;
-  const isLocal = keepsAddress ? edited.isLocal : await host.internet.isLocal(new URL(url));
-  if (isLocal && !keepsAddress && !mayBeLocal)
-    throw new PeerError('LOCAL_ADDRESS', 'only an owner can add a local address, in the web app or with station add');
+  const refusal = keepsAddress ? undefined : await host.internet.refusalOf(new URL(url));
+  if (refusal && !mayBeLocal) throw refusal;
+  const isLocal = keepsAddress ? edited.isLocal : refusal !== undefined;
   return host.people(async ({ stations }) => {
     const twin = stations.at(url);
     if (edited && twin && !keepsAddress) throw new PeerError('BAD_USAGE', `${twin.name} already has this address`);

@@ -30,7 +30,7 @@ export const errors = {
   SLOW_CONNECTION: 'Couldn’t load this song because the connection is too slow. Check your network and try again.',
   SONG_UNAVAILABLE: 'This song is unavailable. The computers or disks that have it may be offline.',
   INTERNET_FAILED: 'Couldn’t reach that address. Check it and your internet connection.',
-  LOCAL_ADDRESS: 'Only an owner can add a local address.',
+  LOCAL_ADDRESS: 'Only an owner can add an address that is local or hidden by a proxy.',
   SPEAKER_FAILED: 'Couldn’t control the speaker. Check that it’s switched on and connected.',
   TIMED_OUT: 'That took too long. Try again.',
   TOO_LARGE: 'That’s over the limit.',

@@ -28,7 +28,7 @@ export const errors: Texts['errors'] = {
   SONG_UNAVAILABLE:
     'Esta canción no está disponible. Puede que los ordenadores o discos que la tienen estén sin conexión.',
   INTERNET_FAILED: 'No se ha podido acceder a esa dirección. Compruébala y revisa tu conexión a internet.',
-  LOCAL_ADDRESS: 'Solo un propietario puede añadir una dirección local.',
+  LOCAL_ADDRESS: 'Solo un propietario puede añadir una dirección local u oculta por un proxy.',
   SPEAKER_FAILED: 'No se ha podido controlar el altavoz. Comprueba que esté encendido y conectado.',
   TIMED_OUT: 'La operación ha tardado demasiado. Vuelve a intentarlo.',
   TOO_LARGE: 'Se ha superado el límite.',

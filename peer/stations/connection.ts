@@ -7,7 +7,7 @@ import { STATION_ADDRESSES_MAX, STATION_PLAYLIST_BYTES_MAX } from '../../lib/lim
 import { failure, type Internet, type InternetResponse, parseUrl } from '../internet/internet.ts';
 import { transcoded } from '../streaming/ffmpeg/formats.ts';
 import type { Station } from '../user-data/stations/station.ts';
-import { addressesIn, hlsSegments, isMediaPlaylist } from './hls.ts';
+import { addressesIn, hlsParts, isMediaPlaylist } from './hls.ts';
 import { type OnTitle, watchOggComments, withoutIcyBlocks } from './titles.ts';
 
 const FORMATS = [
@@ -52,8 +52,20 @@ async function* toMp3(audio: AsyncIterable<Buffer>, signal: AbortSignal): AsyncI
   if (cause instanceof PeerError) throw cause;
 }
 
+/** Ends at a part without sound, because a station that only has such parts would otherwise never get an error. */
+async function* partsToMp3(parts: AsyncIterable<AsyncIterable<Buffer>>, signal: AbortSignal): AsyncIterable<Buffer> {
+  for await (const part of parts) {
+    let hasSound = false;
+    for await (const bytes of toMp3(part, signal)) {
+      hasSound = true;
+      yield bytes;
+    }
+    if (!hasSound) return;
+  }
+}
+
 /** Follows playlists, and tries their addresses in turn.
- *  @throws PeerError INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG */
+ *  @throws PeerError INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG; the audio may also throw UNSUPPORTED */
 export async function connectTo(
   station: Pick<Station, 'isLocal' | 'url'>,
   options: ConnectOptions,
@@ -70,7 +82,7 @@ export async function connectTo(
       const text = String(await bytes(STATION_PLAYLIST_BYTES_MAX));
       const addresses = addressesIn(text).slice(0, STATION_ADDRESSES_MAX);
       if (!isMediaPlaylist(text)) return void waiting.unshift(...addresses.map((address) => ({ address, base: url })));
-      if (await canConvert()) return { format: MP3, audio: toMp3(hlsSegments({ url, text }, get, signal), signal) };
+      if (await canConvert()) return { format: MP3, audio: partsToMp3(hlsParts({ url, text }, get, signal), signal) };
       throw new PeerError('NEEDS_FFMPEG', 'this station uses HLS; install ffmpeg to play it');
     }
     const format = FORMATS.find(({ matches }) => matches.test(type));

@@ -45,7 +45,7 @@ export class StationRelay {
   }
 
   /** Resolves once audio has arrived. The caller must abort `signal` in the end.
-   *  @throws PeerError BUSY, INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG, NOT_FOUND */
+   *  @throws PeerError BUSY, INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG, NOT_FOUND, UNSUPPORTED */
   async open(id: SongId, signal: AbortSignal): Promise<StationAudio> {
     const first = await this.#connect(id, signal);
     return { format: first.format, audio: this.#withReconnects(id, first, signal) };

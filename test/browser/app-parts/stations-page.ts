@@ -1,6 +1,9 @@
 // Managing stations on the Internet radio page.
-import { stationDirectory } from '../../fixtures/station-server.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { mp3 } from '../../fixtures/audio.ts';
+import { asMachine } from '../../fixtures/closed-house.ts';
+import { head, stationDirectory, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { PHONE, visit } from './visitor.ts';
 
@@ -48,3 +51,32 @@ appTest('a local station that no owner has allowed says how to allow it', async 
   await page.getByRole('button', { name: 'Play Attic' }).click();
   await page.getByText('an owner has to add its address again').waitFor();
 });
+
+appTest(
+  'a station disconnects for a phone call, and rejoins the broadcast when the system resumes it',
+  async (t, watch) => {
+    const peer = await startPeerOf(t, await home(t), { internet: TEST_INTERNET });
+    const sound = Buffer.concat([Buffer.from(head('audio/mpeg')), ...Array<Buffer>(60).fill(await mp3())]);
+    const { url, paths, sockets } = await stationServer(t, { '/': (socket) => socket.write(sound) });
+    await asMachine(peer, '/api/stations', { name: 'Harbour FM', url });
+    const page = await watch.open();
+    await visit(page, `${peer.httpUrl}/stations`, 'Anna');
+    await page.evaluate(`{
+    const { play } = HTMLMediaElement.prototype;
+    HTMLMediaElement.prototype.play = function () { return play.call((window.element = this)); };
+  }`);
+    const eventually = (claim: string, holds: () => unknown) => until(claim, SOON_MS, holds, Boolean);
+    const isPlaying = async () => (await peer.core.remote.queues())[0]?.place.playing;
+    const isHeard = () => page.evaluate('window.element?.currentTime > 0 && !element.paused');
+    await page.getByRole('main').getByRole('button', { name: 'Play Harbour FM' }).click();
+    await eventually('it plays', async () => (await isPlaying()) && isHeard());
+
+    const source = await page.evaluate('element.pause(), element.src');
+    await eventually('it is paused and disconnected', async () => !(await isPlaying()) && sockets.size === 0);
+    t.equal(await page.evaluate('element.src'), source, 'the system only resumes an element that was left alone');
+    await page.evaluate('void element.play().catch(() => {})');
+    await page.waitForFunction(`element.src !== '${source}'`);
+    await eventually('it plays again', async () => (await isPlaying()) && isHeard());
+    t.equal(paths.length, 2);
+  },
+);

@@ -236,3 +236,31 @@ t.test('AAC, Ogg and HLS stations become MP3 with the same sound', withFfmpeg, a
   );
   t.equal((await tuneTo(t, `${url}/aac`).probe()).contentType, 'audio/aac', 'without ffmpeg, it is passed on as it is');
 });
+
+t.test('an HLS station is heard again after an advert with other tracks and another format', withFfmpeg, async (t) => {
+  const ffmpeg = (args: string, input?: Buffer) => execFileSync('ffmpeg', `-v fatal ${args}`.split(' '), { input });
+  const segment = (hertz: number, options: string) =>
+    file('video/mp2t', ffmpeg(`-f lavfi -i sine=${hertz}:d=1 ${options} -f mpegts -`));
+  const playlist = (...lines: string[]) =>
+    file('audio/mpegurl', ['#EXT-X-TARGETDURATION:1', ...lines, '#EXT-X-ENDLIST'].join('\n'));
+  const { url, paths } = await stationServer(t, {
+    '/show': segment(400, '-c:a aac'),
+    '/advert': segment(800, '-c:a mp2 -ar 48000 -mpegts_start_pid 300'),
+    '/noise': file('video/mp2t', 'not audio'),
+    '/live': playlist('show', '#EXT-X-DISCONTINUITY', 'advert', '#EXT-X-DISCONTINUITY', 'show'),
+    '/broken': playlist('noise', '#EXT-X-DISCONTINUITY', 'noise'),
+    '/encrypted': playlist('#EXT-X-KEY:METHOD=AES-128,URI="key"', 'show'),
+  });
+  const mp3 = await tuneTo(t, `${url}/live`, { canConvert: true }).read(90_000);
+  const samples = ffmpeg('-i - -ar 8000 -ac 1 -f u8 -', mp3);
+  const hertzAt = (start: number) =>
+    100 *
+    Math.round(
+      samples.subarray(start, start + 800).filter((one, i, all) => one >= 128 && all[i - 1]! < 128).length / 10,
+    );
+  t.strictSame([4_000, 12_000, 20_000].map(hertzAt), [400, 800, 400]);
+  t.strictSame(paths, ['/live', '/show', '/advert', '/show'], 'without a new connection');
+  await t.rejects(tuneTo(t, `${url}/broken`, { canConvert: true }).probe(), { message: /isn't sending audio/ });
+  await t.rejects(tuneTo(t, `${url}/encrypted`, { canConvert: true }).probe(), { code: 'UNSUPPORTED' });
+  t.strictSame(paths.slice(4), ['/broken', '/noise', '/encrypted']);
+});

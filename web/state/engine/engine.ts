@@ -216,6 +216,7 @@ class AudioEngine implements Engine {
     if (event.kind === 'state' && event.state === 'playing') this.#comes = () => undefined;
     // After a phone call, the system resumes the element by itself.
     if (event.kind === 'state' && event.state === 'playing' && this.#way === this.#element) this.#isPaused = false;
+    if (event.kind === 'state' && event.state === 'loading' && this.#way === this.#live) this.#isPaused = false;
     if (event.kind !== 'ended') this.#tell(event);
     // The player may have chosen something else when it heard of the trouble.
     if (event.kind === 'state' || event.kind === 'song' || orders !== this.#orders) return;

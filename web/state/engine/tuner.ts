@@ -5,7 +5,6 @@ import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { type FailoverRequest, fetchWithFailover, markUnresponsive } from '../../api/machines.ts';
 import { isWebKit } from '../../api/platform.ts';
 import { SIGN } from '../../api/requests.ts';
-import { silenceUrl } from './audio-focus.ts';
 import { refusals } from './element.ts';
 import type { Tuning } from './live.ts';
 
@@ -20,7 +19,7 @@ const RETRY_MS = 1_000;
 const RETRY_MS_MAX = 10_000;
 /** Connections that fail although the station is sending, after which its format is blamed. */
 const UNDECODED_MAX = 5;
-const FINAL_CODES = ['FORBIDDEN', 'LOCAL_ADDRESS', 'NEEDS_FFMPEG'];
+const FINAL_CODES = ['FORBIDDEN', 'LOCAL_ADDRESS', 'NEEDS_FFMPEG', 'UNSUPPORTED'];
 
 interface Connection {
   readonly relay: string;
@@ -85,20 +84,26 @@ const responds = (origin: string, timeoutMs: number): Promise<boolean> =>
     () => (markUnresponsive(origin), false),
   );
 
-/** Plays one connection until it is lost. @returns false if the browser or the system has paused it instead */
+/** Plays one connection until it is lost. @returns false if the browser refuses to play without a tap */
 async function listen(
-  { audio, signal, onState }: Tuning,
+  { audio, signal, onState, onInterrupt }: Tuning,
   { relay, src }: Connection,
   onSound: () => void,
 ): Promise<boolean> {
   signal.throwIfAborted();
   URL.revokeObjectURL(audio.src);
   audio.src = src;
-  audio.play().catch(({ name }: Error) => name === 'NotAllowedError' && (refusals.value += 1));
+  let isRefused = false;
+  audio.play().catch(({ name }: Error) => {
+    isRefused = name === 'NotAllowedError';
+    if (isRefused) refusals.value += 1;
+  });
+  // A phone may stop this page's timers as soon as a call begins, so polling would miss it.
+  audio.onpause = () => signal.aborted || !audio.paused || audio.ended || audio.error || onInterrupt();
   for (let seconds = 0, stalls = 0; stalls * WATCH_MS < (seconds > 0 ? STALL_MS : START_MS);) {
     await wait(WATCH_MS);
     if (signal.aborted || audio.error || audio.ended) break;
-    if (audio.paused) return false;
+    if (isRefused) return false;
     stalls = audio.currentTime === seconds ? stalls + 1 : 0;
     seconds = audio.currentTime;
     onState(stalls === 0 ? 'playing' : 'waiting');
@@ -112,14 +117,7 @@ async function listen(
 /** Resolves when the station is paused or stopped. @throws the reason for giving up */
 export async function stayTuned(tuning: Tuning, onFailing: (isFailing: boolean) => void): Promise<void> {
   const { audio, signal, onState } = tuning;
-  signal.addEventListener('abort', () => {
-    URL.revokeObjectURL(audio.src);
-    // An empty element would lose its Play button on the lock screen.
-    if (signal.reason === 'paused') audio.src = silenceUrl();
-    else audio.removeAttribute('src');
-    audio.load();
-    onFailing(false);
-  });
+  signal.addEventListener('abort', () => onFailing(false));
   let [heardAt, attempts, undecoded] = [Date.now(), 0, 0];
   const onSound = (): void => {
     [heardAt, attempts, undecoded] = [Date.now(), 0, 0];

@@ -12,6 +12,7 @@ const PROBLEMS: Readonly<Record<string, keyof typeof words>> = {
   FORMAT: 'format',
   LOCAL_ADDRESS: 'localAddress',
   NEEDS_FFMPEG: 'needsFfmpeg',
+  UNSUPPORTED: 'unsupported',
 };
 
 export const tuneIn: Tuner = (tuning) =>

@@ -1,10 +1,10 @@
 // Corrects tags for the whole network, without modifying any file.
-import { readFile } from 'node:fs/promises';
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { Client } from '../client.ts';
+import { base64Of } from '../input-file.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { wholeNumber } from '../options/whole-number.ts';
@@ -89,13 +89,11 @@ const named = (songs: readonly SongJson[]): string =>
   songs.length === 1 ? titleOf(songs[0] as SongJson) : plural(songs.length, 'song');
 
 /** @throws PeerError BAD_FILE, TOO_LARGE */
-async function pictureIn(path: string): Promise<string> {
-  const picture = await readFile(path).catch((cause: unknown) => {
+function pictureIn(path: string): Promise<string> {
+  return base64Of(path, HTTP_PICTURE_BYTES_MAX).catch((cause: unknown) => {
+    if (cause instanceof PeerError) throw cause;
     throw new PeerError('BAD_FILE', `cannot read ${path}: ${messageOf(cause)}`, { cause });
   });
-  if (picture.byteLength > HTTP_PICTURE_BYTES_MAX)
-    throw new PeerError('TOO_LARGE', `${path} is larger than ${HTTP_PICTURE_BYTES_MAX / 1024 / 1024} MB`);
-  return picture.toString('base64');
 }
 
 async function list(client: Client, { json }: ProfileOptions): Promise<void> {

@@ -1,16 +1,16 @@
 // Imports and exports playlist files.
-import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import type { ImportedJson } from '../../lib/api/imports.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
-import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
+import { HTTP_SONGS_MAX, PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
 import { writeM3u8 } from '../../lib/music/m3u8.ts';
 import { toNsp } from '../../peer/user-data/playlists/smart/nsp.ts';
 import { decodeRules } from '../../peer/user-data/playlists/smart/rules.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
+import { base64Of } from '../input-file.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { writeOutput } from '../output/file.ts';
@@ -36,7 +36,7 @@ export async function importFiles(
   const imported: ImportedJson[] = [];
   for (const path of paths) {
     try {
-      const content = (await readFile(path)).toString('base64');
+      const content = await base64Of(path, PLAYLIST_FILE_BYTES_MAX);
       const playlist = await client.api('POST /api/playlists/import', {
         body: { profile, path: resolve(path), content, name: name?.join(' ') },
       });

@@ -38,7 +38,7 @@ export const stationRoutes = {
   'POST /api/stations/import': {
     summary: 'Add the stations in an M3U or PLS file',
     audience: 'member',
-    bodyBytesMax: STATION_PLAYLIST_BYTES_MAX,
+    bodyBytesMax: Math.ceil((STATION_PLAYLIST_BYTES_MAX * 4) / 3) + 1_024,
     body: input({ content: { ...text, description: 'Base64-encoded file content' } }),
     response: object({
       added: count,

@@ -1,8 +1,9 @@
 // Manages and plays internet radio stations.
-import { readFile } from 'node:fs/promises';
 import type { StationJson } from '../../../lib/api/stations.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
+import { STATION_PLAYLIST_BYTES_MAX } from '../../../lib/limits.ts';
 import { Client } from '../../client.ts';
+import { base64Of } from '../../input-file.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { profileOf } from '../../options/profile.ts';
 import { plural, printable } from '../../output/text.ts';
@@ -42,7 +43,8 @@ export async function add(body: Named, options: Options): Promise<void> {
 }
 
 export async function importFile(path: string, options: Options): Promise<void> {
-  const content = await readFile(path, 'base64').catch((cause: unknown) => {
+  const content = await base64Of(path, STATION_PLAYLIST_BYTES_MAX).catch((cause: unknown) => {
+    if (cause instanceof PeerError) throw cause;
     throw new PeerError('NOT_FOUND', printable(`cannot read ${path} (${codeOf(cause)})`), { cause });
   });
   const client = await connect(options);

@@ -5,6 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { join, resolve } from 'node:path';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
+import { BACKUP_INLINE_BYTES_MAX } from '../../../lib/limits.ts';
 import { saveFile } from '../../../storage/durable.ts';
 import { backupName } from '../../../peer/recovery/backup/automatic.ts';
 import { previewOf } from '../../../peer/recovery/backup/preview.ts';
@@ -12,6 +13,7 @@ import { checkHeader, type Header } from '../../../peer/recovery/backup/file.ts'
 import type { RestoreChoices } from '../../../peer/recovery/backup/restore-backup.ts';
 import type { Selection } from '../../../peer/recovery/backup/selection.ts';
 import { Client } from '../../client.ts';
+import { base64Of } from '../../input-file.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { previewText } from '../../output/backups.ts';
@@ -142,7 +144,7 @@ async function upload(client: Client, path: string, query: RestoreChoices): Prom
     // After an upgrade, the running peer may still be release 0.3, which lacks that route.
     if (codeOf(error) !== 'NOT_FOUND') throw error;
     if (query.profile !== undefined || (await checkHeader(path)).isPersonal) throw outdatedPeer(error);
-    return client.api('POST /api/backup/restore', { body: { file: await readFile(path, 'base64') } });
+    return client.api('POST /api/backup/restore', { body: { file: await base64Of(path, BACKUP_INLINE_BYTES_MAX) } });
   }
 }
 

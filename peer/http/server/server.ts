@@ -85,6 +85,9 @@ export async function openHttp({
   };
   const fail = (error: unknown, reply: FastifyReply): FastifyReply => {
     const { status, body } = httpErrorOf(error);
+    // The rest of a refused body is discarded. Fastify would close the connection instead, and a client that is still
+    // sending would then lose the response.
+    reply.removeHeader('connection').request.raw.resume();
     return reply
       .code(status)
       .headers({ 'cache-control': 'no-store', 'content-type': 'application/json; charset=utf-8' })

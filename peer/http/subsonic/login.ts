@@ -1,6 +1,6 @@
 // Logins of music apps: every form that the protocol knows. Where people have accounts, each of their apps has a
 // password of its own. Elsewhere the name is any name, and the password is that of the network.
-import { hash, timingSafeEqual } from 'node:crypto';
+import { createHmac, hash, timingSafeEqual } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { spellingsOf } from '../../../lib/crypto/app-password.ts';
 import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
@@ -38,8 +38,8 @@ export interface Listener extends NamedProfile {
 type LoginPeer = Pick<Core, 'appPasswords' | 'logins' | 'open' | 'people'>;
 
 /** Throws a refusal, for a wrong password a second late. */
-export async function logIn(parameters: URLSearchParams, peer: LoginPeer): Promise<Listener> {
-  const login = loginIn(parameters);
+export async function logIn(parameters: URLSearchParams, peer: LoginPeer, call: string): Promise<Listener> {
+  const login = call === STREAM_STATION && parameters.has('key') ? stationLogin(parameters) : loginIn(parameters);
   const passwords = await peer.appPasswords();
   const ofNetwork = passwords.length > 0;
   const listener = ofNetwork
@@ -79,6 +79,19 @@ async function anybodyOf(login: Login, passwords: readonly string[], peer: Login
       throw new Refusal('wrongLogin', (error as Error).message);
     }
   });
+}
+
+/** The one call that a station's key is good for. It is not part of the protocol. */
+export const STREAM_STATION = 'streamStation';
+
+/** Apps open a station's address without adding their login, and they show and share it. So the address holds a key
+ *  that only plays this station. Like the password that it comes from, it outlasts restarts and can be revoked. */
+export const stationKeyOf = (station: string, { password }: { readonly password: string }): string =>
+  createHmac('sha256', password).update(`${STREAM_STATION} ${station}`).digest('hex').slice(0, 32);
+
+function stationLogin(parameters: URLSearchParams): Login {
+  const [name = '', station = '', key = ''] = ['u', 'id', 'key'].map((one) => parameters.get(one) ?? '');
+  return { name, fits: (password) => same(key, stationKeyOf(station, { password })) };
 }
 
 function loginIn(parameters: URLSearchParams): Login {

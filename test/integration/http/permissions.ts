@@ -341,7 +341,7 @@ const REST: Readonly<Record<string, Method>> = {
   ...each<Method>(['member', { id, rating: 3 }], 'star unstar setRating'),
   ...each<Method>(['member', { playlistId: playlist, public: true }], 'createPlaylist updatePlaylist'),
   deletePlaylist: ['member', { id: playlist }],
-  getInternetRadioStations: ['guest'],
+  ...each<Method>(['guest'], 'getInternetRadioStations streamStation'),
   ...each<Method>(['member'], 'createInternetRadioStation updateInternetRadioStation deleteInternetRadioStation'),
 
   // Features that this program doesn't have.

@@ -1,13 +1,16 @@
 // Adding, editing and moving stations, and who may allow a local address.
-import { writeFile } from 'node:fs/promises';
+import { truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import { Client } from '../../../bin/client.ts';
+import { STATION_PLAYLIST_BYTES_MAX } from '../../../lib/limits.ts';
 import { stationsIn } from '../../../peer/stations/station-file.ts';
 import { linesOf } from '../../fixtures/backups.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { quickly } from '../../fixtures/command.ts';
+import { MusicApp } from '../../fixtures/music-app.ts';
 import { Caller, privateHouse } from '../../fixtures/private-house.ts';
-import { stationDirectory } from '../../fixtures/station-server.ts';
+import { file, head, stationDirectory, stationServer } from '../../fixtures/station-server.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -62,6 +65,77 @@ t.test('music apps manage stations, and bad input changes nothing', async (t) =>
   t.equal((await apps.Ben.ask('deleteInternetRadioStation', { id })).error.code, 70);
 });
 
+const stationsOf = async (app: MusicApp) =>
+  (await app.ask('getInternetRadioStations')).internetRadioStations.internetRadioStation;
+
+/** The start of what a player gets, which adds no login. */
+async function opened(url: string): Promise<string> {
+  const reader = (await fetch(url)).body!.getReader();
+  const { value } = await reader.read();
+  await reader.cancel();
+  return String(Buffer.from(value!));
+}
+
+t.test('music apps get an address that plays for a station that is a playlist', async (t) => {
+  const { url, paths, sockets } = await stationServer(t, {
+    '/listen.pls?sid=1': file('audio/x-scpls', '[playlist]\nFile1=/gone\nFile2=/live'),
+    '/live': (socket) => socket.write(`${head('audio/mpeg')}sound`),
+  });
+  const relayed = ['listen.pls?sid=1', 'a.M3U', 'tune?format=pls'].map((path) => `${url}/${path}`);
+  const direct = [`${url}/a.m3u8`, `${url}/samples`, 'http://pls.m3u.example/'];
+  for (const [i, address] of [...relayed, ...direct].entries()) await add(as.Ben, { name: `${i}`, url: address });
+  const { password } = (await as.machine.ask('POST /api/users/app-password', { body: { user: 'Gil', label: 'Car' } }))
+    .json;
+  const all = await stationsOf(new MusicApp(peer.httpUrl, { u: 'Gil', p: password }));
+  t.strictSame(
+    all.map(({ streamUrl }: { streamUrl: string }) => streamUrl.replace(/\?.*/, '')),
+    [...relayed.map(() => `${peer.httpUrl}/rest/streamStation`), ...direct],
+  );
+  t.strictSame(paths, [], 'listing contacts no station');
+  const [{ id, streamUrl }, other] = all;
+  t.notMatch(streamUrl, password);
+  t.equal(await opened(streamUrl), 'sound');
+  await until(
+    'the station is let go',
+    SOON_MS,
+    () => sockets.size,
+    (size) => size === 0,
+  );
+
+  await apps.Ben.ask('updateInternetRadioStation', { id, name: 'Renamed', streamUrl });
+  t.match(await peer.core.people(({ stations }) => stations.get(id)), { name: 'Renamed', url: relayed[0] });
+
+  const misuses = [
+    streamUrl.replace(id, other.id),
+    streamUrl.replace('streamStation', 'getPlaylists'),
+    streamUrl.replace('Gil', 'Ben'),
+  ];
+  for (const reply of await Promise.all(misuses.map(opened))) t.match(reply, /code="[14]0"/);
+  await as.machine.ask('POST /api/users/app-remove', { body: { user: 'Gil', app: 'Car' } });
+  t.match(await opened(streamUrl), /code="40"/, 'the address ends with the password');
+
+  const laptop = await startPeerOf(t, await home(t), { internet });
+  await add(new Caller(laptop), { name: 'Open', url: relayed[0] });
+  t.equal(await opened((await stationsOf(await MusicApp.of(laptop)))[0].streamUrl), 'sound', 'also in an open house');
+});
+
+t.test('a file that is too large is refused with the reason, by each command and by the peer', async (t) => {
+  const where = await home(t);
+  const laptop = await startPeerOf(t, where, { internet });
+  const path = join(where.data, 'list.m3u');
+  await writeFile(path, `${JAZZ}\n#`.padEnd(STATION_PLAYLIST_BYTES_MAX));
+  const run = (...words: string[]) => quickly('--data', where.data, ...words, path);
+  t.match(await run('station', 'import'), { stdout: /Added 1 station/ });
+  await truncate(path, 128 * 1024 * 1024);
+  t.match(await run('station', 'import'), { stderr: /list.m3u is larger than 2 MB/ });
+  t.match(await run('playlist', 'import', '--profile', 'Anna'), { stderr: /list.m3u is larger than 16 MB/ });
+
+  const body = { content: 'a'.repeat(4_000_000) };
+  await t.rejects((await Client.local(where.data)).api('POST /api/stations/import', { body }), { code: 'TOO_LARGE' });
+  const { status, headers } = await new Caller(laptop).send('POST /api/stations/import', { body });
+  t.strictSame([status, headers.get('connection') === 'close'], [413, false], 'a client can finish sending');
+});
+
 t.test('the directory is only asked for a search, and its entries are checked', async (t) => {
   const search = async (words: string) => (await as.Ben.ask('POST /api/stations/search', { body: { words } })).json;
   t.strictSame(paths, []);
@@ -74,8 +148,8 @@ t.test('the directory is only asked for a search, and its entries are checked', 
 t.test('files give their stations whole names', async (t) => {
   const name = 'Café - Jazz, live';
   const m3u = Buffer.from(`\ufeff#EXTINF:-1 group-title="a,b",${name}\r\n${JAZZ}\r\n`, 'utf16le');
-  for (const file of [m3u, Buffer.from(`[playlist]\nTitle1=${name}\nFile1=${JAZZ}`, 'latin1')])
-    t.strictSame(stationsIn(file), [{ name, url: JAZZ }]);
+  for (const list of [m3u, Buffer.from(`[playlist]\nTitle1=${name}\nFile1=${JAZZ}`, 'latin1')])
+    t.strictSame(stationsIn(list), [{ name, url: JAZZ }]);
   t.throws(() => stationsIn(Buffer.from('song.mp3')), /no stations/);
   t.throws(() => stationsIn(Buffer.from(`#EXT-X-TARGETDURATION:6\n${JAZZ}`)), /HLS/);
 });
@@ -84,10 +158,10 @@ t.test('a backup restores stations once, and allows no local address', async (t)
   await add(as.Nora, { name: 'Attic', url: LOCAL });
   const own = await as.Anna.send('GET /api/backup/profile', { query: { profile: 'Anna' } });
   t.notOk(linesOf(Buffer.from(await own.arrayBuffer())).some(({ type }) => type === 'station'));
-  const file = Buffer.from(await (await as.machine.send('GET /api/backup')).arrayBuffer()).toString('base64');
+  const backup = Buffer.from(await (await as.machine.send('GET /api/backup')).arrayBuffer()).toString('base64');
   await clear();
   for (const count of [1, 0])
-    t.equal((await asMachine(peer, '/api/backup/restore', { file })).json.added.stations, count);
+    t.equal((await asMachine(peer, '/api/backup/restore', { file: backup })).json.added.stations, count);
   t.strictSame(await listed(), ['Attic']);
 });
 

@@ -612,6 +612,12 @@ export const SCROBBLE_RECEIPTS_MAX = 100;
 /** A wrong header, or a token that was rejected by mistake, must not stop scrobbling for good. */
 export const SCROBBLE_WAIT_MS_MAX = 86_400_000;
 
+/** In a row, after the service has accepted another play. One error could be chance, and a skipped play is never resent. */
+export const SCROBBLE_ATTEMPTS_MAX = 3;
+
+/** The latest skipped plays, which the settings page fetches every few seconds. */
+export const SCROBBLE_LISTED_PLAYS_MAX = 50;
+
 /** A song that is still unknown this long after it was played is unlikely to return. */
 export const SCROBBLE_UNKNOWN_SONG_MS_MAX = 2_592_000_000;
 

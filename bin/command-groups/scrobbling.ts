@@ -25,7 +25,7 @@ export function declareScrobbling(program: Command): void {
     .option('--url <base>', 'Address of a compatible server, before /1/submit-listens')
     .option('--token-stdin', 'Read the token from stdin; for Last.fm, the API key and shared secret on two lines')
     .action(async (service, options) => (await file()).connect(service, all(options)));
-  declare('status', 'Show which computer sends, and what is waiting', '--json').action(async (options) =>
+  declare('status', 'Show which computer sends, and what is waiting or was skipped', '--json').action(async (options) =>
     (await file()).status(all(options)),
   );
   declare('disconnect', 'Stop sending your plays', 'lastfm')

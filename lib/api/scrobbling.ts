@@ -1,6 +1,6 @@
 // Sending a person's plays to ListenBrainz or Last.fm.
 import { SCROBBLE_TOKEN_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../limits.ts';
-import { count, id, profile, text, time, WrittenSchema } from './fields.ts';
+import { count, id, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
 import { SCROBBLE_PROBLEMS, SCROBBLE_SERVICES } from './scrobbling-names.ts';
@@ -8,17 +8,26 @@ import { SCROBBLE_PROBLEMS, SCROBBLE_SERVICES } from './scrobbling-names.ts';
 const service = choice(SCROBBLE_SERVICES);
 const secret = string({ maxLength: SCROBBLE_TOKEN_CHARACTERS_MAX });
 
-const ConnectionSchema = object({
-  service,
-  url: text,
-  user: text,
-  computer: object({ id, name: text }),
-  sinceMs: time,
-  sent: count,
-  skipped: { ...count, description: "Plays that the service doesn't accept, or whose song stayed unknown" },
-  waiting: count,
-  problem: nullable(oneOf(SCROBBLE_PROBLEMS)),
-});
+const SkippedPlaySchema = object({ song: songId, title: text, artist: text, atMs: time });
+
+const ConnectionSchema = object(
+  {
+    service,
+    url: text,
+    user: text,
+    computer: object({ id, name: text }),
+    sinceMs: time,
+    sent: count,
+    skipped: { ...count, description: "Plays that the service doesn't accept, or whose song stayed unknown" },
+    waiting: count,
+    problem: nullable(oneOf(SCROBBLE_PROBLEMS)),
+  },
+  {
+    skippedPlays: array(SkippedPlaySchema, {
+      description: 'The latest skipped plays, newest first. An unknown song has an empty title.',
+    }),
+  },
+);
 export type ScrobblingJson = Infer<typeof ConnectionSchema>;
 
 export const scrobblingRoutes = {

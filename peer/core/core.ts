@@ -115,6 +115,7 @@ export class Core {
   readonly queueRunner: QueueRunner;
   readonly alarms: AlarmClock;
   readonly scrobbling: Scrobbling;
+  readonly clock: Clock;
   readonly autoBookmarks: AutoBookmarks;
   readonly eventLog: EventLogApi;
   /** Logins of people and their music apps. They count on closed networks only. */
@@ -146,6 +147,7 @@ export class Core {
     const session = this.session;
     const nameOf = this.nameOf;
     const folders = (): readonly string[] => this.folders.paths;
+    this.clock = clock;
     this.awake = new StayAwake(options.inhibitSleep, clock);
     shutdown.add(() => this.awake.stop());
     this.isInAppMenu = options.isInAppMenu;

@@ -23,16 +23,34 @@ const SHOWN_MS: Millis = 15 * 60_000;
 const PLAYERS_MAX = 1_000;
 /** Pause between two songs. */
 const SLACK_MS: Millis = 5_000;
+/** Part of a song's length. A song on repeat is reported once in each length, give or take a delayed request. */
+const SAME_PLAY_WITHIN = 0.9;
 
 export class Players {
   /** By player, the latest last. */
   readonly #players = new Map<string, Playing>();
+  /** The latest play that each player has reported without a time, until it announces that song again. */
+  readonly #reported = new Map<string, Pick<Playing, 'song' | 'at'>>();
 
   set(playing: Playing): void {
+    const isAnnounced = playing.state === 'starting' || playing.state === 'playing';
+    if (isAnnounced && this.#reported.get(playing.player)?.song === playing.song) this.#reported.delete(playing.player);
     this.#players.delete(playing.player);
     if (playing.state !== 'stopped') this.#players.set(playing.player, playing);
     const [oldest] = this.#players.keys();
     if (this.#players.size > PLAYERS_MAX && oldest !== undefined) this.#players.delete(oldest);
+  }
+
+  /** Dates a play that was reported without a time. Some apps report one play several times, and each of these
+   *  reports gets the time of the first. */
+  timeOfPlay({ player, song, at }: Pick<Playing, 'player' | 'song' | 'at'>, lengthMs: Millis): WallClock {
+    const last = this.#reported.get(player);
+    if (last?.song === song && Math.abs(at - last.at) < SAME_PLAY_WITHIN * lengthMs) return last.at;
+    this.#reported.delete(player);
+    this.#reported.set(player, { song, at });
+    const [oldest] = this.#reported.keys();
+    if (this.#reported.size > PLAYERS_MAX && oldest !== undefined) this.#reported.delete(oldest);
+    return at;
   }
 
   /** All that were heard of lately, the latest first. */

@@ -2,13 +2,17 @@
 import { createHash } from 'node:crypto';
 import { PeerError } from '../../lib/errors.ts';
 import { failure } from '../internet/internet.ts';
-import { type Endpoint, type Reply, request, type Service, type Track } from './service.ts';
+import { type Endpoint, problemOfStatus, type Reply, request, type Service } from './service.ts';
+import type { Track } from './track.ts';
 
 /** Failed authentication; an invalid session, key or signature; an expired request; a suspended key. */
 const CREDENTIAL_ERRORS = [4, 9, 10, 13, 15, 26];
+/** The service is offline, or temporarily unavailable. */
+const OUTAGE_ERRORS = [11, 16];
 const [INVALID_PARAMETERS, NOT_APPROVED, RATE_LIMIT] = [6, 14, 29];
 const IGNORED_FOR_TODAY = 5;
-const PAUSE_MS = 1_000;
+/** Last.fm allows five requests a second. */
+const PAUSE_MS = 250;
 const LIMIT_PAUSE_MS = 5 * 60_000;
 
 type Parameters = readonly (readonly [name: string, value: string | number | undefined])[];
@@ -25,13 +29,16 @@ async function call(to: Endpoint, method: string, parameters: Parameters) {
 function failed({ status, json: { error }, waitMs }: Awaited<ReturnType<typeof call>>): Reply {
   if (error === RATE_LIMIT || status === 429) return { problem: 'rateLimit', waitMs: waitMs || LIMIT_PAUSE_MS };
   if (CREDENTIAL_ERRORS.includes(error)) return { problem: 'token' };
-  return { problem: error === INVALID_PARAMETERS ? 'invalid' : 'unreachable', waitMs: waitMs || PAUSE_MS };
+  const problem = OUTAGE_ERRORS.includes(error) ? 'unreachable' : problemOfStatus(status);
+  return { problem: error === INVALID_PARAMETERS ? 'invalid' : problem, waitMs: waitMs || PAUSE_MS };
 }
 
 const describe = (track: Track & { atSeconds?: number }, index = ''): Parameters => [
-  [`artist${index}`, track.artist],
+  // Last.fm would take a credit with several names for a new artist.
+  [`artist${index}`, track.mainArtist ?? track.artist],
   [`track${index}`, track.title],
   [`album${index}`, track.album],
+  [`albumArtist${index}`, track.albumArtist],
   [`duration${index}`, Math.round(track.durationMs / 1_000)],
   [`mbid${index}`, track.musicBrainzId],
   [`timestamp${index}`, track.atSeconds],
@@ -39,15 +46,21 @@ const describe = (track: Track & { atSeconds?: number }, index = ''): Parameters
 
 export const lastfm: Service = {
   url: 'https://ws.audioscrobbler.com/2.0',
-  batchSize: 50,
+  batchSizeAt: () => 50,
   accepts: ({ durationMs }) => durationMs === 0 || durationMs > 30_000,
   async submit(to, listens) {
     const described = listens.flatMap((listen, i) => describe(listen, `[${i}]`));
     const response = await call(to, 'track.scrobble', [['sk', to.token], ...described]);
-    if (!response.json.scrobbles) return failed(response);
+    const { scrobbles } = response.json;
+    if (!scrobbles) return failed(response);
     // A single result is not wrapped in an array.
-    const results = [response.json.scrobbles.scrobble].flat();
-    const codes = listens.map((_, i) => Number(results[i]?.ignoredMessage?.code ?? 0));
+    const results = [scrobbles.scrobble ?? []].flat();
+    if (results.length !== listens.length) {
+      // Without a result for each play, only the answer to a single play is clear.
+      const outcome = Number(scrobbles['@attr']?.ignored) > 0 ? 'skipped' : 'sent';
+      return { outcomes: listens.length === 1 ? [outcome] : [], waitMs: PAUSE_MS };
+    }
+    const codes = results.map((result) => Number(result?.ignoredMessage?.code ?? 0));
     const outcomes = codes.map((code) => (code === IGNORED_FOR_TODAY ? undefined : code ? 'skipped' : 'sent'));
     if (codes.includes(IGNORED_FOR_TODAY)) return { outcomes, problem: 'rateLimit', waitMs: LIMIT_PAUSE_MS };
     return { outcomes, waitMs: PAUSE_MS };

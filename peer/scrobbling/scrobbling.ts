@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { ServiceName } from '../../lib/api/scrobbling-names.ts';
 import type { ScrobblingJson } from '../../lib/api/scrobbling.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { PROFILE_CHARACTERS_MAX, SCROBBLE_LISTED_PLAYS_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import { parseUrl } from '../internet/internet.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -14,7 +14,7 @@ import { fetchSession, requestAccess } from './lastfm.ts';
 import { validateToken } from './listenbrainz.ts';
 import { Sender, SERVICES } from './sender.ts';
 import type { Credentials, Endpoint } from './service.ts';
-import { accountOf, activeLinks, hasLostAccount, hasNamesake, waitingPlays } from './waiting.ts';
+import { accountOf, activeLinks, hasLostAccount, hasNamesake, skippedPlays, waitingPlays } from './waiting.ts';
 
 type Entered = { readonly [Key in 'url' | 'token' | 'apiKey' | 'apiSecret']?: string | undefined };
 type Access = Credentials & { readonly isByOwner: boolean };
@@ -69,14 +69,22 @@ export class Scrobbling {
   }
 
   async statusOf(profile: Profile): Promise<ScrobblingJson[]> {
-    const [{ core }, { people, members }] = [this.#options, await settledSession(this.#options)];
+    const [{ core }, { people, members, catalog }] = [this.#options, await settledSession(this.#options)];
+    const library = await catalog.library();
     const describe = async (link: Link): Promise<ScrobblingJson> => {
       const { service, url, user, sinceMs, computer: id } = link;
       const counts = { waiting: (await waitingPlays(people, link)).length, sent: 0, skipped: 0 };
       for (const outcome of people.links.receiptsOf(link).values())
         if (outcome === 'sent' || outcome === 'skipped') counts[outcome] += 1;
       const problem = id === core.id || members.isOnline(id) ? people.links.problemOf(link) : 'offline';
-      return { service, url, user, sinceMs, computer: { id, name: core.nameOf(id) }, ...counts, problem };
+      const listed = skippedPlays(people, link)
+        .slice(0, SCROBBLE_LISTED_PLAYS_MAX)
+        .map(({ song, at }) => {
+          const { title = '', artist = '' } = (library.song(song) ?? library.entry(song))?.tags ?? {};
+          return { song, title, artist, atMs: at };
+        });
+      const computer = { id, name: core.nameOf(id) };
+      return { service, url, user, sinceMs, computer, ...counts, problem, skippedPlays: listed };
     };
     return Promise.all(activeLinks(people).flatMap((link) => (link.profile === profile ? describe(link) : [])));
   }

@@ -3,16 +3,15 @@ import { codeOf } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { SCROBBLE_UNKNOWN_SONG_MS_MAX, SCROBBLE_WAIT_MS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { Library } from '../../storage/library/library.ts';
-import { UNKNOWN_ARTIST } from '../../storage/library/tag-path.ts';
-import { toSongJson } from '../library/song-json.ts';
 import type { Link, Receipt } from '../user-data/scrobbling-links.ts';
 import type { People } from '../user-data/user-data.ts';
+import { FailedPlays } from './failed-plays.ts';
 import { type ScrobblingOptions, type ScrobblingSession, settledSession } from './host.ts';
 import { lastfm } from './lastfm.ts';
 import { listenbrainz } from './listenbrainz.ts';
-import type { Endpoint, Listen, Reply, Service, Track } from './service.ts';
+import type { Endpoint, Listen, Reply, Service } from './service.ts';
 import type { TokenFile } from './token-files.ts';
+import { trackOf } from './track.ts';
 import { activeLinks, hasLostAccount, hasNamesake, type WaitingPlay, waitingPlays } from './waiting.ts';
 
 export const SERVICES = { listenbrainz, lastfm };
@@ -27,34 +26,18 @@ const RETRY_MS_MAX: Millis = 15 * 60_000;
 /** Grows when another network is merged in. A new network has no id for a moment. */
 const networksOf = (session?: ScrobblingSession): number => session?.replica.networks.size || 1;
 
-function trackOf(id: SongId, library: Library): Track | undefined {
-  // A song in the trash has only an entry.
-  const entry = library.entry(id);
-  const song: Track | undefined =
-    toSongJson(id, { library, isOnline: () => true }) ??
-    (entry && {
-      title: entry.title,
-      artist: entry.credit.text,
-      album: entry.albumTags.name,
-      durationMs: entry.durationMs,
-    });
-  if (!song?.title || !song.artist || song.artist === UNKNOWN_ARTIST) return undefined;
-  const { title, artist, album, durationMs, musicBrainzId } = song;
-  return { title, artist, album, durationMs, ...(musicBrainzId && { musicBrainzId }) };
-}
-
 export class Sender {
   file: TokenFile;
   readonly ended: Promise<void>;
   readonly #options: ScrobblingOptions;
   readonly #service: Service;
   readonly #stopping = new AbortController();
+  readonly #failed = new FailedPlays();
   #session: ScrobblingSession | undefined;
   #syncBy: Millis = 0;
   #networks: number;
   #notBefore: Millis = 0;
   #failures = 0;
-  #batchSize: number;
   #playing: readonly SongId[] = [];
   #isWanted = false;
   #resume: (() => void) | undefined;
@@ -66,7 +49,6 @@ export class Sender {
     this.#session = session;
     this.#networks = networksOf(session);
     this.#service = SERVICES[file.link.service];
-    this.#batchSize = this.#service.batchSize;
     this.ended = this.#run();
   }
 
@@ -137,16 +119,19 @@ export class Sender {
     return false;
   }
 
+  /** A play that may have arrived is sent on its own, so that the answer is about that play alone. */
   async #nextBatch(waiting: readonly WaitingPlay[]) {
     const { core, clock } = this.#options;
     const library = await (await core.session()).catalog.library();
     const unconfirmed: Record<string, Listen> = {};
     const batch = new Map<string, Listen>();
     const skipped: Receipt[] = [];
-    for (const { song, at, mark, marks } of waiting) {
+    let size = this.#service.batchSizeAt(this.file.url);
+    for (const { song, at, mark, marks } of this.#failed.inOrder(waiting)) {
       const tried = marks.map((one) => this.file.unconfirmed[one]).find(Boolean);
       if (tried) unconfirmed[mark] = tried;
-      if (batch.size >= this.#batchSize) continue;
+      if (batch.size >= size || (tried && batch.size > 0)) continue;
+      if (tried) size = 1;
       const track = tried ?? trackOf(song, library);
       if (track && this.#service.accepts(track))
         batch.set(mark, (unconfirmed[mark] = { ...track, atSeconds: Math.floor(at / 1_000) }));
@@ -167,14 +152,22 @@ export class Sender {
       await people.links.report(link, waiting.length > skipped.length ? 'unknownSongs' : null);
       return false;
     }
-    const reply = await this.#request(people, link, (to) => this.#service.submit(to, [...batch.values()]));
-    // Halving a refused batch finds the play that is at fault.
-    const isInvalid = reply.problem === 'invalid';
-    this.#batchSize = isInvalid ? Math.ceil(batch.size / 2) : Math.min(2 * this.#batchSize, this.#service.batchSize);
-    const outcomes: Reply['outcomes'] = isInvalid && batch.size === 1 ? ['skipped'] : reply.outcomes;
-    const receipts = [...batch.keys()].flatMap((mark, i): Receipt[] => (outcomes?.[i] ? [[mark, outcomes[i]]] : []));
+    const marks = [...batch.keys()];
+    const reply = this.#blame(marks, await this.#request((to) => this.#service.submit(to, [...batch.values()])));
+    await this.#noteProblem(people, link, reply);
+    const receipts = marks.flatMap((mark, i): Receipt[] => (reply.outcomes?.[i] ? [[mark, reply.outcomes[i]]] : []));
     await people.links.addReceipts(link, receipts);
     return true;
+  }
+
+  /** Turns a problem that is due to one play into its outcome. The plays of a refused batch stay unconfirmed. */
+  #blame(marks: readonly string[], reply: Reply): Reply {
+    const single = marks.length === 1 ? marks[0] : undefined;
+    if (single && (reply.problem === 'invalid' || (reply.problem === 'error' && this.#failed.noteFailure(single))))
+      return { ...reply, problem: undefined, outcomes: ['skipped'] };
+    if (reply.outcomes?.includes('sent')) this.#failed.noteAccepted();
+    else if (!single || reply.problem !== 'error') this.#failed.noteOutage();
+    return reply;
   }
 
   /** A failed announcement is not repeated. @returns whether a request was made */
@@ -189,19 +182,22 @@ export class Sender {
     const track = started && trackOf(started, await session.catalog.library());
     // After a change of networks, the listener could be a namesake.
     if (!track || session.people !== people) return false;
-    await this.#request(people, link, (to) => this.#service.nowPlaying(to, track));
+    await this.#noteProblem(people, link, await this.#request((to) => this.#service.nowPlaying(to, track)));
     return true;
   }
 
-  async #request(people: People, link: Link, send: (to: Endpoint) => Promise<Reply>): Promise<Reply> {
+  #request(send: (to: Endpoint) => Promise<Reply>): Promise<Reply> {
     const { signal } = this.#stopping;
     signal.throwIfAborted();
     const to = { ...this.file, internet: this.#options.core.internet, signal };
-    const reply = await send(to).catch((): Reply => ({ problem: 'unreachable' }));
-    const problem = reply.problem === 'invalid' ? undefined : reply.problem;
+    return send(to).catch((): Reply => ({ problem: 'unreachable' }));
+  }
+
+  async #noteProblem(people: People, link: Link, reply: Reply): Promise<void> {
+    const cause = reply.problem === 'error' ? 'unreachable' : reply.problem;
+    const problem = cause === 'invalid' ? undefined : cause;
     this.#backOff({ ...reply, problem });
-    if (!signal.aborted) await people.links.report(link, problem ?? null);
-    return reply;
+    if (!this.#stopping.signal.aborted) await people.links.report(link, problem ?? null);
   }
 
   #backOff({ problem, waitMs = 0 }: Reply): void {

@@ -1,8 +1,8 @@
 // The interface of a scrobbling service. A service's error texts are never passed on, because they may quote the token.
-import type { SongJson } from '../../lib/api/songs.ts';
 import { SCROBBLE_RESPONSE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Internet } from '../internet/internet.ts';
+import type { Track } from './track.ts';
 
 export interface Credentials {
   /** Without a trailing slash. */
@@ -15,12 +15,11 @@ export interface Credentials {
 }
 
 export type Endpoint = Credentials & { readonly internet: Internet; readonly signal: AbortSignal };
-export type Track = Pick<SongJson, 'title' | 'artist' | 'album' | 'durationMs' | 'musicBrainzId'>;
 export type Listen = Track & { readonly atSeconds: number };
 
 export interface Reply {
-  /** `invalid` means that the whole batch was refused because of something in it. */
-  readonly problem?: 'invalid' | 'token' | 'rateLimit' | 'unreachable' | undefined;
+  /** `invalid` means that the request was refused because of a play in it. `error` may or may not be due to a play. */
+  readonly problem?: 'invalid' | 'error' | 'token' | 'account' | 'rateLimit' | 'unreachable' | undefined;
   /** The outcome of each play; undefined for a play that has to be sent again. */
   readonly outcomes?: readonly ('sent' | 'skipped' | undefined)[];
   /** The least time before the next request. */
@@ -29,11 +28,16 @@ export interface Reply {
 
 export interface Service {
   readonly url: string;
-  readonly batchSize: number;
+  /** The most plays for which the server at this address can be trusted to answer in one response. */
+  batchSizeAt(url: string): number;
   accepts(track: Track): boolean;
   submit(to: Endpoint, listens: readonly Listen[]): Promise<Reply>;
   nowPlaying(to: Endpoint, track: Track): Promise<Reply>;
 }
+
+/** For a status that the service's API gives no meaning. Those above 500 come from a proxy or an overloaded server. */
+export const problemOfStatus = (status: number): Reply['problem'] =>
+  status >= 400 && status <= 500 ? 'error' : 'unreachable';
 
 /** @throws PeerError INTERNET_FAILED, LOCAL_ADDRESS */
 export async function request(to: Endpoint, path: string, options: { headers: Record<string, string>; body?: string }) {

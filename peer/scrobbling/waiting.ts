@@ -39,8 +39,22 @@ export const activeLinks = (people: People): Link[] =>
     .filter((link, _, all) => link === all.find((one) => one.profile === link.profile && one.service === link.service));
 
 const PLAYS_PER_TURN = 1_024;
+const SONG_DIGITS = 6;
 
-const markOf = (song: SongId, at: WallClock): string => at.toString(36) + song.slice(0, 6);
+const markOf = (song: SongId, at: WallClock): string => at.toString(36) + song.slice(0, SONG_DIGITS);
+
+/** The latest first. They are looked up in the history, so that clearing it also clears this list. */
+export function skippedPlays(people: People, link: Link): Pick<WaitingPlay, 'song' | 'at'>[] {
+  const receipts = people.links.receiptsOf(link);
+  const songs = new Set<string>();
+  for (const [mark, outcome] of receipts) if (outcome === 'skipped') songs.add(String(mark).slice(-SONG_DIGITS));
+  if (songs.size === 0) return [];
+  return [...people.plays.timesByStoredId(link.profile)]
+    .filter(([song]) => songs.has(song.slice(0, SONG_DIGITS)))
+    .flatMap(([song, times]) => times.map((at) => ({ song, at })))
+    .filter(({ song, at }) => receipts.get(markOf(song, at)) === 'skipped')
+    .sort((a, b) => b.at - a.at);
+}
 
 /** A song's `Times` are replaced when its plays change, so only those songs are read again. */
 const unsentTimes = new WeakMap<Link, WeakMap<Times, Times>>();

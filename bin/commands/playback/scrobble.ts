@@ -2,6 +2,7 @@
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ScrobbleProblem, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling-names.ts';
+import type { ScrobblingJson } from '../../../lib/api/scrobbling.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
@@ -19,6 +20,7 @@ const PROBLEMS: Readonly<Record<ScrobbleProblem, string>> = {
   unreachable: 'The service is unavailable. Plays will be sent when it is back.',
   rateLimit: "The service's rate limit was reached. Sending continues later.",
   token: 'The token is no longer valid. Connect again to send the waiting plays.',
+  account: 'The token is valid, but the service refuses your plays. Check that your email address is verified there.',
   unknownSongs: "The waiting songs aren't in the library, or have no artist.",
   namesake: 'Another person with this name was merged with you. Connect again to send new plays.',
 };
@@ -52,14 +54,27 @@ export async function connect(service: ServiceName, options: Options): Promise<v
   await status(options);
 }
 
+function skippedLines({ skipped, skippedPlays = [] }: ScrobblingJson): string[] {
+  if (skippedPlays.length === 0) return [];
+  const lines = skippedPlays.map(({ title, artist, atMs }) => {
+    const when = new Date(atMs).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+    return `    ${when}  ${[artist, title].filter(Boolean).join(' - ') || 'Unknown song'}`;
+  });
+  return [`  ${skipped > lines.length ? 'Latest plays' : 'Plays'} that the service didn't accept:`, ...lines];
+}
+
 export async function status(options: Options): Promise<void> {
   const [client, profile] = [await Client.any(dataFolder(options)), profileOf(options)];
   const all = await client.api('GET /api/scrobbling', { query: { profile } });
-  const lines = all.flatMap(({ service, user, url, computer, sent, waiting, skipped, problem }) => [
-    `${SERVICE_TITLES[service]}: ${computer.name} sends ${profile}'s plays to ${url}${user && ` as ${user}`}`,
-    `  ${plural(sent, 'play')} sent, ${waiting} waiting, ${skipped} skipped`,
-    ...(problem ? [`  ${PROBLEMS[problem]}`] : []),
-  ]);
+  const lines = all.flatMap((link) => {
+    const { service, user, url, computer, sent, waiting, skipped, problem } = link;
+    return [
+      `${SERVICE_TITLES[service]}: ${computer.name} sends ${profile}'s plays to ${url}${user && ` as ${user}`}`,
+      `  ${plural(sent, 'play')} sent, ${waiting} waiting, ${skipped} skipped`,
+      ...(problem ? [`  ${PROBLEMS[problem]}`] : []),
+      ...skippedLines(link),
+    ];
+  });
   if (all.length === 0) lines.push(`${profile} isn't scrobbling. To start, run: ${program} scrobble connect SERVICE`);
   process.stdout.write(`${options.json ? JSON.stringify(all) : lines.map(printable).join('\n')}\n`);
 }

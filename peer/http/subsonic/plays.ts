@@ -20,17 +20,25 @@ const A_MINUTE: Millis = 60_000;
 const PLAYED_MS_MAX: Millis = 4 * A_MINUTE;
 
 const appOf = ({ parameters }: Call): string => parameters.maybeText('c') || 'music app';
+const playerOf = (call: Call): string => `${appOf(call)} of ${call.who.name}`;
 
 function setPlaying(call: Call, song: SongId, how: { readonly state: PlayerState; readonly positionMs: Millis }): void {
   const [person, app] = [call.who.name, appOf(call)];
   const isHere = isLocalRequest(call.request);
-  call.peer.house.players.set({ player: `${app} of ${person}`, person, app, song, isHere, at: Date.now(), ...how });
+  call.peer.house.players.set({ player: playerOf(call), person, app, song, isHere, at: Date.now(), ...how });
 }
 
 /** An app that got no answer tells another machine. The time of a play makes both one. */
 async function record({ peer, who }: Call, song: SongId, at: WallClock | undefined): Promise<void> {
   const listenedMs = (await peer.songs.get(song))?.durationMs ?? 0;
   await peer.people(({ plays: all }) => all.played(who, song, { listenedMs, at, once: at !== undefined }));
+}
+
+/** Records the play of the song that the app is playing, or has just played. */
+async function recordCurrent(call: Call, song: SongId): Promise<void> {
+  const { house, songs, clock } = call.peer;
+  const lengthMs = (await songs.get(song))?.durationMs ?? 0;
+  await record(call, song, house.players.timeOfPlay({ player: playerOf(call), song, at: clock.wall() }, lengthMs));
 }
 
 /** The boundary between the two units: 1973 in milliseconds, and the year 5138 in seconds. */
@@ -51,8 +59,9 @@ async function scrobble(call: Call): Promise<Content> {
   const last = songs.at(-1);
   if (last === undefined) throw new Refusal('parameterMissing', 'the parameter id is missing');
   const times = timesOf(call);
-  if (parameters.flag('submission', true)) for (const [i, song] of songs.entries()) await record(call, song, times[i]);
-  else setPlaying(call, last, { state: 'playing', positionMs: 0 });
+  if (!parameters.flag('submission', true)) setPlaying(call, last, { state: 'playing', positionMs: 0 });
+  else if (songs.length === 1 && times[0] === undefined) await recordCurrent(call, last);
+  else for (const [i, song] of songs.entries()) await record(call, song, times[i]);
   return {};
 }
 
@@ -69,7 +78,7 @@ async function reportPlayback(call: Call): Promise<Content> {
   setPlaying(call, song, { state, positionMs });
   if (state !== 'stopped' || parameters.flag('ignoreScrobble', false)) return {};
   const durationMs = (await peer.songs.get(song))?.durationMs ?? 0;
-  if (positionMs >= Math.min(PLAYED_MS_MAX, durationMs / 2 || PLAYED_MS_MAX)) await record(call, song, undefined);
+  if (positionMs >= Math.min(PLAYED_MS_MAX, durationMs / 2 || PLAYED_MS_MAX)) await recordCurrent(call, song);
   return {};
 }
 

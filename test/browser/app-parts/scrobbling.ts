@@ -1,14 +1,19 @@
 // Connecting to scrobbling services in the settings.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { asMachine } from '../../fixtures/closed-house.ts';
-import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { longSong, scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
 import { TEST_INTERNET } from '../../fixtures/station-server.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { PHONE, visit } from './visitor.ts';
 
-appTest('a person connects to both services, sees why a play is waiting, and disconnects', async (t, watch) => {
+appTest('a person connects to both services, sees waiting and refused plays, and disconnects', async (t, watch) => {
   const [server, page] = [await scrobbleServer(t), await watch.open(PHONE)];
-  const peer = await startPeerOf(t, await home(t), { internet: TEST_INTERNET });
+  const where = await home(t);
+  await writeFile(join(where.music, 'Bad.wav'), longSong('Bad', 0));
+  const peer = await startPeerOf(t, where, { internet: TEST_INTERNET });
   await visit(page, `${peer.httpUrl}/settings#scrobbling`, 'Anna');
   await page.getByRole('link', { name: 'Change on' }).waitFor();
   await page.goto(peer.loginLink());
@@ -36,6 +41,10 @@ appTest('a person connects to both services, sees why a play is waiting, and dis
 
   await asMachine(peer, '/api/plays', { profile: 'Anna', song: '1'.repeat(32), listenedMs: 1 });
   for (const text of ['Waiting: 1.', 'aren’t in the library']) await row('ListenBrainz').getByText(text).waitFor();
+  await eventually(async () => (await songsOf(peer)).length, 1);
+  await asMachine(peer, '/api/plays', { profile: 'Anna', song: (await songsOf(peer))[0]?.id, listenedMs: 1 });
+  await row('ListenBrainz').getByText('Plays that the service didn’t accept').click();
+  t.match(await row('ListenBrainz').getByRole('listitem').innerText(), /^Bad\sSomebody · /);
   await press('Disconnect', row('Last.fm'));
   await press('Disconnect');
   await row('Last.fm').getByText('Not connected').waitFor();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { carryOut, PROGRAM, run } from '../../fixtures/command.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
@@ -11,9 +12,9 @@ import { longSong, scrobbleServer, SECRETS } from '../../fixtures/scrobble-serve
 import { GROUP, home, networkOf, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const [SONGS, SECONDS, profile] = [100, 10, 'Anna'];
+const [SONGS, SECONDS, profile] = [100, effort({ short: 3, long: 10 }), 'Anna'];
 
-t.test('1,000 plays arrive once, through outages, limits and a kill', { skip: releasedMissing() }, async (t) => {
+t.test('every play arrives once, through outages, limits and a kill', { skip: releasedMissing() }, async (t) => {
   const [brainz, fm] = [await scrobbleServer(t), await scrobbleServer(t)];
   const [hall, desk, attic] = [await home(t), await home(t), await home(t)];
   for (let i = 0; i < SONGS; i += 1) {
@@ -63,13 +64,13 @@ t.test('1,000 plays arrive once, through outages, limits and a kill', { skip: re
   await until('the sender is missed', SOON_MS, status, (all) => all[0][1] === 'offline');
 
   await start();
-  await until('all are sent', 4 * SOON_MS, status, (all) => String(all) === String(both(0, null)));
+  await until('all are sent', (SECONDS + 1) * SOON_MS, status, (all) => String(all) === String(both(0, null)));
   for (const [i, { received }] of [brainz, fm].entries()) {
     t.strictSame([...new Set(received)].sort(), expected.sort());
     t.equal(new Set(received.slice(beforeKill[i])).size, received.length - beforeKill[i]!, 'nothing else is repeated');
   }
   t.equal(brainz.tooEarly, 0);
-  t.match((await scrobble('', 'status')).stdout, /1,000 plays sent, 0 waiting/);
+  t.match((await scrobble('', 'status')).stdout, `${expected.length.toLocaleString('en')} plays sent, 0 waiting`);
 
   const report = join(desk.data, 'report.txt');
   await run('doctor', '--data', desk.data, '--interface=lo', '--report', report);

@@ -118,9 +118,11 @@ t.test("Last.fm's approval, filters and limits are followed", async (t) => {
     server.isApproved = connected;
     t.strictSame(await ask('scrobbling/finish', { profile }), { connected });
   }
-  server.faults.push('limit', 'daily');
-  for (const title of ['Short', 'One', 'Bad', 'Two']) await play(title);
-  await shows([0, 3, 1, 'rateLimit']);
+  // The pause after the first play puts the others into one batch.
+  server.faults.push('limit', undefined, 'daily');
+  await play('Bad');
+  await shows([0, 1, 0, 'rateLimit']);
+  for (const title of ['Short', 'One', 'Two']) await play(title);
   await clock.skip(300_000);
   await shows([1, 1, 2, 'rateLimit'], { skipMs: 1_000 });
   await clock.skip(300_000);

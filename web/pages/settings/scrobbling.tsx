@@ -13,6 +13,7 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { date, timeOfDay } from '../../locales/format.ts';
 import { scrobbling as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
@@ -89,6 +90,23 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
   );
 }
 
+function SkippedPlays({ link: { skipped, skippedPlays = [] } }: { readonly link: ScrobblingJson }): VNode | null {
+  if (skippedPlays.length === 0) return null;
+  return (
+    <details class="setting-details small">
+      <summary>{skipped > skippedPlays.length ? words.latestSkippedPlays : words.skippedPlays}</summary>
+      <ul>
+        {skippedPlays.map(({ song, title, artist, atMs }) => (
+          <li key={`${atMs} ${song}`} class="setting-text">
+            <b dir="auto">{title || words.unknownSong}</b>
+            <span class="soft">{[artist, `${date(atMs)}, ${timeOfDay(atMs)}`].filter(Boolean).join(' · ')}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
 function Row(props: Props): VNode {
   const { service, link, onChange } = props;
   const act = () =>
@@ -108,6 +126,7 @@ function Row(props: Props): VNode {
           {link && <Button onClick={() => askToConfirm(ending)}>{words.disconnect}</Button>}
         </span>
       )}
+      {link && <SkippedPlays link={link} />}
     </div>
   );
 }

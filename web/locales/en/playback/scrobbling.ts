@@ -24,11 +24,15 @@ export const scrobbling = {
   sends: (computer: string, host: string) => `${computer} sends your plays to ${host}.`,
   counts: (sent: number, waiting: number, skipped: number) =>
     `Sent: ${sent}. Waiting: ${waiting}. Skipped: ${skipped}.`,
+  skippedPlays: 'Plays that the service didn’t accept',
+  latestSkippedPlays: 'Latest plays that the service didn’t accept',
+  unknownSong: 'Unknown song',
   problems: {
     offline: 'That computer is offline. It catches up when it’s back, or you can reconnect now.',
     unreachable: 'The service is unavailable. Plays will be sent when it’s back.',
     rateLimit: 'The service’s rate limit was reached. Sending continues later.',
     token: 'The token is no longer valid. Reconnect to send the waiting plays.',
+    account: 'The token is valid, but the service refuses your plays. Check that your email address is verified there.',
     unknownSongs: 'The waiting songs aren’t in the library, or have no artist.',
     namesake: 'Another person with your name was merged with you. Reconnect to send new plays.',
   },

@@ -23,11 +23,15 @@ export const scrobbling: typeof english.scrobbling = {
   storedOn: (computer) => `Tu token solo se guarda en ${computer}, que envía tus escuchas mientras está encendido.`,
   sends: (computer, host) => `${computer} envía tus escuchas a ${host}.`,
   counts: (sent, waiting, skipped) => `Enviadas: ${sent}. Pendientes: ${waiting}. Omitidas: ${skipped}.`,
+  skippedPlays: 'Escuchas que el servicio no aceptó',
+  latestSkippedPlays: 'Últimas escuchas que el servicio no aceptó',
+  unknownSong: 'Canción desconocida',
   problems: {
     offline: 'Ese ordenador está desconectado. Se pondrá al día cuando vuelva, o puedes reconectar ahora.',
     unreachable: 'El servicio no está disponible. Las escuchas se enviarán cuando vuelva.',
     rateLimit: 'Se ha alcanzado el límite del servicio. El envío continuará más tarde.',
     token: 'El token ya no es válido. Reconecta para enviar las escuchas pendientes.',
+    account: 'El token es válido, pero el servicio rechaza tus escuchas. Comprueba que has verificado allí tu correo.',
     unknownSongs: 'Las canciones pendientes no están en la biblioteca o no tienen artista.',
     namesake:
       'Tus datos se han unido con los de otra persona con tu nombre. Reconecta para enviar las nuevas escuchas.',

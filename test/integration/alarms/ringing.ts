@@ -207,6 +207,8 @@ t.test("a speaker's shutdown is not taken for someone stopping the alarm", { ski
   const ringing = async () =>
     (await client.api('GET /api/queues')).filter((one) => one.playing && one.positionMs > 2_000).length;
   await eventually('both ring', async () => mock.state === 'PLAYING' && (mock.seconds = 5) && (await ringing()) === 2);
+  const sound = () => peer.core.house.sound.check(device, { unmutes: false });
+  await eventually('mpv reports its sound', async () => (await sound()) === 'audible');
   peer.core.alarms.stop();
   end.abort();
   await Promise.all([ended, speakers.close()]);

@@ -17,6 +17,9 @@ export const SEARCH: Buffer = dns.encode({ type: 'query', questions: [{ type: 'P
 export const detailsQuery = (name: string): Buffer =>
   dns.encode({ type: 'query', questions: (['SRV', 'TXT'] as const).map((type) => ({ type, name })) });
 
+/** Groups write their UUID with hyphens, and devices without. */
+export const rendererIdOf = (uuid: string): string => `cast:${uuid.replaceAll('-', '').toLowerCase()}`;
+
 function recordsOf(bytes: Buffer): Answer[] {
   // Most mDNS traffic is about other services, and isn't worth decoding.
   if (!bytes.includes('_googlecast')) return [];
@@ -32,10 +35,9 @@ function detailsOf(record: Answer): Announcement['details'] {
   if (record.type === 'SRV') return { port: record.data.port };
   const pairs = record.type === 'TXT' ? [record.data].flat().map(String) : [];
   const value = (key: string): string => pairs.find((pair) => pair.startsWith(`${key}=`))?.slice(key.length + 1) ?? '';
-  // Groups write their UUID with hyphens, and devices without.
-  const uuid = value('id').replaceAll('-', '').toLowerCase();
-  if (!/^\w{1,64}$/.test(uuid)) return {};
-  return { id: `cast:${uuid}`, name: cleanName(value('fn')), model: cleanName(value('md')) };
+  const id = rendererIdOf(value('id'));
+  if (!/^cast:\w{1,64}$/.test(id)) return {};
+  return { id, name: cleanName(value('fn')), model: cleanName(value('md')) };
 }
 
 /** Ignores a packet that only names other addresses than its sender's, such as one repeated from another subnet. */

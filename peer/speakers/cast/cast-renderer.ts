@@ -2,7 +2,7 @@
 // and switches TVs on. Each command first asks what is playing, since any sender may have changed that.
 import { PeerError } from '../../../lib/errors.ts';
 import { RENDERER_COMMAND_TIMEOUT_MS, RENDERER_TIMEOUT_MS, RENDERER_VOLUME_TIMEOUT_MS } from '../../../lib/limits.ts';
-import type { Clock, Millis } from '../../../lib/time.ts';
+import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
 import { RendererError } from '../problem.ts';
 import type { Media, Renderer, RendererStatus } from '../renderer.ts';
 import { badResponse, type CastDevice, Connection, PLATFORM } from './connection.ts';
@@ -150,19 +150,26 @@ export class CastRenderer implements Renderer {
   async #control(message: Fields): Promise<void> {
     const { app, playback } = await this.#look();
     if (!app || (app.isPlayer && !playback)) throw this.#refusal(message['type']);
-    if (!playback || !this.#isOwn(playback) || (message['type'] === 'PLAY' && playback.state !== 'paused')) return;
+    if (!playback || !this.#isOwn(playback)) return;
+    // The player would buffer up to 512 kB of a station, which can take a minute. PLAY makes it start sooner.
+    const needsPlay = playback.state === 'paused' || playback.isBufferingStation;
+    if (message['type'] === 'PLAY' && !needsPlay) return;
     await this.#command(app, { ...message, mediaSessionId: playback.mediaSessionId });
   }
 
-  /** The reply to LAUNCH may come before the app is ready. */
+  /** The reply to LAUNCH may come before the app is ready, or never, so the device is polled as well. */
   async #launch(deadline: Millis): Promise<App> {
-    let { app } = await this.#askDevice({ type: 'LAUNCH', appId: DEFAULT_RECEIVER }, deadline);
-    while (!app?.isPlayer) {
-      await new Promise<void>((resolve) => this.#clock.after(LAUNCH_POLL_MS, resolve));
-      if (this.#clock.now() >= deadline) throw this.#launchError();
-      ({ app } = await this.#askDevice(GET_STATUS, deadline));
+    let replies = [this.#askDevice({ type: 'LAUNCH', appId: DEFAULT_RECEIVER }, deadline)];
+    for (;;) {
+      const waiting = new AbortController();
+      const reply = await Promise.race([...replies, sleep(this.#clock, LAUNCH_POLL_MS, waiting.signal)]).finally(() =>
+        waiting.abort(),
+      );
+      if (reply) replies = [];
+      else if (this.#clock.now() >= deadline) throw this.#launchError();
+      const { app } = reply ?? (await this.#askDevice(GET_STATUS, deadline));
+      if (app?.isPlayer) return app;
     }
-    return app;
   }
 
   #command({ transportId, sessionId }: App, message: Fields, deadline = this.#deadline()): Promise<Fields> {

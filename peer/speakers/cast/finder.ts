@@ -9,12 +9,16 @@ import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import type { Renderer, RendererFinder } from '../renderer.ts';
 import { type Announcement, detailsQuery, readAnnouncements, SEARCH } from './announcements.ts';
 import { CastRenderer } from './cast-renderer.ts';
+import type { CastDevice } from './connection.ts';
+import { isStandalone } from './multizone.ts';
 
 /** After a change, the interval between searches starts at the first value and doubles until it reaches the second. */
 const SEARCH_SOON_MS: Millis = 1_000;
 const SEARCH_EVERY_MS: Millis = 60_000;
 /** A device that misses two searches is asked directly, because multicast is unreliable on Wi-Fi. */
 const SILENT_AFTER_MS: Millis = 150_000;
+/** People rarely make or split a stereo pair. */
+const ASK_AGAIN_MS: Millis = 10 * 60_000;
 
 /** A service at one address. If several have the same id, the oldest is used for as long as it responds. */
 interface Entry {
@@ -23,6 +27,10 @@ interface Entry {
   readonly localHost: string;
   readonly details: Announcement['details'];
   heardAt: Millis;
+  /** The time at which it was last asked whether it is a speaker of its own, and its answer. */
+  askedAt?: Millis;
+  isStandalone?: boolean;
+  /** Only a speaker of its own has one. */
   renderer?: CastRenderer;
   isChecking?: boolean;
 }
@@ -37,15 +45,21 @@ const openMdnsSocket = (interfaces: readonly Interface[]): Socket =>
 export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: string] }> implements RendererFinder {
   readonly #clock: Clock;
   readonly #openSocket: typeof openMdnsSocket;
+  readonly #isStandalone: typeof isStandalone;
   #entries: Entry[] = [];
   #interfaces: readonly Interface[] = [];
   #socket: Socket | undefined;
   #cancelSearch: (() => void) | undefined;
 
-  constructor(clock: Clock = systemClock, openSocket: typeof openMdnsSocket = openMdnsSocket) {
+  constructor(
+    clock: Clock = systemClock,
+    openSocket: typeof openMdnsSocket = openMdnsSocket,
+    ask: typeof isStandalone = isStandalone,
+  ) {
     super();
     this.#clock = clock;
     this.#openSocket = openSocket;
+    this.#isStandalone = ask;
   }
 
   setInterfaces(interfaces: readonly Interface[]): void {
@@ -82,7 +96,7 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
     this.#scheduleSearch(nextInMs);
     for (const entry of this.#entries) {
       if (this.#clock.now() - entry.heardAt > SILENT_AFTER_MS) void this.#check(entry);
-      else if (!entry.renderer) this.#socket?.send(detailsQuery(entry.instance), entry.localHost);
+      else if (entry.askedAt === undefined) this.#socket?.send(detailsQuery(entry.instance), entry.localHost);
     }
   }
 
@@ -98,8 +112,7 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
   #receive(bytes: Buffer, host: string): void {
     for (const { instance, isGoodbye, details } of readAnnouncements(bytes, host)) {
       const matches = (entry: Entry): boolean => entry.host === host && entry.instance === instance;
-      const isReplaced = ({ renderer }: Entry): boolean =>
-        Boolean(renderer && details.id && details.id !== renderer.id);
+      const isReplaced = ({ details: { id } }: Entry): boolean => Boolean(id && details.id && details.id !== id);
       this.#remove((entry) => matches(entry) && (isGoodbye || isReplaced(entry)));
       const entry = isGoodbye ? undefined : (this.#entries.find(matches) ?? this.#add({ instance, host }));
       if (entry) this.#update(entry, details);
@@ -120,6 +133,8 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
     if (!id || !port) return;
     const { host, localHost } = entry;
     const device = { id, name: name || model || host, model, host, port, localHost };
+    if (this.#clock.now() - (entry.askedAt ?? -Infinity) > ASK_AGAIN_MS) void this.#ask(entry, device);
+    if (!entry.isStandalone) return;
     const hasChanged = !isDeepStrictEqual(device, entry.renderer?.device);
     // An entry's age counts from when it is complete.
     if (!entry.renderer) this.#entries = [...this.#entries.filter((other) => other !== entry), entry];
@@ -129,6 +144,14 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
     // A group moves when another speaker starts to lead it.
     if (current !== entry) void this.#check(current);
     else if (hasChanged) this.emit('found', entry.renderer);
+  }
+
+  async #ask(entry: Entry, device: CastDevice): Promise<void> {
+    entry.askedAt = this.#clock.now();
+    entry.isStandalone = (await this.#isStandalone(device)) ?? entry.isStandalone ?? true;
+    if (!this.#entries.includes(entry)) return;
+    if (entry.isStandalone) this.#update(entry, {});
+    else if (entry.renderer) this.#remove((other) => other === entry);
   }
 
   async #check(entry: Entry): Promise<void> {

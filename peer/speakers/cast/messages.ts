@@ -23,6 +23,7 @@ export interface DeviceStatus {
 
 export interface Playback extends RendererStatus {
   readonly mediaSessionId: number;
+  readonly isBufferingStation: boolean;
   /** The items before and after the current one in the device's queue. */
   readonly otherItemIds: readonly number[];
 }
@@ -39,7 +40,7 @@ const STATES = new Map<unknown, RendererStatus['state']>([
 ]);
 
 export const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value ? (value as Fields) : {});
-const listOf = (value: unknown): Fields[] => (Array.isArray(value) ? value.map(fieldsOf) : []);
+export const listOf = (value: unknown): Fields[] => (Array.isArray(value) ? value.map(fieldsOf) : []);
 const textOf = (value: unknown): string => (typeof value === 'string' ? value.slice(0, CAST_TEXT_CHARACTERS_MAX) : '');
 const numberOf = (value: unknown): number | undefined =>
   typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER ? value : undefined;
@@ -69,13 +70,14 @@ export function playbackOf({ status }: Fields): Playback | undefined {
   const state = isOpening ? 'loading' : (STATES.get(playerState) ?? 'loading');
   const mediaSessionId = numberOf(first['mediaSessionId']);
   if (mediaSessionId === undefined || state === 'stopped') return undefined;
-  const { contentId, contentUrl } = fieldsOf((isOpening && fieldsOf(extendedStatus)['media']) || media);
+  const { contentId, contentUrl, streamType } = fieldsOf((isOpening && fieldsOf(extendedStatus)['media']) || media);
   const itemIds = listOf(items).flatMap(({ itemId }) => numberOf(itemId) ?? []);
   return {
     state,
     url: textOf(contentUrl) || textOf(contentId),
     seconds: isOpening ? undefined : numberOf(currentTime),
     mediaSessionId,
+    isBufferingStation: playerState === 'BUFFERING' && streamType === 'LIVE',
     otherItemIds: itemIds.some((id) => id === currentItemId) ? itemIds.filter((id) => id !== currentItemId) : [],
   };
 }

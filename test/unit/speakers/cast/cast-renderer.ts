@@ -140,6 +140,28 @@ t.test('a poll times out soon, without aborting a slow load', async (t) => {
   await t.resolves(loading);
 });
 
+t.test('a station that is buffering is told to play', async (t) => {
+  const { receiver, renderer } = await castPair(t);
+  receiver.buffersStations = true;
+  await renderer.load({ ...A, durationMs: 0 });
+  t.equal((await renderer.status()).state, 'loading');
+  await renderer.play();
+  await renderer.play();
+  t.strictSame([(await renderer.status()).state, commandsOf(receiver)], ['playing', ['LAUNCH', 'LOAD', 'PLAY']]);
+});
+
+t.test('a load goes on although LAUNCH is never answered', async (t) => {
+  const { receiver, renderer, clock } = await castPair(t);
+  receiver.fault = ({ type }) => (type === 'LAUNCH' ? 'hang' : undefined);
+  const loading = renderer.load(A);
+  await arrives(receiver, 'LAUNCH');
+  receiver.launch('CC1AD845');
+  await clock.advance(250);
+  await t.resolves(loading);
+  await clock.advance(RENDERER_COMMAND_TIMEOUT_MS);
+  t.has(await renderer.status(), { state: 'playing', url: A.url });
+});
+
 t.test('a load waits for an app that starts after the reply to LAUNCH', async (t) => {
   const { receiver, renderer, clock } = await castPair(t);
   receiver.fault = ({ type }) => (type === 'LAUNCH' ? { type: 'RECEIVER_STATUS', status: {} } : undefined);

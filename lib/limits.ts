@@ -523,6 +523,10 @@ export const RENDERER_VOLUME_TIMEOUT_MS = 8_000;
 /** The time that a network speaker has to wake up and buffer a song. Jellyfin allows the same. */
 export const RENDERER_START_MS_MAX = 30_000;
 
+/** The time that a network speaker may spend taking in a station before it plays. Cast buffers up to 512 kB, which takes
+ *  128 seconds at 32 kbps. */
+export const RENDERER_BUFFER_MS_MAX = 150_000;
+
 /** Timeout for any other request to a network speaker, which is how one that has gone is noticed. */
 export const RENDERER_TIMEOUT_MS = 3_000;
 /** Size of a network speaker's response. This leaves room for the group list of a large Sonos system. */

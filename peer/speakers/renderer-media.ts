@@ -71,6 +71,7 @@ export async function createMedia(
     wasRequested: () => http.playUrls.wasUsed(path),
     ...(song.isStation && {
       isLive: true,
+      isFlowing: () => http.playUrls.isFlowing(path),
       hasDropout: core.stations.watchForDropout(song.id as SongId),
     }),
     startSeconds: startMs / 1_000,

@@ -7,7 +7,7 @@ import { type Clock, type Millis, sleep, systemClock } from '../../lib/time.ts';
 import type { Output, OutputEvent, Place } from './output.ts';
 import { NOT_REQUESTED, NOT_STARTED, type Problem, problemOf, songProblemOf, STALLED } from './problem.ts';
 import { Position } from './renderer-position.ts';
-import { isUrlOf, type Loss, SETTLE_MS, type SongMedia, Startup } from './renderer-startup.ts';
+import { isBuffering, isUrlOf, type Loss, SETTLE_MS, type SongMedia, Startup } from './renderer-startup.ts';
 import type { Renderer, RendererStatus } from './renderer.ts';
 
 export interface RendererOutputOptions {
@@ -348,7 +348,7 @@ export class RendererOutput implements Output<SongJson> {
     const isOverdue = this.#position.at(this.#clock.now()) > stream.song.durationMs / 1_000 + STALLED_MS_MAX / 1_000;
     if (this.#isNearEnd && (hasStopped || (stream.song.durationMs > 0 && (isOverdue || stalledMs > STALLED_MS))))
       return this.#end();
-    if (stalledMs > (hasStopped ? STALLED_MS : STALLED_MS_MAX))
+    if (hasStopped ? stalledMs > STALLED_MS : stalledMs > STALLED_MS_MAX && !isBuffering(stream.media, stalledMs))
       return stream.media.wasRequested() ? this.#failSong(STALLED) : this.#lose({ kind: 'failed', ...NOT_REQUESTED });
     if (hasStopped || state === 'paused') return this.#followPause(hasStopped ? 'stopped' : 'paused');
     if (state !== 'playing') return;

@@ -2,7 +2,7 @@
 // are stopping, refuse Play while they are loading, and report STOPPED while they wake up. So each step waits for the
 // state that shows its effect, and is repeated if that doesn't come.
 import { codeOf } from '../../lib/errors.ts';
-import { RENDERER_COMMAND_TIMEOUT_MS, RENDERER_START_MS_MAX } from '../../lib/limits.ts';
+import { RENDERER_BUFFER_MS_MAX, RENDERER_COMMAND_TIMEOUT_MS, RENDERER_START_MS_MAX } from '../../lib/limits.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import { NOT_REQUESTED, NOT_STARTED, type Problem, problemOf } from './problem.ts';
 import type { Media, Renderer, RendererStatus } from './renderer.ts';
@@ -12,6 +12,8 @@ export interface SongMedia extends Media {
   readonly startSeconds: number;
   /** Whether a request for the URL has arrived from the device. */
   wasRequested(): boolean;
+  /** Whether the device is taking in a station's audio, which only arrives as fast as it plays. */
+  isFlowing?(): boolean;
   /** Whether a station has had a dropout. Some devices stay silent after one, although they say that they play. */
   hasDropout?(): boolean;
 }
@@ -49,6 +51,10 @@ const CANCELLED: Outcome = { kind: 'cancelled' };
 /** Devices rewrite the scheme or append parameters, but keep the path. */
 export const isUrlOf = (media: Media | undefined, url: string): boolean =>
   media !== undefined && url.includes(new URL(media.url).pathname);
+
+/** Whether a silent device is still filling its buffer, which loading the stream again would empty. */
+export const isBuffering = (media: SongMedia, silentMs: Millis): boolean =>
+  silentMs < RENDERER_BUFFER_MS_MAX && media.isFlowing?.() === true;
 
 export class Startup {
   readonly #options: StartupOptions;
@@ -112,11 +118,12 @@ export class Startup {
       }
       const isLoaded = isUrlOf(media, url) || (url === '' && (state !== 'stopped' || media.wasRequested()));
       if (isLoaded && state === 'playing') return { kind: 'playing', status };
-      if (!isLoaded && waitedMs > patienceMs) return undefined;
+      const isOverdue = (limitMs: Millis): boolean => waitedMs > limitMs && !isBuffering(media, waitedMs);
+      if (!isLoaded && isOverdue(patienceMs)) return undefined;
       const outcome = refusal && this.#giveUpAfter(refusal, playedAt - since);
       if (outcome) return outcome;
       const isIdle = state === 'stopped' || state === 'paused';
-      if (waitedMs > RENDERER_START_MS_MAX && !(refusal && isIdle)) return this.#notStarted();
+      if (isOverdue(RENDERER_START_MS_MAX) && !(refusal && isIdle)) return this.#notStarted();
       if (!isIdle || clock.now() - playedAt < repeatMs) continue;
       playedAt = clock.now();
       refusal = await this.#send(() => renderer.play());

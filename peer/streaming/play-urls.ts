@@ -27,10 +27,23 @@ export interface Playable {
   readonly login?: string;
 }
 
+interface Entry {
+  readonly playable: Playable;
+  client: string | undefined;
+  wasUsed?: true;
+  /** The time at which the client last took a piece of a station's audio. */
+  flowedAt?: Millis;
+}
+
+/** An HLS station sends its audio in segments of up to about ten seconds. */
+const FLOW_GAP_MS: Millis = 15_000;
+
 export class PlayUrls {
-  readonly #entries: LRUCache<string, { readonly playable: Playable; client: string | undefined; wasUsed?: true }>;
+  readonly #entries: LRUCache<string, Entry>;
+  readonly #clock: Clock;
 
   constructor(clock: Clock) {
+    this.#clock = clock;
     this.#entries = new LRUCache({ max: PLAY_URLS_MAX, ttl: PLAY_URL_LIFE_MS, perf: clock, ttlResolution: 0 });
   }
 
@@ -56,12 +69,26 @@ export class PlayUrls {
 
   /** Whether the client has requested the audio at this path. */
   wasUsed(path: string): boolean {
-    return this.#entries.peek(/^\/play\/(\w+)/.exec(path)?.[1] ?? '')?.wasUsed === true;
+    return this.#entryAt(path)?.wasUsed === true;
+  }
+
+  /** Records that the client has taken a piece of the station at this path. */
+  noteFlow(path: string): void {
+    const entry = this.#entryAt(path);
+    if (entry) entry.flowedAt = this.#clock.now();
+  }
+
+  isFlowing(path: string): boolean {
+    return this.#clock.now() - (this.#entryAt(path)?.flowedAt ?? -Infinity) < FLOW_GAP_MS;
   }
 
   /** The id of the cover that this client may get with a key, if any. */
   coverOf(key: string, client: string): string | null {
     const entry = this.#entries.get(key);
     return entry?.client === client ? (entry.playable.renderer?.cover ?? null) : null;
+  }
+
+  #entryAt(path: string): Entry | undefined {
+    return this.#entries.peek(/^\/play\/(\w+)/.exec(path)?.[1] ?? '');
   }
 }

@@ -75,7 +75,8 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     if (renderer) reply.headers({ ...dlnaAudioHeaders(renderer.format), ...RENDERER_CORS });
     // A stream of unknown length then ends with its connection, as an Icecast server's does.
     if (renderer && !readsChunks(request.headers['user-agent'])) reply.raw.useChunkedEncodingByDefault = false;
-    if (isStationId(playable.song)) return sendStation({ core, request, reply }, playable.song);
+    if (isStationId(playable.song))
+      return sendStation({ core, request, reply }, playable.song, () => playUrls.noteFlow(`/play/${params.key}`));
     const spelling = renderer && { contentType: renderer.format.contentType };
     if (transcoding)
       return sendTranscoding({ core, playUrls, request, reply }, playable.song, { ...transcoding, ...spelling });

@@ -11,9 +11,18 @@ import { queuesFor } from '../auth/device-access.ts';
 import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 
+async function* tapped(audio: AsyncIterable<Buffer>, onPart: () => void): AsyncIterable<Buffer> {
+  for await (const part of audio) {
+    onPart();
+    yield part;
+  }
+}
+
+/** @param onAudio called for each piece of audio that the player takes */
 export async function sendStation(
   { core, request, reply }: Pick<RouteCall<unknown>, 'core' | 'reply' | 'request'>,
   id: SongId,
+  onAudio?: () => void,
 ): Promise<FastifyReply> {
   const { format, audio } = await core.stations.open(id, goneSignal(reply));
   reply.headers({ 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': format.contentType });
@@ -23,7 +32,7 @@ export async function sendStation(
   const wantsTitles = request.headers['icy-metadata'] === '1' && format.suffix !== 'ogg';
   if (wantsTitles) reply.header('icy-metaint', ICY_INTERVAL);
   const stream = wantsTitles ? withIcyBlocks(audio, () => core.stations.localStatusOf(id).title ?? '') : audio;
-  return reply.send(Readable.from(stream, { objectMode: false }));
+  return reply.send(Readable.from(onAudio ? tapped(stream, onAudio) : stream, { objectMode: false }));
 }
 
 export const stationRelayHandlers: Handlers<typeof stationRelayRoutes> = {

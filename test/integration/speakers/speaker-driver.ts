@@ -5,12 +5,14 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { NetworkSpeakers } from '../../../peer/speakers/network-speakers.ts';
+import { createMedia } from '../../../peer/speakers/renderer-media.ts';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { MockRenderer } from '../../fixtures/renderer.ts';
+import { head, stationServer } from '../../fixtures/station-server.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -181,6 +183,21 @@ test('raising the volume unmutes a speaker, and lowering it does not', async (t)
   mock.rewrite = (body) => (body.includes('Mute') ? 'nonsense' : body);
   await mutedAt(60);
   t.equal(mock.volume, 60);
+});
+
+test("a station's URL is only flowing once the speaker takes its audio", async (t) => {
+  const { peer, client, mock } = await start(t);
+  const { port } = await stationServer(t, { '/': (socket) => socket.write(`${head('audio/mpeg')}a`) });
+  const { id } = await client.api('POST /api/stations', { body: { name: 'FM', url: `http://127.0.0.1:${port}/` } });
+  const speaker = { renderer: await mock.client(), contentTypes: [] };
+  const create = () => createMedia(peer.speakerHost, speaker, { id, isStation: true, durationMs: 0 } as never, 0);
+  const [media, other] = [await create(), await create()];
+  await fetch(media.url, { method: 'HEAD' });
+  t.equal(media.isFlowing?.(), false);
+  const reader = (await fetch(media.url)).body?.getReader();
+  await reader?.read();
+  t.strictSame([media.isFlowing?.(), other.isFlowing?.()], [true, false]);
+  await reader?.cancel();
 });
 
 test('the queue waits for a device that takes longer to start than the song lasts', async (t) => {

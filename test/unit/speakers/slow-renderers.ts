@@ -9,7 +9,8 @@ import { effort } from '../../fixtures/effort.ts';
 import { QUICK, SlowRenderer } from '../../fixtures/slow-renderer.ts';
 
 const SONG_MS = 60_000;
-const songOf = (id: string) => ({ id, durationMs: SONG_MS }) as SongJson;
+const songOf = (id: string) =>
+  (id.endsWith('fm') ? { id, durationMs: 0, isStation: true } : { id, durationMs: SONG_MS }) as SongJson;
 
 function start(quirks: Partial<typeof QUICK>) {
   const clock = new ManualClock();
@@ -26,10 +27,11 @@ function start(quirks: Partial<typeof QUICK>) {
   const output = new RendererOutput({
     renderer: device as never,
     clock,
-    mediaOf: async ({ id }, startSeconds) => {
+    mediaOf: async ({ id, isStation }, startSeconds) => {
       const url = `http://192.0.2.1/${(urls += 1)}/${id}`;
-      const durationMs = SONG_MS - startSeconds * 1_000;
-      return { url, startSeconds, durationMs, wasRequested: () => device.requested.has(url) } as never;
+      const durationMs = isStation ? Infinity : SONG_MS - startSeconds * 1_000;
+      const isFlowing = () => isStation === true && device.requested.has(url) && !id.startsWith('dry');
+      return { url, startSeconds, durationMs, isFlowing, wasRequested: () => device.requested.has(url) } as never;
     },
     onEvent: (event) => {
       if (event.kind === 'next' || event.kind === 'ended') queue.shift();
@@ -155,6 +157,34 @@ t.test('a song is only skipped if the device has requested it', async (t) => {
   });
   const { problems, waiting } = await outcomeOf({ standby: 'refuses', wakeMs: Infinity }, 'a', 'b');
   t.strictSame([problems, waiting], [['busy'], ['a', 'b']]);
+});
+
+t.test('a station is not loaded again while the device is buffering it, whatever state it reports', async (t) => {
+  // A 64 kbps station needs 64 seconds to fill the buffer of a Cast device.
+  for (const buffering of ['stopped', 'loading', 'playing'] as const) {
+    const { clock, device, problems, play } = start({ bufferMs: 64_000, buffering });
+    for (const station of ['first-fm', 'second-fm']) {
+      play(station);
+      await clock.advance(0);
+      await clock.advance(100_000);
+    }
+    t.strictSame([problems, device.heard.length, device.state], [[], 2, 'playing'], buffering);
+  }
+});
+
+t.test('a device that never plays a station is given up, and sooner if it takes no audio', async (t) => {
+  for (const [station, patienceMs] of [
+    ['dry-fm', 30_000],
+    ['damaged-fm', 150_000],
+  ] as const) {
+    const { clock, problems, play } = start({ bufferMs: 600_000, buffering: 'loading' });
+    play(station);
+    await clock.advance(0);
+    await clock.advance(patienceMs - 1_000);
+    t.strictSame(problems, []);
+    await clock.advance(2_000);
+    t.strictSame(problems, ['skipped: songFailed']);
+  }
 });
 
 t.test('another app that takes a device while it is waking up is left alone', async (t) => {

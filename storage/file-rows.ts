@@ -26,6 +26,7 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
     file.cue !== undefined,
     file.isDamaged === true,
     file.companionStamp ?? null,
+    ...(file.audioHash ? [idToBytes(file.audioHash)] : []),
   ]);
 
 export const encodeCue = ({ tracks, problems }: CueTracks): Buffer =>
@@ -54,7 +55,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
     decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }),
     5,
   );
-  const [sheetStamp, hasCue, isDamaged, companionStamp] = later;
+  const [sheetStamp, hasCue, isDamaged, companionStamp, audioHash] = later;
   const description = described === null ? null : decodeDescription(described);
   const file = {
     path,
@@ -69,6 +70,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
     ...(typeof sheetStamp === 'number' && { sheetStamp }),
     ...(typeof companionStamp === 'number' && { companionStamp }),
     ...(isDamaged === true && { isDamaged }),
+    ...(audioHash !== undefined && { audioHash: check.id<string>(audioHash) }),
   };
   return { file, hasCue: hasCue === true };
 }

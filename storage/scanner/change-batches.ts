@@ -1,7 +1,6 @@
 // Stores changes to known files in batches, with the same outcome as storing and announcing them one by one. That holds
 // because no two changes in one write concern the same path or the same song.
 import { codeOf } from '../../lib/errors.ts';
-import type { SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { FileStore, FileWrite, KnownFile } from './known-file.ts';
 import { BATCH_FILES_MAX } from './scan-queue.ts';
@@ -14,8 +13,8 @@ export interface Plan {
 
 export interface Change {
   readonly paths: readonly [string, ...string[]];
-  /** The song that the file was found to be, if it was read. */
-  readonly song?: SongId | undefined;
+  /** The song that the file was found to be, if it was read. Its `audioHash` stands in while its id is undecided. */
+  readonly song?: string | undefined;
   /** @param before the stored record of the first path */
   readonly plan: (before: KnownFile | undefined) => Plan | Promise<Plan>;
 }
@@ -74,11 +73,11 @@ export class ChangeBatches {
     // If one record can't be read, they are read singly, so that only its own change fails.
     const records = await store.getMany(changes.map(({ paths }) => paths[0])).catch(() => undefined);
     const planned: Planned[] = [];
-    const touched = new Set<SongId>();
+    const touched = new Set<string>();
     for (const [i, { paths, song, plan }] of changes.entries()) {
       try {
         const before = records ? records[i] : await store.get(paths[0]);
-        const songs = [song, before?.description?.song].filter((id) => id !== undefined);
+        const songs = [song, before?.description?.song, before?.audioHash].filter((id) => id !== undefined);
         if (songs.some((id) => touched.has(id))) {
           await this.#commit(planned.splice(0));
           touched.clear();

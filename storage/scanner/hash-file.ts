@@ -6,6 +6,7 @@ import { contentId, type PayloadId, type SongId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';
 import { HASH_BYTES, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { type ByteSource, type Range, readFully } from './byte-source.ts';
+import { findAudioRanges } from './formats/audio-ranges.ts';
 import { flacDurationMs } from './formats/flac-length.ts';
 import { isMatroska } from './formats/formats.ts';
 import { FrameCounter } from './formats/frame-counter.ts';
@@ -28,6 +29,8 @@ export interface FileHashes {
   readonly suffixHash: Uint8Array;
   /** Of the audio by its frames or pages, undefined where they do not say. */
   readonly durationMs: number | undefined;
+  /** Only set if the payload includes the tags. See kept-ids.ts. */
+  readonly audioHash?: string;
 }
 
 /** SHA-256 of each 64 KiB of what it is fed, whatever the pieces. */
@@ -106,6 +109,11 @@ function hashMatroska(source: ByteSource, payload: Range, between: Between): Pic
   return { song: contentId<SongId>('song-matroska', frames.manifest()), durationMs };
 }
 
+function hashAudio(descriptor: number, ranges: readonly Range[], between: Between): Pick<FileHashes, 'audioHash'> {
+  if (ranges.length === 0) return {};
+  return { audioHash: contentId('audio', Buffer.concat(ranges.map((range) => hashRange(descriptor, range, between)))) };
+}
+
 /**
  * @param options.stream of an Ogg file
  * @throws PeerError FILE_CHANGED when the file is shorter than `source.size`, BAD_FILE when it is longer than a song can be
@@ -142,5 +150,6 @@ export function hashFile(descriptor: number, options: { readonly source: ByteSou
     suffixHash,
     durationMs: frames?.durationMs ?? (layout.container === 'flac' ? flacDurationMs(source, payload) : pages?.durationMs || undefined),
     ...(isMatroska(layout.container) && hashMatroska(source, payload, between)),
+    ...hashAudio(descriptor, findAudioRanges(source, layout), between),
   };
 }

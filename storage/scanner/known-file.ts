@@ -24,6 +24,8 @@ export interface KnownFile {
   readonly cue?: CueTracks;
   /** The file no longer has the bytes that `description` and `cue` describe. Its size and times are the current ones. */
   readonly isDamaged?: boolean;
+  /** Identifies the audio of a file whose payload includes its tags. See kept-ids.ts. */
+  readonly audioHash?: string;
 }
 
 export interface FileWrite {
@@ -41,6 +43,8 @@ export interface FileStore {
   getMany(paths: readonly string[]): Promise<(KnownFile | undefined)[]>;
   /** The paths that have this audio, whatever their tags. Some may be out of date. */
   pathsOfSong(song: SongId): Promise<string[]>;
+  /** The song id that goes with a file id or `audioHash`, even if the file is gone. Only covers files with an `audioHash`. */
+  knownSongOf(hash: string): Promise<SongId | undefined>;
   /** Stores all of the writes or none. Each is for a different path. */
   write(writes: readonly FileWrite[]): Promise<void>;
   manifestOf(payload: PayloadId): Promise<Uint8Array | null>;

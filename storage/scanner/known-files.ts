@@ -15,6 +15,7 @@ import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } f
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { formerIdsOf } from './former-ids.ts';
 import { heirsOf, withHistoryOfHeir } from './heirs.ts';
+import { type IdSources, withKeptId } from './kept-ids.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
 import type { ScannedFile } from './scan-file.ts';
 
@@ -39,7 +40,7 @@ export interface FileListener {
   onLost(file: KnownFile, cause?: LossCause): void | Promise<void>;
 }
 
-export interface KnownFilesOptions {
+export interface KnownFilesOptions extends IdSources {
   readonly store: FileStore;
   readonly listener: FileListener;
   /** Identifies the current way of reading tags. */
@@ -215,16 +216,17 @@ export class KnownFiles {
     this.#changes.add({ paths: [from, path], plan });
   }
 
-  #keep(file: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
-    this.#remember(file);
+  #keep(found: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
+    this.#remember(found);
     const plan = async (before: KnownFile | undefined): Promise<Plan> => {
       const { store } = this.#options;
+      const file = await withKeptId(found, before, this.#options);
       const kept = !isAccepted && isOriginal(before) && (await recordToKeep({ before, after: file, manifest, store }));
       if (!kept) return this.#record(before, file, manifest);
       if (this.index.get(file.path)) this.#remember(kept);
       return { writes: [{ path: file.path, file: kept }] };
     };
-    this.#changes.add({ paths: [file.path], song: file.description?.song, plan });
+    this.#changes.add({ paths: [found.path], song: found.audioHash ?? found.description?.song, plan });
   }
 
   #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null): Plan {

@@ -39,6 +39,7 @@ export interface ScannedFile {
   readonly mtimeMs: number;
   readonly inode: number;
   readonly cue?: CueTracks;
+  readonly audioHash?: string;
   /** Set if a cue sheet in the folder could not be read, so the file should be scanned again later. */
   readonly hasUnreadSheets?: true;
 }
@@ -123,6 +124,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
     sizeBytes: before.size,
     mtimeMs: before.mtimeMs,
     inode: before.ino,
+    ...(hashes.audioHash && { audioHash: hashes.audioHash }),
     description: {
       song,
       file: fileIdOf({ prefixHash, payload, suffixHash }),

@@ -103,6 +103,7 @@ export class OwnMusic implements MachineMusic {
       clock,
       tagEncoding,
       cloudFiles,
+      songInLibrary: (payload) => latest()?.catalog.audiosOf(payload)[0],
       onFound: (file) => this.#share({ after: file }),
       onChanged: (before, after) => this.#share({ before, after }),
       onLost: (file, cause) => this.#share({ before: file, ...cause }),

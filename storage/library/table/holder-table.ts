@@ -126,11 +126,13 @@ export class HolderTable {
     return counts;
   }
 
-  /** The audios that have a file with this payload. */
+  /** The audios that have a file with this payload. Computers may disagree on a retagged WMA file's id, so those whose
+   *  file still exists come first. */
   audiosOf(payload: PayloadId): SongId[] {
     const own = this.#holdingRows(payload as string as SongId);
     const rows = [...own, ...this.#byPayload.rowsWith(cellOf(payload) || 1)];
     const matching = rows.filter((row) => this.#holdings.hasId(row, HOLDING.payload, payload));
+    matching.sort((a, b) => (this.#holdings.get(a, HOLDING.part) % 2) - (this.#holdings.get(b, HOLDING.part) % 2));
     return [...new Set(matching.map((row) => this.#holdings.idAt<SongId>(row, HOLDING.audio)))];
   }
 

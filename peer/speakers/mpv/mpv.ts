@@ -4,6 +4,7 @@ import type { SoundSource } from '../../playback/open-devices.ts';
 import { supportedOptions } from './mpv-options.ts';
 import type { MpvNews, MpvSocket } from './mpv-socket.ts';
 import { type MpvProcess, startMpv } from './mpv-process.ts';
+import { isSystemMuted, type SoundOutput, unmuteSystem } from './system-mute.ts';
 import type { Mixer, Output, OutputEvent, Place } from '../output.ts';
 
 export interface Track {
@@ -146,10 +147,11 @@ export class Mpv implements Output<Track>, SoundSource {
     this.#socket.send(['stop']);
   }
 
-  /** Linear gain from 0 to 1, as in the web player. Raising it unmutes. */
+  /** Linear gain from 0 to 1, as in the web player. Raising it unmutes mpv, but not the computer, which its user
+   *  may have silenced on purpose. */
   set volume(gain: number) {
     this.#set('volume', 100 * Math.cbrt(gain));
-    if (gain > (this.#gain ?? gain)) void this.unmute();
+    if (gain > (this.#gain ?? gain)) this.#unmutePlayer();
     this.#gain = gain;
   }
 
@@ -158,11 +160,13 @@ export class Mpv implements Output<Track>, SoundSource {
   }
 
   async isMuted(): Promise<boolean> {
-    return (await Promise.all(MUTE_PROPERTIES.map((property) => this.#get(property)))).includes(true);
+    const switches = await Promise.all(MUTE_PROPERTIES.map((property) => this.#get(property)));
+    return switches.includes(true) || isSystemMuted(await this.#soundOutput());
   }
 
   async unmute(): Promise<void> {
-    for (const property of MUTE_PROPERTIES) this.#set(property, false);
+    this.#unmutePlayer();
+    await unmuteSystem(await this.#soundOutput());
   }
 
   /** Speed with its pitch. mpv changes it without a click between 0.99 and 1.01. */
@@ -183,6 +187,14 @@ export class Mpv implements Output<Track>, SoundSource {
 
   close(): Promise<void> {
     return this.#process.close();
+  }
+
+  #unmutePlayer(): void {
+    for (const property of MUTE_PROPERTIES) this.#set(property, false);
+  }
+
+  async #soundOutput(): Promise<SoundOutput> {
+    return { driver: await this.#get('current-ao'), device: await this.#get('audio-device') };
   }
 
   #get(property: string): Promise<unknown> {

@@ -1,5 +1,5 @@
 // A real mpv without a sound card. It takes as long for a song as with one.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { chmod, readFile } from 'node:fs/promises';
 import { createServer, type ServerResponse } from 'node:http';
@@ -11,9 +11,13 @@ import { Mpv, type Track } from '../../../../peer/speakers/mpv/mpv.ts';
 import type { OutputEvent } from '../../../../peer/speakers/output.ts';
 import { mp3, wav } from '../../../fixtures/audio.ts';
 import { withoutScripting, writeScript } from '../../../fixtures/mpv.ts';
+import { temporaryFolder } from '../../../fixtures/temporary-folder.ts';
+import { SoundCard } from '../../../lab/sound-card.ts';
 
 const program = (await findProgram('mpv')) ?? '';
 const skip = program === '' && 'mpv is not installed';
+const hasPulse = (await findProgram('pulseaudio')) && (await findProgram('pactl'));
+const withPulse = { skip: skip || (!hasPulse && 'PulseAudio is not installed') };
 const NO_CARD = ['--ao=null'];
 
 /** Serves songs by name. `endless` begins and never ends. */
@@ -79,6 +83,27 @@ t.test('it reports whether it is playing or muted, and raising the volume unmute
   mpv.volume = 0.6;
   mpv.pause();
   t.strictSame([await mpv.isPlaying(), await mpv.isMuted()], [false, false]);
+});
+
+t.test("the computer's mute key counts as muted, and only unmuting undoes it", withPulse, async (t) => {
+  const { track } = await serveSongs(t);
+  const card = await SoundCard.start(temporaryFolder(t));
+  const before = process.env;
+  process.env = { ...before, ...card.stereo() };
+  t.teardown(() => (card.stop(), (process.env = before)));
+  const pactl = (...args: string[]): string => String(execFileSync('pactl', args));
+  for (const sink of ['speaker0', 'speaker1']) pactl('set-sink-mute', sink, '1');
+  const told = new EventEmitter();
+  const onEvent = ({ kind }: OutputEvent): boolean => told.emit(kind);
+  const mpv = await Mpv.open({ program, arguments: ['--audio-device=pulse/speaker1'], onEvent });
+  t.teardown(() => mpv.close());
+  mpv.play(track('long'), { atSeconds: 0, paused: false });
+  await once(told, 'playing');
+  for (const gain of [0.5, 0.6]) mpv.volume = gain;
+  t.equal(await mpv.isMuted(), true);
+  await mpv.unmute();
+  t.equal(await mpv.isMuted(), false);
+  t.not(pactl('get-sink-mute', 'speaker0'), pactl('get-sink-mute', 'speaker1'), 'another output stays muted');
 });
 
 t.test('one mpv plays song after song', { skip }, async (t) => {

@@ -52,7 +52,7 @@ function firstLines(bytes: Uint8Array, most: number, isMeant: (line: Uint8Array)
 
 /**
  * Never throws. Text in a legacy code page is decoded line by line, so that a corrupt line affects no other.
- * @param related other texts from the same source, which help to detect the code page of a short one
+ * @param related other texts from the same source, whose code page is preferred when this one is ambiguous
  */
 export function readPlainText(bytes: Uint8Array, related: readonly Uint8Array[] = []): string {
   const order = utf16OrderOf(bytes);
@@ -61,7 +61,8 @@ export function readPlainText(bytes: Uint8Array, related: readonly Uint8Array[] 
   if (isUtf8(bytes) || isMostlyUtf8(unicode)) return unicode;
   const lines = firstLines(bytes, JUDGED_LINES_MAX + 1, () => true);
   if (lines.length <= JUDGED_LINES_MAX) {
-    const page = codePageOf([...lines, ...related]);
+    const usual = related.length > 0 ? codePageOf(related) : 'windows-1252';
+    const page = usual === 'windows-1252' ? codePageOf(lines) : codePageOf(lines, usual);
     return lines.map((line) => decodeText(line, page)).join('\n');
   }
   const page = codePageOf(firstLines(bytes, JUDGED_LINES_MAX, (line) => line.some((byte) => byte >= 0x80)));

@@ -7,9 +7,9 @@ import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
 import { oggFlac, opus } from '../../fixtures/audio.ts';
 import { encodeText } from '../../fixtures/code-pages.ts';
 
-async function icyTitles(sent: readonly string[], page: CodePage = 'utf-8'): Promise<string[]> {
-  const blocks = sent.map((title) => {
-    const text = encodeText(`StreamTitle='${title}';StreamUrl='';`, page);
+async function icyTitles(sent: readonly string[], ...pages: CodePage[]): Promise<string[]> {
+  const blocks = sent.map((title, i) => {
+    const text = encodeText(`StreamTitle='${title}';StreamUrl='';`, pages[i] ?? pages[0] ?? 'utf-8');
     const units = Math.ceil(text.length / 16);
     return Buffer.concat([Buffer.from('a'), Buffer.of(units), text], 2 + 16 * units);
   });
@@ -38,6 +38,22 @@ t.test("a station's earlier titles settle one that is too short to tell", async 
   const titles = ['Северный ветер - Дорога домой', 'News', 'DJ Max - Яд'];
   t.strictSame(await icyTitles(titles, 'windows-1251'), titles);
   t.notSame(await icyTitles(titles.slice(2), 'windows-1251'), titles.slice(2));
+});
+
+t.test('a station may play songs that were tagged in different code pages', async (t) => {
+  const songs: readonly (readonly [CodePage, string])[] = [
+    ['windows-1251', 'Северный ветер - Дорога домой'],
+    ['windows-1251', 'Вера Полянская - Письмо'],
+    ['windows-1252', 'Zoé - Cœur d’été'],
+    ['windows-1252', 'Jörg Müßig - Früh am Café'],
+    ['windows-1250', 'Wacław Śliwa - Późny świt nad łąką'],
+    ['windows-1253', 'Ελένη - Το τελευταίο τραμ'],
+    ['windows-1254', 'Barış Işık - Dağların ardında'],
+    ['gbk', '陈小北 - 雨停之后的城市'],
+    ['euc-kr', '김하람 - 좋은 밤의 노래'],
+  ];
+  const titles = songs.map(([, title]) => title);
+  t.strictSame(await icyTitles(titles, ...songs.map(([page]) => page)), titles);
 });
 
 t.test("iHeartRadio's fields become an artist and a title", async (t) => {

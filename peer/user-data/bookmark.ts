@@ -13,6 +13,7 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { type Backup, parse } from './base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
 import type { profiles } from './profiles.ts';
@@ -142,6 +143,7 @@ export const bookmarks = defineKind({
   registers: {
     bookmark: defineRegister<AllBookmarks, BookmarkKey>({
       parts: parseBookmarkKey,
+      move: unchanged,
       put: (all, { profile, song }, winners) => {
         const latest = newest(winners, decodeBookmark);
         setWithin(all, profile, song, latest && { ...latest.record, song, lamport: latest.lamport });

@@ -20,6 +20,7 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { piecesOf, readChosenCover } from './base/chosen-cover.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
+import { withElement } from './base/move.ts';
 import { checkProfile, type NamedProfile, type Profile } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
 import { GROUPING_FIELDS, type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
@@ -261,6 +262,7 @@ export const corrections = defineKind({
   registers: {
     correction: defineRegister<Shown, Corrected>({
       parts: parseCorrectionKey,
+      move: (operation, to) => withElement(operation, 1, to.credit),
       put: (songs, { song, field }, winners) => {
         const latest = newest(winners, (value) => decodeCorrection(field, value));
         setWithin(songs, song, field, latest && { ...latest.record, lamport: latest.lamport });

@@ -13,6 +13,7 @@ import { typedName } from '../../lib/typed-names.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setOrDelete } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 
 export interface Device {
   /** Undefined until somebody names it. */
@@ -69,6 +70,7 @@ export const devices = defineKind({
   registers: {
     device: defineRegister<Devices, { readonly device: DeviceId }>({
       parts: parseDeviceKey,
+      move: unchanged,
       put: (data, { device }, winners) => setOrDelete(data, device, newest(winners, decodeDevice)?.record),
     }),
   },

@@ -12,6 +12,7 @@ import type { WallClock } from '../../lib/time.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { encodeMark, markKey } from './marks.ts';
 import { isDeleted, newest, setOrDelete } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 import { type CalledSong, calledItem } from './playlists/playlist-records.ts';
 import { parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
@@ -74,6 +75,7 @@ export const lateLikes = defineKind({
         const profile = more === undefined && isId(id) ? parseProfilePart(part) : undefined;
         return profile && { profile, key };
       },
+      move: unchanged,
       put: (all, { profile, key }, winners) => {
         const like = isDeleted(winners) ? null : newest(winners, decodeLike)?.record;
         setOrDelete(all, key, like && { ...like, key, profile, origins: winners.map(({ origin }) => origin) });

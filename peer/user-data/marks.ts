@@ -17,6 +17,7 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister, type Facts, type Kind, type Said } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import { allIdsOf } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
@@ -220,6 +221,7 @@ export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Ac
           const marked = parseMarkKey(kind.kind, key);
           return marked && { ...marked, ...(marked.what === 'song' && { song: marked.id }) };
         },
+        move: unchanged,
         put: (marks, { profile, what, id }, winners) => {
           const mark = newest(winners, read);
           const name = nameIn({ what, id }, mark?.record.rest ?? []);

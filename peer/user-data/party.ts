@@ -19,6 +19,7 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setOrDelete, setWithin, type Stamped } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 import { type NamedProfile, parseProfilePart, PARTY, type Profile, profileNamed, profilePart } from './base/profile.ts';
 import { entriesOfSongs, type Queue, type QueueChange, type QueueOwner } from './queues/queue.ts';
 
@@ -177,6 +178,7 @@ export const party = defineKind({
   registers: {
     'party-song': defineRegister<Shown, { readonly song: SongId }>({
       parts: parseKey,
+      move: unchanged,
       put: ({ songs }, { song }, winners) => setOrDelete(songs, song, newest(winners, decodeSong)),
     }),
     'party-vote': defineRegister<Shown, { readonly song: SongId; readonly profile: Profile }>({
@@ -184,11 +186,13 @@ export const party = defineKind({
         const { song, profile } = parseKey(key) ?? {};
         return song && profile && { song, profile };
       },
+      move: unchanged,
       put: ({ votes }, { song, profile }, winners) =>
         setWithin(votes, song, profile, newest(winners, (value) => listOf(value, 1))?.lamport),
     }),
     'party-link': defineRegister<Shown, object>({
       parts: (key) => (key === LINK_KEY ? {} : undefined),
+      move: unchanged,
       put: (shown, _parts, winners) => void (shown.link = newest(winners, decodeLink)?.record),
     }),
     'party-guest': defineRegister<Shown, { readonly profile: Profile }>({
@@ -197,6 +201,7 @@ export const party = defineKind({
         const profile = more === undefined ? parseProfilePart(part) : undefined;
         return profile && { profile };
       },
+      move: unchanged,
       put: ({ guests }, { profile }, winners) => setOrDelete(guests, profile, newest(winners, decodeGuest)?.record),
     }),
   },

@@ -31,6 +31,7 @@ import {
 } from './history.ts';
 import { UNDATED_BEFORE } from './imports/combine-plays.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './base/merge.ts';
+import { unchanged, withElement } from './base/move.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import type { SongRelations } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
@@ -136,6 +137,10 @@ export function parsePlayKey(key: string, what: PlayOrSkip = 'play'): PlayOfSong
 /** @param clearedAt the time of a clearing that must not hide this play */
 export const encodePlay = ({ at, listenedMs }: PlayRecord, clearedAt: WallClock = 0): Value =>
   encode(clearedAt > 0 && at <= clearedAt ? [at, listenedMs, clearedAt] : [at, listenedMs]);
+
+/** Marks a stored play as one that the clearing at this time must not hide. */
+export const despiteClearing = (play: Operation, clearedAt: WallClock): Operation =>
+  withElement(play, 2, () => clearedAt);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodePlay(value: Value): PlayRecord {
@@ -461,6 +466,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
   defineRegister<Heard, PlayOfSong>({
     parts: (key) => parsePlayKey(key, what),
     unit: (once) => prefixOf(what, once),
+    move: unchanged,
     put: (heard, { profile, song }, winners) =>
       setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile))),
     add: (heard, { profile, song }, operation) => {
@@ -489,6 +495,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
 const historyRegister = defineRegister<Heard, { readonly profile: Profile }>({
   parts: parseHistoryKey,
   affectsAll: true,
+  move: unchanged,
   put: (heard, { profile }, winners) => setOrDelete(heard.histories, profile, mergeHistory(winners)),
 });
 

@@ -8,6 +8,7 @@
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { setWithin } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 import { type Choices, concession, encodeChoice, mergeChoices } from './base/privacy-choice.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
@@ -39,6 +40,7 @@ export const privacy = defineKind({
   registers: {
     privacy: defineRegister<Settings, { readonly profile: Profile; readonly setting?: ExplicitSetting }>({
       parts: parsePrivacyKey,
+      move: unchanged,
       put: (all, { profile, setting }, winners) =>
         setWithin(all, profile, setting ?? 'listening', mergeChoices(winners, SWITCH_SCALE)),
     }),

@@ -8,6 +8,7 @@ import { aliasChange, type AliasKey, Claims, decodeAlias, parseAliasKey } from '
 import type { StoredNames } from './base/directory.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setOrDelete } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 import {
   decodeProfile,
   type NamedProfile,
@@ -52,6 +53,7 @@ export const profiles = defineKind({
         const profile = parseProfileKey(key);
         return profile && { profile };
       },
+      move: unchanged,
       put: ({ firstNames }, { profile }, winners) =>
         setOrDelete(firstNames, profile, newest(winners, (value) => decodeProfile(profile, value))?.record),
       facts: (value, { profile }) => ({ profileName: decodeProfile(profile, value) }),
@@ -63,6 +65,7 @@ export const profiles = defineKind({
     }),
     alias: defineRegister<StoredNames, AliasKey>({
       parts: parseAliasKey,
+      move: unchanged,
       put: ({ claims }, key, winners) => claims.put(key, winners),
       facts: (value, { alias }) => ({ profileName: decodeAlias(alias, value).name }),
       sentence: {

@@ -13,6 +13,7 @@ import { fieldsOf } from './alarms/ring.ts';
 import { parse } from './base/backup.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { isDeleted, newest } from './base/merge.ts';
+import { unchanged } from './base/move.ts';
 import { checkProfile, type NamedProfile, type Profile, profileKey } from './base/profile.ts';
 
 const FIELDS = ['profile', 'account', 'service', 'url', 'user', 'sinceMs', 'computer', 'tokenId', 'creators'] as const;
@@ -56,6 +57,7 @@ export const links = defineKind({
         const [, id, part, more] = key.split('/');
         return isId(id) && more === undefined ? { key, id, part } : undefined;
       },
+      move: unchanged,
       put: (data, { key, id, part }, winners) => {
         const entry: Entry = data.get(id) ?? { receipts: new Map(), keys: new Set() };
         data.set(id, entry);

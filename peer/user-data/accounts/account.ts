@@ -15,6 +15,7 @@ import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { defineKind, defineRegister, type Register } from '../base/kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin } from '../base/merge.ts';
+import { unchanged } from '../base/move.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import { accountNames, firstAccountName } from './account-names.ts';
@@ -359,8 +360,8 @@ export class Accounts {
 
 // --- registers
 
-const register = (options: Register<Shown, AccountKeyParts>): Register<Shown> =>
-  defineRegister<Shown, AccountKeyParts>(options);
+const register = (options: Omit<Register<Shown, AccountKeyParts>, 'move'>): Register<Shown> =>
+  defineRegister<Shown, AccountKeyParts>({ ...options, move: unchanged });
 
 export const accounts = defineKind({
   registers: {

@@ -12,6 +12,7 @@ import type { Change } from '../../replication/transaction.ts';
 import { type Backup, type Fields, parse } from '../base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister } from '../base/kind.ts';
 import { isDeleted, newest, setOrDelete } from '../base/merge.ts';
+import { withElement } from '../base/move.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
 import { redactStation } from '../stations/station-secrets.ts';
 import type { Station, StationActions } from '../stations/station.ts';
@@ -80,6 +81,10 @@ export const alarms = defineKind({
         const [profile, isRing] = [parseProfilePart(part), more.join('/') === 'state'];
         return profile && isId(id) && (isRing || more.length === 0) ? { profile, id, isRing } : undefined;
       },
+      move: (operation, to) =>
+        withElement(operation, 0, (music) =>
+          typeof music === 'string' ? withPlaylistId(music, to.newPlaylistId) : music,
+        ),
       put: (data, { isRing, ...key }, winners) => {
         if (isRing) {
           const ring = mergeRings(winners);

@@ -3,6 +3,7 @@
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from './merge.ts';
+import type { Move } from './move.ts';
 import type { Writer } from './writer.ts';
 
 export interface Kind<Data, Actions, Name extends string = string> {
@@ -35,6 +36,8 @@ export interface Register<Data, Parts extends object = object> {
   readonly affectsAll?: boolean;
   /** Updates one unit in `data`. `winners` has all values of the unit, in no order. */
   put(data: Data, parts: Parts, winners: Winners): void;
+  /** Rewrites the people and playlists that a value names, for another network. */
+  move(...args: Parameters<Move<Data>>): ReturnType<Move>;
   /** Adds a key that has only ever had this value, so that the rest of its unit need not be read. Only for kinds with
    *  a summary. @returns false if `data` may include it already, in which case the unit is read */
   add?(data: Data, parts: Parts, operation: Operation): boolean;

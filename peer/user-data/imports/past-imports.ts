@@ -13,6 +13,7 @@ import type { Change } from '../../replication/transaction.ts';
 import { parse, winnersByKey } from '../base/backup.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
 import { newest, readable, setWithin } from '../base/merge.ts';
+import { type Move, subjectOf } from '../base/move.ts';
 import { parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
 import { type Entry, isPlayEntry, parseEntries } from './entries.ts';
 
@@ -83,13 +84,19 @@ function decodePart(value: Value) {
 
 /** A part as another network gets it: without cleared plays, and unaffected by an earlier clearing there.
  *  @throws PeerError */
-export function movedPart(value: Value, clearedAt: { readonly from: WallClock; readonly to: WallClock }): Value {
+function movedPart(value: Value, clearedAt: { readonly from: WallClock; readonly to: WallClock }): Value {
   const { about, entries } = decodePart(value);
   const isCleared = about.clearedAt !== clearedAt.from;
   if (!isCleared && clearedAt.from === clearedAt.to) return value;
   const kept = parseEntries(decodeValue(entries)).filter((entry) => !isCleared || !isPlayEntry(entry));
   return encodePart({ ...about, clearedAt: clearedAt.to, entries: kept });
 }
+
+const moveImport: Move = (operation, to) => {
+  const clearedAt = to.clearingsOf(parseProfilePart(subjectOf(operation)) as Profile);
+  const value = operation.value && readable(operation.value, (part) => movedPart(part, clearedAt));
+  return value === undefined ? undefined : { ...operation, value };
+};
 
 /** The changes that add entries and counts to an import's record. They must follow the changes that they describe. */
 export function partChanges(past: PastImport, entries: readonly Entry[]): Change[] {
@@ -120,6 +127,7 @@ export const pastImports = defineKind({
   registers: {
     import: defineRegister<Index, PartKey>({
       parts: parsePartKey,
+      move: moveImport,
       put: (index, { profile, id, part }, winners) => {
         const about = newest(winners, decodePart)?.record.about;
         setWithin(index, `${id} ${profile}`, part, about && { ...about, profile, id });

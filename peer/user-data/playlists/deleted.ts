@@ -13,6 +13,7 @@ import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { isDeleted, newest, readable, setOrDelete, type Winners } from '../base/merge.ts';
+import { type Move, withElement } from '../base/move.ts';
 import { checkProfile, type Profile } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import {
@@ -24,6 +25,7 @@ import {
   parseGoneKey,
   parseItemKey,
   type PlaylistRecord,
+  movePlaylist,
 } from './playlist-records.ts';
 
 export interface Deletion {
@@ -87,3 +89,9 @@ export async function readItems(writer: Writer, playlist: PlaylistId): Promise<M
     if (id && !isDeleted(some)) setOrDelete(items, id, newest(some, decodeItem)?.record);
   return items;
 }
+
+export const moveDeletion: Move = (operation, to, data) => {
+  const part = parseDeletionKey(operation.key)?.part;
+  if (part === 'playlist') return movePlaylist(operation, to, data);
+  return part === 'when' ? withElement(operation, 1, to.credit) : operation;
+};

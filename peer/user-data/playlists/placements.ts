@@ -11,7 +11,8 @@ import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { type Backup, type Fields, parse } from '../base/backup.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
-import { newest, setWithin, type Stamped } from '../base/merge.ts';
+import { newest, setWithin, type Stamped, readable } from '../base/merge.ts';
+import { type Move, subjectOf } from '../base/move.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 
@@ -42,17 +43,14 @@ const parsePlacement = ({ playlist, isPinned, isHidden, folder }: Fields): Place
   folder: parse.text(folder, PLAYLIST_NAME_CHARACTERS_MAX),
 });
 
-export function decodePlacement(value: Value): Placement {
+function decodePlacement(value: Value): Placement {
   const [playlist, isPinned, isHidden, folder, ...rest] = parse.list(
     decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
   );
   return { ...parsePlacement({ playlist, isPinned, isHidden, folder }), rest };
 }
 
-export const placementChange = (
-  profile: Profile,
-  { playlist, isPinned, isHidden, folder, rest = [] }: Placement,
-): Change => ({
+const placementChange = (profile: Profile, { playlist, isPinned, isHidden, folder, rest = [] }: Placement): Change => ({
   key: `placement/${profilePart(profile)}/${contentId('placement', playlist)}`,
   value: encode([playlist, isPinned, isHidden, folder, ...rest]),
 });
@@ -97,6 +95,15 @@ class Placements {
   }
 }
 
+const movePlacement: Move = (operation, to) => {
+  const profile = parseProfilePart(subjectOf(operation));
+  const placement = operation.value && readable(operation.value, decodePlacement);
+  if (!profile || !placement) return undefined;
+  if (placement.playlist === OTHERS_PLAYLISTS) return operation;
+  const playlist = to.arrivingPlaylist(placement.playlist);
+  return playlist && { ...operation, ...placementChange(profile, { ...placement, playlist }) };
+};
+
 export const placements = defineKind({
   registers: {
     placement: defineRegister<All, { readonly profile: Profile; readonly key: string }>({
@@ -104,6 +111,7 @@ export const placements = defineKind({
         const profile = parseProfilePart(key.split('/')[1]);
         return profile && { profile, key };
       },
+      move: movePlacement,
       put: (all, { profile, key }, winners) => setWithin(all, profile, key, newest(winners, decodePlacement)),
     }),
   },

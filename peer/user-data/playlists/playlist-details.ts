@@ -15,6 +15,7 @@ import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { defineRegister, type Register } from '../base/kind.ts';
 import { newest, setOrDelete } from '../base/merge.ts';
+import { unchanged } from '../base/move.ts';
 import { type Choices, encodeChoice, mergeChoices } from '../base/privacy-choice.ts';
 
 export interface Details {
@@ -55,6 +56,7 @@ export const detailRegister = <Data extends AllDetails>(name: keyof Details): Re
       const [, id, more] = key.split('/');
       return isId(id) && more === undefined ? { playlist: id as PlaylistId } : undefined;
     },
+    move: unchanged,
     put: (all, { playlist }, winners) =>
       name === 'visibility'
         ? setOrDelete(all.visibility, playlist, mergeChoices(winners, VISIBILITY_SCALE))

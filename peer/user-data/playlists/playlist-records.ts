@@ -27,6 +27,7 @@ import { isPosition, type Position } from './position.ts';
 import { checkProfile, type Profile } from '../base/profile.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import { typedName } from '../../../lib/typed-names.ts';
+import { type Move, subjectOf, withElement } from '../base/move.ts';
 
 export interface PlaylistRecord {
   readonly profile: Profile;
@@ -80,6 +81,9 @@ export function parseItemKey(key: string): { readonly playlist: PlaylistId; read
 
 export const encodePlaylist = ({ profile, name, born, createdAt, rest }: PlaylistRecord): Value => encode([profile, name, born, createdAt, ...rest]);
 
+export const movePlaylist: Move = (operation, to) =>
+  withElement(operation, 0, (owner) => to.playlistOwner(subjectOf(operation) as PlaylistId, owner as Profile));
+
 /** @throws PeerError BAD_OPERATION */
 export function decodePlaylist(value: Value): PlaylistRecord {
   const [profile, name, born, createdAt, ...rest] = tuple(value, 4);
@@ -97,6 +101,8 @@ function checkName(value: unknown): string {
 }
 
 export const encodeItem = ({ song, position, addedAt, rest }: ItemRecord): Value => encode([idToBytes(song), position, addedAt, ...rest]);
+
+export const moveItem: Move = (operation, to) => withElement(operation, 4, to.credit);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeItem(value: Value): ItemRecord {

@@ -39,6 +39,8 @@ import {
   goneKey,
   itemKey,
   type ItemRecord,
+  moveItem,
+  movePlaylist,
   parseGoneKey,
   parseItemKey,
   parsePlaylistKey,
@@ -55,6 +57,7 @@ import {
   deletionChanges,
   type DeletionKey,
   type DeletionRecords,
+  moveDeletion,
   parseDeletionKey,
   putDeletion,
   readItems,
@@ -550,6 +553,7 @@ export const playlists = defineKind({
   registers: discardingDerived({
     gone: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId | undefined } | DeletionKey>({
       parts: (key) => parseGoneKey(key) ?? parseDeletionKey(key),
+      move: moveDeletion,
       put: (all, parts, winners) => {
         if ('part' in parts) return putDeletion(all, parts, winners);
         const [{ playlists: shown, items, gone }, { playlist, item }] = [all, parts];
@@ -568,6 +572,7 @@ export const playlists = defineKind({
         const playlist = parsePlaylistKey(key);
         return playlist && { playlist };
       },
+      move: movePlaylist,
       put: ({ playlists: shown, gone }, { playlist }, winners) => setOrDelete(shown, playlist, gone.has(playlist) ? undefined : mergePlaylist(winners)),
       facts: (value) => {
         const { profile, name, born, createdAt } = decodePlaylist(value);
@@ -577,6 +582,7 @@ export const playlists = defineKind({
     }),
     item: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId }>({
       parts: parseItemKey,
+      move: moveItem,
       put: ({ items, gone }, { playlist, item }, winners) => {
         const isGone = gone.has(playlist) || gone.has(`${playlist}/${item}`);
         setWithin(items, playlist, item, isGone ? undefined : mergeItem(winners));

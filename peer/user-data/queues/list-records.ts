@@ -18,6 +18,9 @@ import type { EntryId } from '../../../lib/music/queue-edits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { isPosition, type Position } from '../playlists/position.ts';
 import type { LibraryShuffle, QueueEntry, Radio, Source } from './queue.ts';
+import { readable } from '../base/merge.ts';
+import type { Move } from '../base/move.ts';
+import { elementsOf } from '../base/privacy-choice.ts';
 
 /** At 26 bytes each, this many entries fit into a register. */
 export const PAGE_ENTRIES = 250;
@@ -83,19 +86,16 @@ export const encodeSource = (list: number, { name, href, isShuffled, radio, libr
     library ? [library.seed, library.last ? idToBytes(library.last) : null] : null,
   ]);
 
-/** Follows the playlists in a source's link and radio seeds when a move gives them other ids.
- *  @param elements of a stored source, including any that a later version has added */
-export function withSourcePlaylists(
-  elements: readonly unknown[],
-  newId: (id: PlaylistId) => PlaylistId | undefined,
-): unknown[] {
+/** Follows the playlists in a source's link and radio seeds, including elements that a later version has added. */
+export const moveSource: Move = (operation, to) => {
   const follow = (element: unknown): unknown => {
     if (Array.isArray(element)) return element.map(follow);
     if (typeof element !== 'string') return element;
-    return element.replace(/(?<=^\/playlists\/|\bpl-)[0-9a-f]{32}/g, (id) => newId(id as PlaylistId) ?? id);
+    return element.replace(/(?<=^\/playlists\/|\bpl-)[0-9a-f]{32}/g, (id) => to.newPlaylistId(id as PlaylistId) ?? id);
   };
-  return elements.map(follow);
-}
+  const elements = to.isAnotherHousehold && operation.value && readable(operation.value, elementsOf);
+  return elements ? { ...operation, value: encode(elements.map(follow)) } : operation;
+};
 
 function decodeRadio(value: unknown): Radio {
   const [from, far, skipped, since, isStale] = check.list(value, 5);

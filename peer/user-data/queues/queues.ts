@@ -10,9 +10,11 @@ import { newEntryId } from '../../../lib/music/queue-edits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
 import { newest, setWithin, type Stamped } from '../base/merge.ts';
+import { type Move } from '../base/move.ts';
 import { type NamedProfile, parseProfilePart, PARTY, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import { withoutExplicit } from './explicit.ts';
+import { moveSource, SOURCE_PART } from './list-records.ts';
 import { NO_SOURCE, type OwnedQueue, type Queue, type QueueChange, type QueueOwner } from './queue.ts';
 import { decodeSession } from './session-record.ts';
 import { SESSION_PART, StoredQueue } from './stored-queue.ts';
@@ -160,10 +162,17 @@ class QueuesOfPeople {
   }
 }
 
+const moveSession: Move = (operation, to, data) => {
+  // Another household doesn't know when the history was cleared.
+  if (startedPathOf(operation.key)) return to.isAnotherHousehold ? undefined : operation;
+  return operation.key.endsWith(`/${SOURCE_PART}`) ? moveSource(operation, to, data) : operation;
+};
+
 export const queues = defineKind({
   registers: {
     session: defineRegister<Queues, KeyParts>({
       parts: parseKey,
+      move: moveSession,
       put: ({ stored, autoplay, started }, { profile, path, device, part = SESSION_PART }, winners) => {
         if (path) return setWithin(started, profile, path, newest(winners, decodeStart));
         if (device === undefined) {

@@ -12,6 +12,7 @@ import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { type ActionsOf, defineKind, defineRegister } from '../base/kind.ts';
 import { newest, setOrDelete } from '../base/merge.ts';
+import { type Move, subjectOf } from '../base/move.ts';
 
 export interface Station {
   readonly id: SongId;
@@ -37,6 +38,13 @@ export const stationChange = ({ id, name, url, homePage, isLocal, rest = [] }: S
   value: encode([name, url, homePage, Number(isLocal), ...rest]),
 });
 
+/** The owners of another household decide for themselves about local addresses. */
+const moveStation: Move<Stations> = (operation, to, all) => {
+  if (!to.isAnotherHousehold) return operation;
+  const station = all.get(subjectOf(operation) as SongId);
+  return station && { ...operation, ...stationChange({ ...station, isLocal: false }) };
+};
+
 function decodeStation(id: SongId, value: Value): Station {
   const fields = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 4);
   const [name, url, homePage, isLocal, ...rest] = fields;
@@ -61,6 +69,7 @@ export const stations = defineKind({
         const id = key.slice('station/'.length);
         return isId(id) && isStationId(id) ? { id: id as SongId } : undefined;
       },
+      move: moveStation,
       put: (all, { id }, winners) => setOrDelete(all, id, newest(winners, (value) => decodeStation(id, value))?.record),
     }),
   },

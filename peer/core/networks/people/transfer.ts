@@ -1,19 +1,15 @@
 // Decides for each operation whether it goes to another network, and under whose profile. The rule follows from the
-// declaration of its kind (lib/user-data-kinds.ts).
-import { encode } from '../../../../lib/codec.ts';
+// declaration of its kind (lib/user-data-kinds.ts). Each register's own `move` rewrites its values.
 import type { PlaylistId, SongId } from '../../../../lib/ids.ts';
 import { kindOf } from '../../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
 import { declarationOf, type KindWith } from '../../../../lib/user-data-kinds.ts';
-import { withPlaylistId } from '../../../user-data/alarms/alarm.ts';
-import { readable } from '../../../user-data/base/merge.ts';
-import { elementsOf } from '../../../user-data/base/privacy-choice.ts';
+import { type Destination, subjectOf } from '../../../user-data/base/move.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { parseCorrectionKey } from '../../../user-data/correction.ts';
 import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
-import { movedPart } from '../../../user-data/imports/past-imports.ts';
 import { REGISTERS } from '../../../user-data/kinds.ts';
-import { stationChange } from '../../../user-data/stations/station.ts';
+import { despiteClearing } from '../../../user-data/play.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
 import type { Arrival } from './arrivals.ts';
@@ -21,10 +17,6 @@ import { newPlaylistIds } from './playlist-ids.ts';
 import { ownerOf, type PrivateData, privateDataOf } from './private-data.ts';
 import type { NetworkData } from './stored-people.ts';
 import { isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
-import { OTHERS_PLAYLISTS } from '../../../../lib/api/playlists.ts';
-import { decodePlacement, placementChange } from '../../../user-data/playlists/placements.ts';
-import { SOURCE_PART, withSourcePlaylists } from '../../../user-data/queues/list-records.ts';
-import { startedPathOf } from '../../../user-data/queues/started.ts';
 
 export interface TransferOptions {
   readonly source: NetworkData;
@@ -43,20 +35,11 @@ type Rule = (operation: Operation) => Operation | undefined;
 /** Queues and the records of imports hold the names and songs of playlists, including private ones. */
 const NAMING_PLAYLISTS: ReadonlySet<string> = new Set(['session', 'import']);
 
-const subjectOf = ({ key }: Operation): string => key.split('/')[1] ?? '';
 const withSubject = (operation: Operation, subject: string): Operation => ({
   ...operation,
   key: operation.key.split('/').with(1, subject).join('/'),
 });
 const isPlay = ({ key }: Operation): boolean => key.startsWith('play/') || key.startsWith('skip/');
-
-/** Replaces one element of a value. */
-function replaced(operation: Operation, index: number, change: (element: unknown) => unknown): Operation {
-  const elements = operation.value && readable(operation.value, elementsOf);
-  if (!elements) return operation;
-  const next = change(elements[index]);
-  return next === elements[index] ? operation : { ...operation, value: encode(elements.toSpliced(index, 1, next)) };
-}
 
 export class Transfer {
   readonly #options: TransferOptions;
@@ -65,6 +48,7 @@ export class Transfer {
   readonly #settings: PrivacySettings;
   readonly #arrivals: ReadonlyMap<Profile | undefined, Arrival>;
   readonly #newIds: ReadonlyMap<PlaylistId, PlaylistId> | undefined;
+  readonly #destination: Destination;
   readonly #clearedPlays = new Set<string>();
   readonly #pictures = new Set<unknown>();
   /** Whether everyone's data goes along under the same profiles. */
@@ -79,6 +63,7 @@ export class Transfer {
     this.#arrivals = new Map(arrivals.map((arrival) => [arrival.from.profile, arrival]));
     this.#newIds =
       target && newPlaylistIds({ source: this.#people, target, newProfile: (profile) => this.#newProfile(profile) });
+    this.#destination = this.#describeDestination();
     this.#isUnchanged =
       only === undefined &&
       [...this.#private.owners].every((owner) => this.#exposes(owner)) &&
@@ -140,7 +125,9 @@ export class Transfer {
       case 'playlist':
         return this.#playlist(operation);
       case 'public':
-        return this.#publicRules[REGISTERS.get(register)?.kind as KindWith<{ privacy: 'public' }>](operation);
+        return this.#moved(
+          this.#publicRules[REGISTERS.get(register)?.kind as KindWith<{ privacy: 'public' }>](operation),
+        );
       case undefined:
         if (register === 'setting') return this.#withinHousehold(operation);
         if (register === 'picture') return this.#pictures.has(subjectOf(operation)) ? operation : undefined;
@@ -164,13 +151,13 @@ export class Transfer {
     return this.#options.household ? undefined : operation;
   }
 
-  /** Another household only gets the stations that it lacks, and its owners decide about local addresses. */
+  /** Another household only gets the stations that it lacks. */
   #station(operation: Operation): Operation | undefined {
     const theirs = this.#options.household?.people.stations;
     if (!theirs) return operation;
     const station = this.#people.stations.get(subjectOf(operation) as SongId);
-    if (!station || !this.takesPerson(undefined) || theirs.get(station.id) || theirs.at(station.url)) return undefined;
-    return { ...operation, ...stationChange({ ...station, isLocal: false }) };
+    const isNew = station && !theirs.get(station.id) && !theirs.at(station.url);
+    return isNew && this.takesPerson(undefined) ? operation : undefined;
   }
 
   /** A scrobbling link stays behind with its account, and never reaches a household that may have a namesake. */
@@ -202,51 +189,12 @@ export class Transfer {
 
   #listening(operation: Operation): Operation | undefined {
     const profile = parseProfilePart(subjectOf(operation));
-    if (profile && kindOf(operation.key) === 'placement') return this.#placement(operation, profile);
     if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
       return undefined;
     if (profile === PARTY.profile) return this.#withinHousehold(operation);
-    const register = kindOf(operation.key);
-    if (register === 'alarm') return this.#rekeyed(replaced(operation, 0, this.#alarmMusic), profile);
-    const mayReveal = NAMING_PLAYLISTS.has(register) && this.#private.owners.has(profile);
-    if (mayReveal && !this.#exposes(profile)) return undefined;
-    // Another household doesn't know when the history was cleared.
-    if (startedPathOf(operation.key)) return this.#withinHousehold(operation);
-    if (register === 'import') return this.#import(operation, profile);
-    const isSource = register === 'session' && operation.key.endsWith(`/${SOURCE_PART}`);
-    return this.#rekeyed(isSource ? this.#queueSource(operation) : operation, profile);
-  }
-
-  readonly #newIdOf = (id: PlaylistId): PlaylistId | undefined =>
-    this.#newIds?.get(this.#people.playlists.currentId(id));
-
-  #queueSource(operation: Operation): Operation {
-    const elements = this.#newIds?.size && operation.value && readable(operation.value, elementsOf);
-    return elements ? { ...operation, value: encode(withSourcePlaylists(elements, this.#newIdOf)) } : operation;
-  }
-
-  readonly #alarmMusic = (music: unknown): unknown =>
-    typeof music === 'string' ? withPlaylistId(music, this.#newIdOf) : music;
-
-  #placement(operation: Operation, profile: Profile): Operation | undefined {
-    const placement = operation.value && readable(operation.value, decodePlacement);
-    if (!placement || !this.takesListening(profile)) return undefined;
-    const { playlist } = placement;
-    if (playlist === OTHERS_PLAYLISTS) return this.#rekeyed(operation, profile);
-    const latest = this.#people.playlists.currentId(playlist);
-    const id = this.#people.playlists.find(latest) ? latest : playlist;
-    if (!this.takesPlaylist(id)) return undefined;
-    return {
-      ...operation,
-      ...placementChange(this.#newProfile(profile), { ...placement, playlist: this.#newIds?.get(id) ?? id }),
-    };
-  }
-
-  #import(operation: Operation, profile: Profile): Operation | undefined {
-    const from = this.#people.plays.historyOf(profile).clearedAt;
-    const to = this.#options.household ? this.#newHistoryOf(profile).clearedAt : from;
-    const value = operation.value && readable(operation.value, (part) => movedPart(part, { from, to }));
-    return value === undefined ? undefined : this.#rekeyed({ ...operation, value }, profile);
+    const mayReveal = NAMING_PLAYLISTS.has(kindOf(operation.key)) && this.#private.owners.has(profile);
+    const moved = mayReveal && !this.#exposes(profile) ? undefined : this.#moved(operation);
+    return moved && this.#rekeyed(moved, profile);
   }
 
   /** Keeps a clearing in the other household from hiding a play that it has never had.
@@ -256,32 +204,51 @@ export class Transfer {
     const history = profile && this.#options.household?.people.plays.historyOf(profile);
     if (!history?.clearedAt) return operation;
     const lamport = Math.max(operation.lamport, (clearingOf(history).position.get(operation.origin) ?? 0) + 1);
-    return { ...replaced(operation, 2, () => history.clearedAt), lamport };
+    return { ...despiteClearing(operation, history.clearedAt), lamport };
   }
 
   #playlist(operation: Operation): Operation | undefined {
-    const [register, id, part] = operation.key.split('/') as [string, PlaylistId, string?];
+    const id = subjectOf(operation) as PlaylistId;
     if (!this.takesPlaylist(id)) return undefined;
     if (!this.#options.household) return operation;
-    const moved = withSubject(operation, this.#newIds?.get(id) ?? id);
-    if (register === 'item') return replaced(moved, 4, this.#credit);
-    if (part === 'when') return replaced(moved, 1, this.#credit);
-    if (register !== 'playlist' && part !== 'playlist') return moved;
-    return replaced(moved, 0, (owner) => this.#newOwnerOf(id) ?? this.#newProfile(owner as Profile));
+    const moved = this.#moved(operation);
+    return moved && withSubject(moved, this.#newIds?.get(id) ?? id);
   }
 
   #correction(operation: Operation): Operation | undefined {
     const corrected = parseCorrectionKey(operation.key);
     const current = corrected && this.#people.corrections.all().get(corrected.song)?.get(corrected.field);
     const author = current?.lamport === operation.lamport ? current.by : undefined;
-    return this.takesPerson(author) ? replaced(operation, 1, this.#credit) : undefined;
+    return this.takesPerson(author) ? operation : undefined;
   }
 
-  /** Someone who stays behind is not named, because their name may be someone else's there. */
-  readonly #credit = (by: unknown): unknown => {
-    if (typeof by !== 'string') return by;
-    return this.takesPerson(by as Profile) ? this.#newProfile(by as Profile) : null;
-  };
+  #moved(operation: Operation | undefined): Operation | undefined {
+    const place = operation && REGISTERS.get(kindOf(operation.key));
+    return place && place.register.move(operation, this.#destination, this.#people.shown[place.kind]);
+  }
+
+  #describeDestination(): Destination {
+    const isAnotherHousehold = this.#options.household !== undefined;
+    const { playlists, plays } = this.#people;
+    return {
+      isAnotherHousehold,
+      credit: (by) => {
+        if (typeof by !== 'string') return by;
+        return this.takesPerson(by as Profile) ? this.#newProfile(by as Profile) : null;
+      },
+      newPlaylistId: (id) => this.#newIds?.get(playlists.currentId(id)),
+      arrivingPlaylist: (stored) => {
+        const latest = playlists.currentId(stored);
+        const id = playlists.find(latest) ? latest : stored;
+        return this.takesPlaylist(id) ? (this.#newIds?.get(id) ?? id) : undefined;
+      },
+      playlistOwner: (id, stored) => this.#newOwnerOf(id) ?? this.#newProfile(stored),
+      clearingsOf: (profile) => {
+        const from = plays.historyOf(profile).clearedAt;
+        return { from, to: isAnotherHousehold ? this.#newHistoryOf(profile).clearedAt : from };
+      },
+    };
+  }
 
   #rekeyed(operation: Operation, profile: Profile): Operation {
     return withSubject(operation, profilePart(this.#newProfile(profile)));

@@ -523,8 +523,8 @@ export const RENDERER_VOLUME_TIMEOUT_MS = 8_000;
 /** The time that a network speaker has to wake up and buffer a song. Jellyfin allows the same. */
 export const RENDERER_START_MS_MAX = 30_000;
 
-/** The time that a network speaker may spend taking in a station before it plays. Cast buffers up to 512 kB, which takes
- *  128 seconds at 32 kbps. */
+/** The time that a network speaker may spend taking in a station before it plays. Cast buffers up to 512 kB, which
+ *  takes 128 seconds at 32 kbps. */
 export const RENDERER_BUFFER_MS_MAX = 150_000;
 
 /** Timeout for any other request to a network speaker, which is how one that has gone is noticed. */
@@ -572,7 +572,7 @@ export const URL_CHARACTERS_MAX = 2_048;
 /** The longest wait for a name, a response, a small file or the next bytes of a stream. */
 export const INTERNET_TIMEOUT_MS = 10_000;
 
-/** Node then abandons one address of a server for the next. Its default of 250 ms is too short for another continent. */
+/** The time to connect to each of a server's addresses. Node's default of 250 ms is too short for another continent. */
 export const INTERNET_ATTEMPT_MS = 2_000;
 
 /** Stations pass a listener through up to four load balancers and advertising servers. */
@@ -616,7 +616,8 @@ export const SCROBBLE_RECEIPTS_MAX = 100;
 /** A wrong header, or a token that was rejected by mistake, must not stop scrobbling for good. */
 export const SCROBBLE_WAIT_MS_MAX = 86_400_000;
 
-/** In a row, after the service has accepted another play. One error could be chance, and a skipped play is never resent. */
+/** Attempts in a row to send a failing play, after the service has accepted another. One error could be chance, and a
+ *  skipped play is never resent. */
 export const SCROBBLE_ATTEMPTS_MAX = 3;
 
 /** The latest skipped plays, which the settings page fetches every few seconds. */

@@ -22,8 +22,8 @@ const PATIENCE_MS: Millis = 2_000;
 const EXACT_MS: Millis = 0.5;
 /** A clock that has not been read for this long is idle, because nothing is playing. */
 const IDLE_MS: Millis = 60_000;
-/** The rounds of one question each that an idle clock makes between two exact ones, as long as it agrees with the others.
- *  They are not skipped altogether, because a machine that has slept must catch up quickly. */
+/** The rounds of one question each that an idle clock makes between two exact ones, as long as it agrees with the
+ *  others. They are not skipped altogether, because a machine that has slept must catch up quickly. */
 const ROUGH_ROUNDS = 2;
 /** Any bounds are this close, so a comparison ends after its first question. */
 const ONE_QUESTION_MS: Millis = Number.MAX_VALUE;

@@ -26,7 +26,8 @@ export class FailedPlays {
     this.#attemptsLeft = 0;
   }
 
-  /** @returns whether the play is at fault: it failed before the service accepted another, and keeps failing after it */
+  /** @returns whether the play is at fault: it failed before the service accepted another, and keeps failing after
+   *  it */
   noteFailure(mark: string): boolean {
     if (this.#marks.has(mark) && this.#attemptsLeft > 0) return (this.#attemptsLeft -= 1) === 0;
     this.#attemptsLeft = 0;

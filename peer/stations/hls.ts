@@ -16,7 +16,7 @@ const numberIn = (text: string, tag: string): number =>
 
 const linesOf = (text: string): string[] => text.split(/[\r\n]+/).map((line) => line.trim());
 const uriIn = (line: string): string | undefined => /URI="([^"]+)"/.exec(line)?.[1];
-/** A server may sign its addresses anew for each reload. */
+/** Drops the query, because a server may put a new signature there at each reload. */
 const withoutQuery = (address = ''): string => address.replace(/\?.*/, '');
 
 /** The addresses in an M3U or PLS playlist. An HLS playlist's audio renditions come first. */

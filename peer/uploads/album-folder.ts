@@ -1,5 +1,5 @@
-// Chooses the folder for an uploaded album. Songs that are added later join their album, but another album with the same
-// name gets a numbered folder, so that it keeps its own cover and can be tagged on its own.
+// Chooses the folder for an uploaded album. Songs that are added later join their album, but another album with the
+// same name gets a numbered folder, so that it keeps its own cover and can be tagged on its own.
 import { PICTURE } from '../../storage/scanner/folders/folder.ts';
 import { isAudioExtension } from '../../storage/scanner/formats/formats.ts';
 import type { Examined, Song } from './examine.ts';
@@ -58,7 +58,7 @@ export async function albumNumberOf(
       if (place === undefined) takenNames += 1;
       isOther ||= isPositionTaken(each, await places.names(folder));
     }
-    // One name that is taken means another version of a song, and several mean another edition or an unrecognised CD.
+    // A single name clash means another version of a song. Several mean another edition or an unrecognised CD.
     if (!isOther && takenNames < 2) firstFitting ??= number;
   }
 }

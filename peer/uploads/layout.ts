@@ -99,7 +99,8 @@ function splitBy(groups: Iterable<Group>, keyFor: (first: AlbumSong) => string):
   return [...parts.values()];
 }
 
-/** An album is what came from one folder and its disc folders. If track numbers repeat there, years tell albums apart. */
+/** An album is what came from one folder and its disc folders. If track numbers repeat there, years tell albums
+ *  apart. */
 function albumsOf(groups: Iterable<Group>): Group[][] {
   const albums = splitBy(groups, ({ song, folders }) => {
     const source = folderOf(song);

@@ -1,6 +1,6 @@
 // Caches songs that were transcoded for music apps, so that the next request gets a known length and exact ranges.
-// Complete files are named `<SongId>.<format>-<kbit/s>[-<gains>].transcoded`. Files that are being written have a further
-// `.<number>`, and are removed at the next start after a crash.
+// Complete files are named `<SongId>.<format>-<kbit/s>[-<gains>].transcoded`. Files that are being written have a
+// further `.<number>`, and are removed at the next start after a crash.
 //
 // They count towards the size limit of the song cache, and are evicted before any song because they can be recreated.
 // The least recently used is evicted first, but never one that is being read or written.

@@ -43,7 +43,8 @@ export interface FileStore {
   getMany(paths: readonly string[]): Promise<(KnownFile | undefined)[]>;
   /** The paths that have this audio, whatever their tags. Some may be out of date. */
   pathsOfSong(song: SongId): Promise<string[]>;
-  /** The song id that goes with a file id or `audioHash`, even if the file is gone. Only covers files with an `audioHash`. */
+  /** The song id that goes with a file id or `audioHash`, even if the file is gone. Only covers files with an
+   *  `audioHash`. */
   knownSongOf(hash: string): Promise<SongId | undefined>;
   /** Stores all of the writes or none. Each is for a different path. */
   write(writes: readonly FileWrite[]): Promise<void>;

@@ -1,5 +1,5 @@
-// Recognises the Cast announcements that are no speaker of their own: the temporary groups that arise when someone moves
-// music between rooms, and the halves of a stereo pair, which has its own announcement.
+// Recognises the Cast announcements that are not standalone speakers: the temporary groups that arise when someone
+// moves music between rooms, and the halves of a stereo pair, which has its own announcement.
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { get } from 'node:https';

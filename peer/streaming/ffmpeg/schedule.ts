@@ -11,7 +11,7 @@ export const HELD_MS_MAX: Millis = 5_000;
 /** Listeners who are well ahead take turns in steps of this much audio, so that a long recording blocks nobody. */
 const STEP_MS: Millis = 60_000;
 
-/** One request for a run's output. */
+/** A client's request for the output of an ffmpeg process. */
 export interface Demand {
   /** Tells players apart. A player is assumed to be playing its oldest request, and to be prefetching the others. */
   readonly client: string | undefined;

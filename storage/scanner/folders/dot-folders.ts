@@ -5,7 +5,8 @@ import type { FolderGates } from './folder-gates.ts';
 import { entriesOf, isAudioName, isMusic, type Listing } from './folder.ts';
 import type { LeftOut } from './left-out.ts';
 
-/** Programs keep their own data in these, including deleted files and old versions. They are neither searched nor named. */
+/** Folders in which programs keep their own data, including deleted files and old versions. They are neither searched
+ *  nor named. */
 const PROGRAM_FOLDER = new RegExp(
   `^\\.(?:${[
     // Version control

@@ -54,7 +54,8 @@ export interface SeenFile {
   readonly disk: string;
   /** Identifies the state of the folder's cue sheets (`stampSheets`). Missing if it has none. */
   readonly sheetStamp?: number;
-  /** Identifies the names of the pictures and lyrics beside it, since a deleted one leaves no time. Missing if there are none. */
+  /** Identifies the names of the pictures and lyrics beside it, since a deleted one leaves no time. Missing if there
+   *  are none. */
   readonly companionStamp?: number | undefined;
 }
 

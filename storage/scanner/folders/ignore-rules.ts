@@ -102,7 +102,8 @@ export const areSameRules = (a: IgnoreRules, b: IgnoreRules): boolean =>
   a.length === b.length &&
   a.every(({ folder, name, text }, i) => folder === b[i]!.folder && name === b[i]!.name && text === b[i]!.text);
 
-/** The ignore file that leaves out a whole folder. @param own its ignore files @param inherited the rules of its parent */
+/** The ignore file that leaves out a whole folder. @param own its ignore files @param inherited the rules of its
+ *  parent */
 export function ignorerOf(folder: string, own: readonly IgnoreFile[], inherited: IgnoreRules): IgnoreFile | undefined {
   return own.find(({ ignoresAll }) => ignoresAll) ?? matcherIn(dirname(folder), inherited)(`${basename(folder)}/`);
 }

@@ -1,4 +1,4 @@
-// What a service holds after lost responses, conflicts and errors, compared with what is counted and listed.
+// Compares the plays that a service holds with our counts and lists, after lost responses, conflicts and errors.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';

@@ -1,4 +1,5 @@
-// Reaching servers and the directory from homes with unusual DNS, proxies or long distances. All names are resolved here.
+// Reaching servers and the directory from homes with unusual DNS, proxies or long distances. All names are resolved
+// here.
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 import t, { type Test } from 'tap';
@@ -9,7 +10,7 @@ import { file, redirect, stationServer, TEST_INTERNET } from '../../fixtures/sta
 const json = (value: unknown) => file('application/json', JSON.stringify(value));
 const SEARCH = '/json/stations/search?name=jazz&limit=40&hidebroken=true&order=votes&reverse=true';
 
-/** One server on loopback stands for all hosts of the directory. */
+/** A station directory whose host names all lead to one server on loopback. */
 async function directory(t: Test, entries: unknown[], findServers: () => Promise<string[]>) {
   const names = ['de1.api.radio-browser.info', 'de1.api.radio-browser.info', 'api.radio-browser.info.other.example'];
   const server = await stationServer(t, {

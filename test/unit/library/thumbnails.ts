@@ -63,7 +63,7 @@ t.test('while the original is out of reach, smaller sizes are made from a stored
   const decoder = { shrink: async (_: Uint8Array, side: number) => jpeg(side) };
   const offline = computer(t, { store, pictures, decoder }).thumbnails;
   t.strictSame(await offline.get(COVER, 64), jpeg(64));
-  t.equal(await offline.get(COVER, 1_000), null, 'browsers would keep a blurred picture for ever');
+  t.equal(await offline.get(COVER, 1_000), null, 'browsers would keep a blurred picture forever');
   t.equal(await offline.get('d'.repeat(32), 64), null);
   t.equal(await computer(t, { store, pictures, decoder, network: 'other' }).thumbnails.get(COVER, 64), null);
 });

@@ -1,4 +1,4 @@
-// Where an HLS station is split for a new decoder.
+// Splitting an HLS stream at the points that need a new decoder.
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import t from 'tap';

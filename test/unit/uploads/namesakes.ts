@@ -1,4 +1,4 @@
-// Which uploaded songs share an album's folder.
+// Folders for uploaded albums that have the same name.
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';

@@ -1,4 +1,4 @@
-// Which WMA files keep a song's id, with the real store and a restart before every scan.
+// Song ids of retagged WMA files, with the real store and a restart before every scan.
 import { rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';

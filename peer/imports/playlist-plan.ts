@@ -1,10 +1,10 @@
 // Works out which playlists an import creates, and which it adds to.
-import { contentId, type ItemId, type PlaylistId, type SongId } from '../../lib/ids.ts';
+import type { ItemId, PlaylistId, SongId } from '../../lib/ids.ts';
 import type { Tally } from '../../lib/import-counts.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { tidy } from '../../lib/music/playlist-syntax.ts';
 import { comparable } from '../../lib/typed-names.ts';
-import { restoredId } from '../user-data/playlists/deleted.ts';
+import { importedId, restoredId } from '../user-data/playlists/derived-ids.ts';
 import { calledBy } from '../user-data/playlists/files/entries.ts';
 import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../user-data/playlists/playlist-backup.ts';
 import { calledItem, calledSongOf, decodeItem, parseItemKey } from '../user-data/playlists/playlist-records.ts';
@@ -111,7 +111,7 @@ export class PlaylistPlan {
   #earlier(name: string): { existing: Map<PlaylistId, Playlist>; wasPrivate: boolean; freeId: () => PlaylistId } {
     const { playlists } = this.#options.people;
     const { profile } = this.#options.header;
-    const idAt = (index: number): PlaylistId => contentId('import', JSON.stringify([profile, name, index]));
+    const idAt = (index: number): PlaylistId => importedId(profile, name, index);
     const isDeleted = (id: PlaylistId): boolean => playlists.currentId(id) !== id;
     const isUsed = (id: PlaylistId): boolean => isDeleted(id) || playlists.find(id) !== undefined;
     const ids = new Set(this.#recorded.get(name));

@@ -7,7 +7,7 @@
 // `gone/<playlist>/when`     -> [deleted-at wall ms, profile that deleted it or null, …]
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
-import { contentId, isId, type ItemId, type PlaylistId } from '../../../lib/ids.ts';
+import { isId, type ItemId, type PlaylistId } from '../../../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
@@ -45,8 +45,6 @@ export interface DeletionKey {
 }
 
 const check = checker('BAD_OPERATION');
-
-export const restoredId = (id: PlaylistId): PlaylistId => contentId<PlaylistId>('restored', id);
 
 export function parseDeletionKey(key: string): DeletionKey | undefined {
   const [kind, playlist, part, more] = key.split('/');

@@ -26,10 +26,9 @@ import {
   playlistName,
 } from './playlist-records.ts';
 import type { Item, Playlist, playlists as playlistKind } from './playlist.ts';
-import { movedFinder } from './moved-ids.ts';
+import { copiedId, movedFinder, twinFinder } from './derived-ids.ts';
 import { isPosition, type Position } from './position.ts';
 import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
-import { twinFinder } from './twins.ts';
 
 export interface ItemRecord {
   readonly id: ItemId;
@@ -128,9 +127,6 @@ function lacking(items: readonly Item[], present: readonly Item[], { recordings 
     return count === 0;
   });
 }
-
-/** The id that a playlist gets when it is restored to another profile. */
-export const copiedId = (id: PlaylistId, profile: Profile): PlaylistId => contentId('restored', `${id}/${profile}`);
 
 /** A playlist never merges into someone else's. Imports derive ids from a name, so two homes can have the same id. */
 function firstIdOf({ id, profile, formerProfile }: PlaylistRecord, { playlists }: People): PlaylistId {

@@ -61,8 +61,8 @@ import {
   parseDeletionKey,
   putDeletion,
   readItems,
-  restoredId,
 } from './deleted.ts';
+import { restoredId } from './derived-ids.ts';
 
 export interface Playlist extends PlaylistRecord, Details {
   readonly id: PlaylistId;

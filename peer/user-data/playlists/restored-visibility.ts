@@ -3,7 +3,7 @@ import { VISIBILITIES, type Visibility } from '../../../lib/api/playlists.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import type { ActionsOf } from '../base/kind.ts';
-import { restoredId } from './deleted.ts';
+import { restoredId } from './derived-ids.ts';
 import type { Playlist, playlists as playlistKind } from './playlist.ts';
 
 type Playlists = ActionsOf<typeof playlistKind>;

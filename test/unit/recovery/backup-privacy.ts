@@ -4,7 +4,7 @@ import type { Visibility } from '../../../lib/api/playlists.ts';
 import { encode } from '../../../lib/codec.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { restoredId } from '../../../peer/user-data/playlists/deleted.ts';
+import { restoredId } from '../../../peer/user-data/playlists/derived-ids.ts';
 import { GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { backupOf, computer, heron, punt, restore } from '../../fixtures/backups.ts';
 import type { PeopleInMemory } from '../../fixtures/people.ts';

@@ -2,9 +2,7 @@
 // have the same id, from an import or a restored backup, on a computer that is offline or in another network.
 import type { PlaylistId } from '../../../../lib/ids.ts';
 import type { Profile } from '../../../user-data/base/profile.ts';
-import { restoredId } from '../../../user-data/playlists/deleted.ts';
-import { movedId } from '../../../user-data/playlists/moved-ids.ts';
-import { twinFinder } from '../../../user-data/playlists/twins.ts';
+import { movedId, restoredId, twinFinder } from '../../../user-data/playlists/derived-ids.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import { ownerOf } from './private-data.ts';
 

@@ -1,0 +1,64 @@
+// Derives the ids that imports, restores and moves give a playlist, and finds a playlist again afterwards. Computers
+// must agree on these ids without talking to each other, and they are stored, so the derivations can never change.
+import { contentId, hex, idToBytes, type PlaylistId } from '../../../lib/ids.ts';
+import type { Profile } from '../base/profile.ts';
+import type { PlaylistRecord } from './playlist-records.ts';
+
+type Traits = Pick<PlaylistRecord, 'profile' | 'createdAt'>;
+type NamedTraits = Traits & Pick<PlaylistRecord, 'name'>;
+
+/** @returns the id that the playlist had here before any deletion */
+export type MovedFinder = (before: Traits & { readonly id: PlaylistId }) => PlaylistId | undefined;
+
+/** @returns the id that the playlist had before any deletion; undefined unless exactly one playlist matches */
+export type TwinFinder = (playlist: NamedTraits) => PlaylistId | undefined;
+
+/** The id of an imported playlist. @param index tells a person's playlists with the same name apart */
+export const importedId = (profile: Profile, name: string, index: number): PlaylistId =>
+  contentId('import', JSON.stringify([profile, name, index]));
+
+/** The id that a deleted playlist gets when it is put back. */
+export const restoredId = (id: PlaylistId): PlaylistId => contentId('restored', id);
+
+/** The id that a playlist gets when a backup is restored to another profile. */
+export const copiedId = (id: PlaylistId, profile: Profile): PlaylistId => contentId('restored', `${id}/${profile}`);
+
+/** The id that a playlist gets when a move gives its owner another profile. XOR makes this reversible, so the playlist
+ *  has its old id again if it returns. */
+export function movedId(id: PlaylistId, profiles: readonly [Profile, Profile]): PlaylistId {
+  const masks = profiles.map((profile) => idToBytes(contentId<PlaylistId>('owner', profile)));
+  return hex(idToBytes(id).map((byte, i) => masks.reduce((all, mask) => all ^ (mask[i] ?? 0), byte))) as PlaylistId;
+}
+
+/** Finds a playlist by its id and owner from before a move, even if it has been renamed or deleted since.
+ *  @param records of existing and deleted playlists */
+export function movedFinder(records: ReadonlyMap<PlaylistId, Traits>): MovedFinder {
+  const restored = new Set([...records.keys()].map(restoredId));
+  const byFormerOwner = new Map<Profile, ReadonlyMap<PlaylistId, PlaylistId>>();
+  const idsUnder = (former: Profile): ReadonlyMap<PlaylistId, PlaylistId> => {
+    const ids = new Map<PlaylistId, PlaylistId>();
+    for (const [id, { profile }] of records) {
+      if (profile === former || restored.has(id)) continue;
+      let before = movedId(id, [profile, former]);
+      for (let here = id; records.has(here); [here, before] = [restoredId(here), restoredId(before)])
+        ids.set(before, id);
+    }
+    byFormerOwner.set(former, ids);
+    return ids;
+  };
+  return ({ id, profile, createdAt }) => {
+    const found = (byFormerOwner.get(profile) ?? idsUnder(profile)).get(id);
+    return found && records.get(found)?.createdAt === createdAt ? found : undefined;
+  };
+}
+
+/** Finds a playlist that has another id here by its owner, name and time of creation.
+ *  @param records of existing and deleted playlists */
+export function twinFinder(records: ReadonlyMap<PlaylistId, NamedTraits>): TwinFinder {
+  const keyOf = ({ profile, name, createdAt }: NamedTraits): string => JSON.stringify([profile, name, createdAt]);
+  const restored = new Set([...records.keys()].map(restoredId));
+  const ids = new Map<string, PlaylistId | undefined>();
+  for (const [id, record] of records)
+    if (!restored.has(id)) ids.set(keyOf(record), ids.has(keyOf(record)) ? undefined : id);
+  return (playlist) => ids.get(keyOf(playlist));
+}

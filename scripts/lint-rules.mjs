@@ -45,4 +45,20 @@ const noEmptyArrayPattern = {
   }),
 };
 
-export default { meta: { name: 'tap' }, rules: { 'no-empty-array-pattern': noEmptyArrayPattern } };
+/** Playwright evaluates a string anew on each poll, and the app's CSP refuses that from the second poll on. */
+const noWaitForString = {
+  /** @param {Context} context */
+  create: (context) => ({
+    /** @param {Node} call */
+    CallExpression({ callee, arguments: [node] }) {
+      if (callee.type !== 'MemberExpression' || callee.property.name !== 'waitForFunction') return;
+      if (node?.type === 'Literal' || node?.type === 'TemplateLiteral')
+        context.report({ node, message: 'A string fails unless it is true at once. Use becomesTrue() instead.' });
+    },
+  }),
+};
+
+export default {
+  meta: { name: 'tap' },
+  rules: { 'no-empty-array-pattern': noEmptyArrayPattern, 'no-wait-for-string': noWaitForString },
+};

@@ -6,7 +6,7 @@ import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum, SALT, WINDOW } from './house.ts';
-import { chooseInPersonMenu, drawn, PHONE, shows, titlesBecome, visit } from './visitor.ts';
+import { becomesTrue, chooseInPersonMenu, drawn, PHONE, shows, titlesBecome, visit } from './visitor.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 640 } };
 const SINGLES = Array.from({ length: 14 }, (_, i): MadeAlbum => ({
@@ -74,7 +74,7 @@ appTest('a small phone has at most two rows of controls above the first cover, a
       t.equal(await countInReach(phone.locator('.shelves [aria-current]')), 1, 'its chip is in view');
     }
     await phone.evaluate('scrollTo(0, 500)');
-    await phone.waitForFunction('scrollY === 500');
+    await becomesTrue(phone, 'scrollY === 500');
     t.equal(await countInReach(phone.getByRole('button', { name: back })), 1);
   }
 });

@@ -10,7 +10,7 @@ import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { expand, expandAll, openTab } from './sections.ts';
-import { drawn, PHONE, visit } from './visitor.ts';
+import { becomesTrue, drawn, PHONE, visit } from './visitor.ts';
 
 const PAGES = ['/settings', '/settings/house', '/settings/advanced'] as const;
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
@@ -159,7 +159,7 @@ appTest('links to the old places of sections open the right page, with the secti
     await page.waitForURL(peer.httpUrl + to);
     const { hash } = new URL(page.url());
     await page.locator(`${hash} > .setting-body`).waitFor();
-    await page.waitForFunction(`document.querySelector('${hash} > h2').getBoundingClientRect().bottom < innerHeight`);
+    await becomesTrue(page, `document.querySelector('${hash} > h2').getBoundingClientRect().bottom < innerHeight`);
     t.equal(await page.locator('.setting-body:visible').count(), 1, `${from} expands nothing else`);
   }
   await page.goBack();

@@ -5,7 +5,7 @@ import { head, stationDirectory, stationServer, TEST_INTERNET } from '../../fixt
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
-import { PHONE, visit } from './visitor.ts';
+import { becomesTrue, PHONE, visit } from './visitor.ts';
 
 appTest('stations are added, found, imported, edited and removed, on all devices', async (t, watch) => {
   const jazz = { name: '<b>Jazz</b>', url: 'http://radio.example/jazz', countrycode: 'NL', codec: 'MP3', bitrate: 128 };
@@ -75,7 +75,7 @@ appTest(
     await eventually('it is paused and disconnected', async () => !(await isPlaying()) && sockets.size === 0);
     t.equal(await page.evaluate('element.src'), source, 'the system only resumes an element that was left alone');
     await page.evaluate('void element.play().catch(() => {})');
-    await page.waitForFunction(`element.src !== '${source}'`);
+    await becomesTrue(page, `element.src !== '${source}'`);
     await eventually('it plays again', async () => (await isPlaying()) && isHeard());
     t.equal(paths.length, 2);
   },

@@ -122,6 +122,10 @@ export const shows = (page: Page, title: string): Promise<void> =>
 /** Titles that follow, on the page of what is playing. */
 export const following = (page: Page): Promise<string[]> => page.locator('.queue-next .song-title').allTextContents();
 
+/** Waits for an expression to become true in the page. */
+export const becomesTrue = (page: Page, expression: string): Promise<unknown> =>
+  until(expression, SOON_MS, () => page.evaluate(expression), Boolean);
+
 export const titlesBecome = (read: () => Promise<string[]>, titles: readonly string[]): Promise<unknown> =>
   until(`the songs are ${titles.join()}`, SOON_MS, read, (now) => now.join() === titles.join());
 

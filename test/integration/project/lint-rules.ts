@@ -6,35 +6,48 @@ import t from 'tap';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 
-const FORBIDDEN = [
-  't.match(value, []);',
-  't.has(value, { list: [] });',
-  't.hasStrict(value, [{ deep: { list: [] } }]);',
-  't.notMatch(value, { list: [] as string[] });',
-  't.rejects(value, { list: value ? [1] : [] });',
-];
-const ALLOWED = [
-  't.strictSame(value, { list: [] });',
-  't.matchOnly(value, { list: [] });',
-  't.match(read({ list: [] }), { list: [1] });',
-  't.match(value, { id: idOf([]) });',
+const RULES = [
+  {
+    rule: 'no-empty-array-pattern',
+    mistake: 'an empty array in a pattern that would match any array',
+    forbidden: [
+      't.match(value, []);',
+      't.has(value, { list: [] });',
+      't.hasStrict(value, [{ deep: { list: [] } }]);',
+      't.notMatch(value, { list: [] as string[] });',
+      't.rejects(value, { list: value ? [1] : [] });',
+    ],
+    allowed: [
+      't.strictSame(value, { list: [] });',
+      't.matchOnly(value, { list: [] });',
+      't.match(read({ list: [] }), { list: [1] });',
+      't.match(value, { id: idOf([]) });',
+    ],
+  },
+  {
+    rule: 'no-wait-for-string',
+    mistake: 'waiting for a string, which the CSP would refuse to evaluate',
+    forbidden: ["page.waitForFunction('done');", 'page.waitForFunction(`count > ${count}`);'],
+    allowed: ['page.waitForFunction(() => done);', "page.evaluate('done');"],
+  },
 ];
 
-t.test('the linter reports an empty array in a pattern that would match any array', async (t) => {
-  const lines = [...FORBIDDEN, ...ALLOWED];
-  const cwd = t.testdir({
-    '.oxlintrc.json': readFileSync(join(ROOT, '.oxlintrc.json')),
-    scripts: { 'lint-rules.mjs': readFileSync(join(ROOT, 'scripts/lint-rules.mjs')) },
-    test: { 'sample.ts': lines.join('\n') },
+for (const { rule, mistake, forbidden, allowed } of RULES)
+  t.test(`the linter reports ${mistake}`, async (t) => {
+    const lines = [...forbidden, ...allowed];
+    const cwd = t.testdir({
+      '.oxlintrc.json': readFileSync(join(ROOT, '.oxlintrc.json')),
+      scripts: { 'lint-rules.mjs': readFileSync(join(ROOT, 'scripts/lint-rules.mjs')) },
+      test: { 'sample.ts': lines.join('\n') },
+    });
+    const oxlint = join(ROOT, 'node_modules/oxlint/bin/oxlint');
+    const { status, stdout } = spawnSync(process.execPath, [oxlint, '--format=unix', 'test/sample.ts'], {
+      cwd,
+      encoding: 'utf8',
+    });
+    const reported = [...stdout.matchAll(new RegExp(`sample\\.ts:(\\d+):.*${rule}`, 'g'))].map(
+      ([, line]) => lines[Number(line) - 1],
+    );
+    t.strictSame(reported.sort(), forbidden.toSorted());
+    t.equal(status, 1);
   });
-  const oxlint = join(ROOT, 'node_modules/oxlint/bin/oxlint');
-  const { status, stdout } = spawnSync(process.execPath, [oxlint, '--format=unix', 'test/sample.ts'], {
-    cwd,
-    encoding: 'utf8',
-  });
-  const reported = [...stdout.matchAll(/sample\.ts:(\d+):.*no-empty-array-pattern/g)].map(
-    ([, line]) => lines[Number(line) - 1],
-  );
-  t.strictSame(reported.sort(), FORBIDDEN.toSorted());
-  t.equal(status, 1);
-});

@@ -23,6 +23,7 @@ const PEER_ORDER = [
   'imports',
   'recovery',
   'playback',
+  'loudness',
   'recommendations',
   'library',
   'streaming',
@@ -104,6 +105,7 @@ const SPAWNING = [
   'peer/recommendations/battery.ts',
   'storage/disks/system.ts',
   'storage/sound/decode-by-ffmpeg.ts',
+  'storage/sound/measure-loudness.ts',
 ];
 
 // A file that moves would otherwise drop out of the rules without a word.

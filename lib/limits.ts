@@ -645,3 +645,10 @@ export const ALARM_FADE_SECONDS_MAX = 600;
 
 /** An alarm in an empty house stops by itself. */
 export const ALARM_RING_MS_MAX = 60 * 60_000;
+
+/** A measured gain goes no further, so that a track of room noise isn't raised to the level of music. */
+export const MEASURED_GAIN_DB_MAX = 24;
+/** The next songs of a queue that are measured while music plays: enough for most albums. */
+export const MEASURED_AHEAD_SONGS = 25;
+/** Longer songs are only measured when the computer is idle, because they would hold up the rest of a queue. */
+export const MEASURED_AHEAD_SONG_MS_MAX = 60 * 60_000;

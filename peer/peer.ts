@@ -338,6 +338,7 @@ export class Peer {
       awake: this.core.awake,
       allowedRoles: this.#mayHold,
       programs,
+      loudnessTuning: this.#options.loudness,
       machine: this.#music,
       isPlaying: (people) => this.#music.guard.isPlaying || this.core.house.isSounding(people),
       clock: this.#clock,

@@ -15,6 +15,7 @@ const all = [
   'first-byte',
   'reactions',
   'sound',
+  'loudness',
   'library/merges',
   'library/store-titles',
   'web-app',

@@ -9,6 +9,7 @@ import type { Inhibit } from '../../lib/stay-awake.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
+import type { LoudnessTuning } from '../loudness/loudness-meter.ts';
 import type { Programs } from '../services/programs.ts';
 import type { StartRequest } from './startup/start-plan.ts';
 import type { InternetOptions } from '../internet/internet.ts';
@@ -54,4 +55,6 @@ export interface PeerOptions extends StartRequest {
   readonly internet?: InternetOptions;
   /** Only tests set it. */
   readonly diskOf?: DiskOf;
+  /** Only tests set it. */
+  readonly loudness?: LoudnessTuning;
 }

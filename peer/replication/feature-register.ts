@@ -8,8 +8,9 @@ import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Replica } from './replica.ts';
 
-/** `verification-off` is a setting: the computer's monthly check for damaged files is turned off. */
-type Announcement = Extract<Feature, 'privacy' | 'queues'> | 'verification-off';
+/** `verification-off` is a setting: the computer's monthly check for damaged files is turned off.
+ *  `loudness` depends on ffmpeg: the computer measures songs. */
+type Announcement = Extract<Feature, 'privacy' | 'queues'> | 'verification-off' | 'loudness';
 
 /** CBOR true. */
 const VALUE = Uint8Array.of(0xf5);
@@ -21,24 +22,24 @@ export interface FeatureRegisterOptions {
 }
 
 export class FeatureRegister {
-  readonly #key: string;
+  readonly key: string;
   readonly #options: FeatureRegisterOptions;
 
   constructor(feature: Announcement, options: FeatureRegisterOptions) {
-    this.#key = `holding/feature/${feature}`;
+    this.key = `holding/feature/${feature}`;
     this.#options = options;
   }
 
   /** Tells the other computers that this one has the feature, unless it has already done so. */
   async announce(): Promise<void> {
     const { replica } = this.#options;
-    if ((await this.#without([replica.self])).length > 0) await replica.write([{ key: this.#key, value: VALUE }]);
+    if ((await this.#without([replica.self])).length > 0) await replica.write([{ key: this.key, value: VALUE }]);
   }
 
   /** Takes an announcement back, if there was one. */
   async withdraw(): Promise<void> {
     const { replica } = this.#options;
-    if ((await this.#without([replica.self])).length === 0) await replica.write([{ key: this.#key, value: null }]);
+    if ((await this.#without([replica.self])).length === 0) await replica.write([{ key: this.key, value: null }]);
   }
 
   /** The other computers that have announced the feature, whether online or not, except forgotten ones. */
@@ -57,7 +58,7 @@ export class FeatureRegister {
   }
 
   async #without(peers: readonly PeerId[]): Promise<readonly PeerId[]> {
-    const registers = await this.#options.store.held(peers.map((origin) => ({ origin, key: this.#key })));
+    const registers = await this.#options.store.held(peers.map((origin) => ({ origin, key: this.key })));
     return peers.filter((_, i) => !registers[i]?.value);
   }
 }

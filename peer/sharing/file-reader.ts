@@ -19,6 +19,8 @@ export interface FileRange {
   /** Adds nothing to the cache. */
   readonly isUncached?: boolean;
   /** As in `PayloadRange`. */
+  readonly isBackground?: boolean;
+  /** As in `PayloadRange`. */
   readonly isDamageAllowed?: boolean;
   readonly signal?: AbortSignal;
 }

@@ -11,7 +11,7 @@ import { isStalled, diskSource, type Race, skipIfSlow } from '../../storage/firs
 import type { LocalFiles } from '../../storage/local-files.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
-import type { Reach } from './reach.ts';
+import { NEARBY, type Reach } from './reach.ts';
 import type { Providers } from './requests.ts';
 import { type FetchEnvironment, SongFetch } from './song-fetch.ts';
 import { LINGER_MS } from './sources.ts';
@@ -27,6 +27,8 @@ export interface PayloadRange {
   readonly aheadBytes?: number | undefined;
   /** Adds nothing to the cache, and so evicts nothing. */
   readonly isUncached?: boolean | undefined;
+  /** Nobody is listening, so it reads only from the LAN, with the priority of a copy. */
+  readonly isBackground?: boolean | undefined;
   /** Serves the damaged chunks of a local file as they are, because no other computer has the song. */
   readonly isDamageAllowed?: boolean | undefined;
   readonly signal?: AbortSignal;
@@ -115,7 +117,7 @@ export class PayloadReader {
 
   /** @throws PeerError SONG_UNAVAILABLE after waiting for a machine that has the song, CANCELLED if `signal` aborts */
   async *open(range: PayloadRange): AsyncGenerator<Uint8Array, void, undefined> {
-    const { payload, payloadBytes, start, end, aheadBytes, isUncached = false, signal } = range;
+    const { payload, payloadBytes, start, end, aheadBytes, isUncached = false, isBackground = false, signal } = range;
     if (!(0 <= start && start <= end && end <= payloadBytes))
       throw new RangeError(`not a range of ${payloadBytes} bytes: ${start} to ${end}`);
     if (start === end) return;
@@ -125,7 +127,8 @@ export class PayloadReader {
       last: Math.ceil(end / CHUNK_BYTES) - 1,
       aheadChunks: aheadBytes === undefined ? undefined : Math.ceil(aheadBytes / CHUNK_BYTES) + 1,
       isUncached,
-      join: () => this.#join(payload, payloadBytes),
+      isBackground,
+      join: () => this.#join(payload, payloadBytes, isBackground ? NEARBY : undefined),
       leave: (fetch, lingers) => this.#leave(payload, fetch, { lingers }),
     });
     const first = Math.floor(start / CHUNK_BYTES);
@@ -216,7 +219,7 @@ export class PayloadReader {
         return { source: 'peers', chunk: await reading.take(index) };
       },
     ]);
-    this.#stats.gave(source, chunk.byteLength);
+    if (!range.isBackground) this.#stats.gave(source, chunk.byteLength);
     return chunk;
   }
 
@@ -307,6 +310,7 @@ interface ReadingOptions {
   /** Undefined caches the whole song. */
   readonly aheadChunks: number | undefined;
   readonly isUncached: boolean;
+  readonly isBackground: boolean;
   readonly join: () => Promise<SongFetch>;
   readonly leave: (fetch: SongFetch, lingers: boolean) => void;
 }
@@ -321,6 +325,7 @@ class Reading {
   /** If so, chunks were requested that perhaps only the cache has. */
   hasCacheStalled = false;
   readonly #isUncached: boolean;
+  readonly #isBackground: boolean;
   readonly #join: () => Promise<SongFetch>;
   readonly #leave: (fetch: SongFetch, lingers: boolean) => void;
   readonly #chunks = new Set<number>();
@@ -328,7 +333,8 @@ class Reading {
   #fetch: SongFetch | undefined;
   #isClosed = false;
 
-  constructor({ payload, last, aheadChunks, isUncached, join, leave }: ReadingOptions) {
+  constructor({ payload, last, aheadChunks, isUncached, isBackground, join, leave }: ReadingOptions) {
+    this.#isBackground = isBackground;
     this.#isUncached = isUncached;
     this.payload = payload;
     this.last = last;
@@ -360,7 +366,7 @@ class Reading {
       void this.#fetch.fill(index, { chunks: this.aheadChunks });
     }
     this.#chunks.add(index);
-    this.#fetch.want(index);
+    this.#fetch.want(index, { isBackground: this.#isBackground });
   }
 
   async #begin(): Promise<void> {

@@ -162,11 +162,11 @@ export class SongFetch {
   }
 
   /** Requests a chunk that a reader will need. Each call must be paired with `release`. */
-  want(index: number): void {
+  want(index: number, { isBackground = false } = {}): void {
     const wanted = this.#wanted.get(index) ?? new Wanted(index);
     this.#wanted.set(index, wanted);
     wanted.readers += 1;
-    this.#raisePriority();
+    if (!isBackground) this.#raisePriority();
     this.#pump();
   }
 
@@ -416,7 +416,7 @@ export class SongFetch {
     const { peer } = link;
     const provider = this.#environment.providerOf(peer);
     const distant = link.distant === true;
-    const urgency: Urgency = wanted.readers > 0 ? 'soon' : this.#hasListener ? 'later' : 'background';
+    const urgency: Urgency = !this.#hasListener ? 'background' : wanted.readers > 0 ? 'soon' : 'later';
     const request: Request = { peer, distant, provider, urgency, askedAt: this.#now, stop: new AbortController() };
     wanted.requests.add(request);
     provider.asked(request.askedAt);

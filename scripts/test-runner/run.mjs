@@ -37,6 +37,8 @@ const environmentOf = ({ name, downloads }) => ({
   ...(!downloads && { NODE_EXTRA_CA_CERTS: undefined }),
   // Keeps peers away from this computer's real router. The lab's hosts don't inherit it.
   SPOTIFY_PEER_NO_ROUTER_PROBES: '1',
+  // Measuring would add operations and processes at some point of a long test, and change the level of its music.
+  SPOTIFY_PEER_NO_LOUDNESS: '1',
   // Keeps them away from its system bus, too.
   SPOTIFY_PEER_ALLOW_SLEEP: '1',
   // Peers would otherwise notice that they share a disk, and call no song protected.

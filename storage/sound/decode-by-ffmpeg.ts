@@ -5,6 +5,7 @@ import type { Readable } from 'node:stream';
 import { codeOf } from '../../lib/errors.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { Samples } from './bands.ts';
+import type { SoundFile } from './messages.ts';
 import { isReadWhole, PIECE_SECONDS, PIECES, type SongBytes, WHOLE_SECONDS_MAX } from './pieces.ts';
 
 /** This machine cannot decode it. */
@@ -15,15 +16,19 @@ const SAMPLE_BYTES = 4;
 /** Processor time after which it ends by itself, where nobody is left to end it. */
 const CPU_SECONDS_MAX = 60;
 /** Only what our scanner takes for music: a playlist in disguise could make ffmpeg open other files. */
-const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8,dsf,matroska';
-const NO_DECODER = /no decoder found|decoder not found/i;
+export const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8,dsf,matroska';
+export const NO_DECODER = /no decoder found|decoder not found/i;
 
 /** The file as descriptor 3, for names that are no text. */
 const BY_DESCRIPTOR = '/proc/self/fd/3';
 
+export function inputOf({ path }: SoundFile): string {
+  const onDisk = pathOnDisk(path);
+  return `file:${typeof onDisk === 'string' ? onDisk : BY_DESCRIPTOR}`;
+}
+
 function options({ file }: SongBytes): string[] {
-  const onDisk = pathOnDisk(file.path);
-  const input = `file:${typeof onDisk === 'string' ? onDisk : BY_DESCRIPTOR}`;
+  const input = inputOf(file);
   const whole = isReadWhole(file);
   const seconds = whole ? WHOLE_SECONDS_MAX : PIECE_SECONDS;
   const startOf = (piece: number): number => (((piece + 0.5) / PIECES) * file.durationMs) / 1000 - PIECE_SECONDS / 2;

@@ -1,6 +1,8 @@
 // Messages between a SoundReader and its process.
 import type { ErrorCode } from '../../lib/errors.ts';
-import type { FileDescription } from '../../lib/music/song.ts';
+import type { Measurement } from '../../lib/music/measured-loudness.ts';
+import type { Excerpt, FileDescription } from '../../lib/music/song.ts';
+import type { Millis } from '../../lib/time.ts';
 
 /** A music file on this disk, and where its sound lies. */
 export interface SoundFile extends Pick<
@@ -9,6 +11,25 @@ export interface SoundFile extends Pick<
 > {
   readonly path: string;
 }
+
+export function soundFileOf(path: string, description: FileDescription): SoundFile {
+  const { codec, suffix, durationMs, prefixBytes, payloadBytes, suffixBytes } = description;
+  return { path, codec, suffix, durationMs, prefixBytes, payloadBytes, suffixBytes };
+}
+
+export interface LoudnessRequest {
+  /** A file, or a URL on this computer. */
+  readonly source: SoundFile | string;
+  /** For a track of a cue sheet, its part of the file. */
+  readonly excerpt?: Omit<Excerpt, 'index'> | undefined;
+  readonly durationMs: Millis;
+}
+
+export type SoundRequest = SoundFile | LoudnessRequest;
+
+export type LoudnessAnswer =
+  | { readonly kind: 'measured'; readonly measurement: Measurement }
+  | { readonly kind: 'unsupported' };
 
 export type SoundAnswer =
   /** 32 numbers. Two songs sound alike when the dot product of their numbers is large. */
@@ -20,6 +41,7 @@ export type SoundAnswer =
 
 export type SoundReply =
   | SoundAnswer
+  | LoudnessAnswer
   /** The disk or a change of the file is to blame: the next time it may succeed. */
   | { readonly kind: 'failed'; readonly code: ErrorCode; readonly reason: string }
   /** Sent for each piece. When nothing follows `decoding`, the song is to blame. */

@@ -60,6 +60,13 @@ export class SongBytes {
     }
   }
 
+  /** @throws errors of the disk, if any part of the audio can't be read */
+  readThrough(): void {
+    const { prefixBytes, payloadBytes } = this.file;
+    for (let at = 0; at < payloadBytes; at += UNKNOWN_LENGTH_BYTES)
+      this.#read(prefixBytes + at, Math.min(UNKNOWN_LENGTH_BYTES, payloadBytes - at));
+  }
+
   close(): void {
     closeSync(this.descriptor);
   }

@@ -1,7 +1,8 @@
 // The process that listens to songs, one after the other. A decoder that crashes, hangs or leaks does the peer no harm.
 import { PeerError } from '../../lib/errors.ts';
 import { describeSound } from './describe.ts';
-import type { SoundFile, SoundReply } from './messages.ts';
+import { measureLoudness } from './measure-loudness.ts';
+import type { LoudnessRequest, SoundFile, SoundReply, SoundRequest } from './messages.ts';
 import { FeatureExtractor } from './feature-extractor.ts';
 import { SongBytes } from './pieces.ts';
 
@@ -28,9 +29,25 @@ async function describe(file: SoundFile, collected: FeatureExtractor): Promise<v
   }
 }
 
+async function measure(request: LoudnessRequest): Promise<void> {
+  const onProgress = (): void => reply({ kind: 'progress', doing: 'reading' });
+  let song: SongBytes | undefined;
+  try {
+    if (typeof request.source !== 'string') song = new SongBytes(request.source, onProgress);
+    reply(await measureLoudness(request, song, onProgress));
+  } catch (error) {
+    reply(replyTo(error));
+  } finally {
+    song?.close();
+  }
+}
+
 if (process.send !== undefined) {
   const collected = new FeatureExtractor();
-  process.on('message', (file: SoundFile) => void describe(file, collected));
+  process.on(
+    'message',
+    (request: SoundRequest) => void ('source' in request ? measure(request) : describe(request, collected)),
+  );
   process.on('disconnect', () => process.exit());
   // A terminal and service managers send these to every process. The peer ends this one in its own time.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});

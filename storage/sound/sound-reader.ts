@@ -1,14 +1,23 @@
-// Describes how songs sound, in a child process at the lowest priority.
+// Describes how songs sound and measures their loudness, in a child process at the lowest priority.
 import { constants } from 'node:os';
 import { PeerError } from '../../lib/errors.ts';
 import { HelperProcess, ProcessFailure } from '../../lib/helper-process.ts';
+import type { Measurement } from '../../lib/music/measured-loudness.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import { NotResponding } from '../gate/gate.ts';
 import { gateOf } from '../gate/gates.ts';
 import { isAway, unlessAway } from '../gate/outside.ts';
 import { isPresent } from '../gate/presence.ts';
-import type { AnalysisStage, SoundAnswer, SoundFile, SoundReply } from './messages.ts';
+import type {
+  AnalysisStage,
+  LoudnessAnswer,
+  LoudnessRequest,
+  SoundAnswer,
+  SoundFile,
+  SoundReply,
+  SoundRequest,
+} from './messages.ts';
 
 export type { SoundAnswer, SoundFile } from './messages.ts';
 
@@ -23,7 +32,7 @@ const BLAMES = {
 };
 
 export class SoundReader {
-  readonly #helper: HelperProcess<SoundFile, SoundReply>;
+  readonly #helper: HelperProcess<SoundRequest, SoundReply>;
   readonly #songs = new SerialQueue();
   #isClosed = false;
 
@@ -43,11 +52,23 @@ export class SoundReader {
    *  @throws PeerError if the song is not to blame, so that another attempt may succeed */
   describe(file: SoundFile): Promise<SoundAnswer> {
     return this.#songs.run(async () => {
-      const answer = isAway(file.path) ? undefined : await this.#ask(file);
+      const answer = isAway(file.path) ? undefined : ((await this.#ask(file, file.path)) as SoundAnswer);
       // ffmpeg reads the file itself, so a failing disk can look like a song without sound.
       const isInDoubt = answer?.kind === 'silent' && gateOf(file.path) && !(await isPresent(file.path));
       if (!answer || isInDoubt) throw new PeerError('UNREADABLE', BLAMES.reading);
       return answer;
+    });
+  }
+
+  /** An undecodable song gets a measurement without blocks, like silence.
+   *  @throws PeerError if the song is not to blame, so that another attempt may succeed */
+  measure(request: LoudnessRequest): Promise<Measurement | 'unsupported'> {
+    return this.#songs.run(async () => {
+      const path = typeof request.source === 'string' ? undefined : request.source.path;
+      const answer = path !== undefined && isAway(path) ? undefined : await this.#ask(request, path);
+      if (answer?.kind === 'measured') return answer.measurement;
+      if (answer?.kind === 'unsupported') return 'unsupported';
+      throw new PeerError('UNREADABLE', BLAMES.reading);
     });
   }
 
@@ -57,7 +78,7 @@ export class SoundReader {
     return this.#helper.close();
   }
 
-  async #ask(file: SoundFile): Promise<SoundAnswer> {
+  async #ask(request: SoundRequest, path: string | undefined): Promise<SoundAnswer | LoudnessAnswer> {
     if (this.#isClosed) throw new PeerError('CANCELLED', 'audio analysis has stopped');
     let stage = 'starting' as AnalysisStage | 'starting';
     const isProgress = (reply: SoundReply): boolean => {
@@ -65,11 +86,12 @@ export class SoundReader {
       return reply.kind === 'progress';
     };
     try {
-      const reply = await this.#helper.use((connection) =>
-        unlessAway(file.path, () => connection.ask(file, isProgress)),
-      );
+      const reply = await this.#helper.use((connection) => {
+        const ask = (): Promise<SoundReply> => connection.ask(request, isProgress);
+        return path === undefined ? ask() : unlessAway(path, ask);
+      });
       if (reply.kind === 'failed') throw new PeerError(reply.code, reply.reason);
-      return reply as SoundAnswer;
+      return reply as SoundAnswer | LoudnessAnswer;
     } catch (error) {
       if (error instanceof NotResponding) throw new PeerError('UNREADABLE', BLAMES.reading);
       if (!(error instanceof ProcessFailure)) throw error;

@@ -105,6 +105,6 @@ export class Machine {
 
   // What a desktop session of the outer machine exports (XDG directories, D-Bus addresses) is not of this one.
   #environment(env: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
-    return { PATH: process.env['PATH'], LANG: 'C.UTF-8', NO_COLOR: '1', HOME: this.directory, SPOTIFY_PEER_SIMULATED_COMPUTER: '1', SPOTIFY_PEER_ALLOW_SLEEP: '1', ...env };
+    return { PATH: process.env['PATH'], LANG: 'C.UTF-8', NO_COLOR: '1', HOME: this.directory, SPOTIFY_PEER_SIMULATED_COMPUTER: '1', SPOTIFY_PEER_ALLOW_SLEEP: '1', SPOTIFY_PEER_NO_LOUDNESS: '1', ...env };
   }
 }

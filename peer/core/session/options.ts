@@ -16,6 +16,7 @@ import type { LocalFiles } from '../../../storage/local-files.ts';
 import type { CopiesMachine } from '../../copies/copies.ts';
 import type { ChosenFolder } from '../../copies/protection/backup-disk.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
+import type { LoudnessTuning } from '../../loudness/loudness-meter.ts';
 import type { Programs } from '../../services/programs.ts';
 import type { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { SentBytes } from '../../sharing/sent-bytes.ts';
@@ -74,6 +75,7 @@ export interface SessionOptions {
   readonly log: Log;
   readonly allowedRoles: readonly Role[];
   readonly programs?: Programs | undefined;
+  readonly loudnessTuning?: LoudnessTuning | undefined;
   /** Whether all these computers were in that network under another key. */
   readonly wereIn: (network: NetworkId, machines: Iterable<PeerId>) => Promise<boolean>;
   /** Called when another computer has the same identity, so that this one needs a new one. */

@@ -12,6 +12,7 @@ import type { OperationStore } from '../../../storage/operation-store.ts';
 import { LateLikeResolver } from '../../library/late-like-resolver.ts';
 import { matchSongs } from '../../library/playlist-files.ts';
 import { Successions } from '../../library/successions.ts';
+import { LoudnessMeter } from '../../loudness/loudness-meter.ts';
 import { shareComputerNames } from '../../members/computer-names.ts';
 import { Suggestions } from '../../recommendations/suggestions.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
@@ -37,6 +38,7 @@ export interface Session extends MemberParts, Views, RoleParts, Sync, Diagnostic
   readonly cache: NetworkCache;
   readonly ownRegisters: OwnRegisters;
   readonly suggestions: Suggestions;
+  readonly loudness: LoudnessMeter;
   readonly merging: Merging;
   readonly sharing: Sharing;
   readonly streaming: Streaming;
@@ -92,6 +94,16 @@ function openParts(context: SessionContext): Session {
   const sharing = openSharing(base);
   const copyParts = openCopies({ ...base, sharing });
   const streaming = new Streaming({ ...base, sharing, copies: copyParts.copies });
+  const loudness = new LoudnessMeter({
+    ...base,
+    ownFiles: machine.files,
+    files: sharing.files,
+    sources: sharing.sources,
+    hasFfmpeg: async () => (await streaming.transcoder.formats()).size > 0,
+    isBusy: () => isPlaying() || machine.scanning() || suggestions.describedSoFar.working,
+    onMeasured: () => emit('catalog'),
+    tuning: context.loudnessTuning,
+  });
   catalog.onChange(() => emit('catalog'));
 
   const verificationOff = new FeatureRegister('verification-off', base);
@@ -115,6 +127,7 @@ function openParts(context: SessionContext): Session {
     cache,
     ownRegisters,
     suggestions,
+    loudness,
     merging: new Merging(base),
     sharing,
     streaming,
@@ -155,5 +168,6 @@ async function goOnline(session: Session, { log, trouble }: SessionContext): Pro
   session.storedNames.start();
   session.copies.start();
   session.suggestions.start();
+  session.loudness.start();
   void session.announceVerification();
 }

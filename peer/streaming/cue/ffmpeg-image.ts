@@ -66,7 +66,7 @@ interface Input {
 
 /** ffmpeg has to seek, which a pipe does not allow. So it reads the image from a secret URL on the loopback interface,
  *  which exists only while it runs. */
-async function serve({ file, read }: ImageFile, aheadBytes: number): Promise<Input> {
+export async function serve({ file, read }: ImageFile, aheadBytes: number): Promise<Input> {
   const path = `/${randomBytes(24).toString('hex')}`;
   const failed = new AbortController();
   const end = sizeOf(file);

@@ -212,7 +212,7 @@ t.test('the format number changes whenever snapshots do', async (t) => {
     hash.update('array' in section ? section.array : JSON.stringify(section.value));
   t.same(
     [SNAPSHOT_FORMAT, hash.digest('hex').slice(0, 16)],
-    [7, '9937857636c74188'],
+    [8, 'a5fbf17b8153432a'],
     'if this fails, increment SNAPSHOT_FORMAT and update both values here',
   );
 });

@@ -1,0 +1,247 @@
+// Measures the songs that have no ReplayGain tags, once for the whole house. The next songs of each queue are measured
+// at once, even while music plays. All others wait until this computer is idle. Both pause on battery.
+import type { PeerId, SongId } from '../../lib/ids.ts';
+import { MEASURED_AHEAD_SONGS, MEASURED_AHEAD_SONG_MS_MAX } from '../../lib/limits.ts';
+import type { Trouble } from '../../lib/log.ts';
+import {
+  encodeMeasurement,
+  loudnessKey,
+  type Measurement,
+  parseLoudnessKey,
+} from '../../lib/music/measured-loudness.ts';
+import { parseDescriptionKey } from '../../lib/music/song.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
+import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { Database } from '../../storage/database.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { LoudnessStore } from '../../storage/loudness-store.ts';
+import type { OperationStore } from '../../storage/operation-store.ts';
+import { SoundReader } from '../../storage/sound/sound-reader.ts';
+import type { Members } from '../members/members.ts';
+import { type Analysis, AnalysisPasses, DELAY_MS } from '../recommendations/analysis-passes.ts';
+import { IdleDetector } from '../recommendations/idle.ts';
+import { FeatureRegister } from '../replication/feature-register.ts';
+import type { Replica } from '../replication/replica.ts';
+import type { Change } from '../replication/transaction.ts';
+import { NEARBY } from '../sharing/reach.ts';
+import type { People } from '../user-data/user-data.ts';
+import { measureSong, type SongSources } from './measure-song.ts';
+import { Measurers } from './measurers.ts';
+import { allUnmeasured, entryOf, type Unmeasured, unmeasured, unmeasuredOf } from './unmeasured.ts';
+
+/** Only tests set these. */
+export interface LoudnessTuning {
+  readonly delayMs?: Millis;
+  readonly graceMs?: Millis;
+  readonly isOnBattery?: () => Promise<boolean>;
+  readonly load?: () => number;
+  readonly lookMs?: Millis;
+}
+
+export interface LoudnessMeterOptions extends SongSources {
+  readonly clock: Clock;
+  readonly database: Database;
+  readonly store: OperationStore;
+  readonly replica: Replica;
+  readonly catalog: Catalog;
+  readonly people: People;
+  readonly members: Members;
+  readonly hasFfmpeg: () => Promise<boolean>;
+  /** Whether this computer has other work, which goes first. */
+  readonly isBusy: () => boolean;
+  /** Pages should fetch their songs again. This is rare, unless the measured songs are about to play. */
+  readonly onMeasured: () => void;
+  readonly tuning: LoudnessTuning | undefined;
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
+}
+
+type Passes = AnalysisPasses<Unmeasured, Measurement, SoundReader>;
+
+/** People often change a queue several times in a row. */
+const QUEUE_DELAY_MS: Millis = 1_000;
+const QUEUE_ANNOUNCE_MS: Millis = 5_000;
+/** A computer on battery doesn't measure its share of a queue, which can't wait for long. */
+const QUEUE_PATIENCE_MS: Millis = 30_000;
+/** A queue's songs are measured in batches, whenever an unmeasured one is this near. */
+const QUEUE_NEAR_SONGS = 5;
+/** Measuring a library takes many hours, during which pages and downloads catch up this often. */
+const NOTIFY_MS: Millis = 10 * 60_000;
+
+export class LoudnessMeter {
+  readonly #options: LoudnessMeterOptions;
+  readonly #onError: (error: unknown) => void;
+  readonly #register: FeatureRegister;
+  readonly #measurers: Measurers;
+  readonly #all: Passes;
+  readonly #queued: Passes;
+  /** The measurements under way, because both kinds of pass may reach the same song. */
+  readonly #running = new Map<SongId, ReturnType<typeof measureSong>>();
+  #upcoming: readonly Unmeasured[] = [];
+  #canMeasure = false;
+  #cancelStart: (() => void) | undefined;
+  #cancelNotice: (() => void) | undefined;
+
+  constructor(options: LoudnessMeterOptions) {
+    this.#options = options;
+    const { self, catalog, replica, members, sources, isBusy, tuning, shutdown } = options;
+    const delayMs = tuning?.delayMs ?? DELAY_MS;
+    const onError = (this.#onError = options.trouble('cannot measure loudness'));
+    this.#register = new FeatureRegister('loudness', options);
+    const isNearby = (peer: PeerId): boolean => sources.reaches(peer, NEARBY);
+    this.#measurers = new Measurers({
+      ...options,
+      register: this.#register,
+      isNearby,
+      online: () => members.online(),
+      graceMs: tuning?.graceMs ?? 2 * DELAY_MS,
+      onGraceOver: () => this.#look(),
+    });
+    const analysis = this.#analysis();
+    const shared = { self, catalog, onError, write: (changes: readonly Change[]) => replica.write(changes) };
+    this.#all = new AnalysisPasses(analysis, {
+      ...shared,
+      delayMs,
+      idle: new IdleDetector({ ...tuning, isPlaying: isBusy }),
+    });
+    this.#queued = new AnalysisPasses(
+      { ...analysis, items: () => this.#whileUpcoming() },
+      {
+        ...shared,
+        delayMs: Math.min(delayMs, QUEUE_DELAY_MS),
+        patienceMs: QUEUE_PATIENCE_MS,
+        announceEveryMs: QUEUE_ANNOUNCE_MS,
+        idle: new IdleDetector({ ...tuning, isPlaying: () => false, load: () => 0 }),
+      },
+    );
+    replica.listen({
+      changed: (_, winners) => this.#refresh(winners),
+      dropped: () => void (this.#canMeasure && this.#begin().catch(onError)),
+    });
+    let reached = '';
+    members.on('links', () => {
+      if (!this.#canMeasure) return;
+      const before = reached;
+      reached = Array.from(members.online(), (peer) => `${peer} ${isNearby(peer)}`).join();
+      if (reached === before) return;
+      this.#measurers.meet();
+      this.#look();
+    });
+    shutdown.add(async () => {
+      this.#cancelStart?.();
+      this.#cancelNotice?.();
+      this.#measurers.stop();
+      await Promise.all([this.#all.stop(), this.#queued.stop()]);
+    });
+  }
+
+  start(): void {
+    const { clock, tuning } = this.#options;
+    // The test suites count operations and processes, and compare the levels of recorded sound.
+    if (!tuning && process.env['SPOTIFY_PEER_NO_LOUDNESS']) return;
+    const begin = (): void => void this.#begin().catch(this.#onError);
+    this.#cancelStart = clock.after(tuning?.delayMs ?? DELAY_MS, begin, { ref: false });
+  }
+
+  async #begin(): Promise<void> {
+    const { hasFfmpeg, catalog } = this.#options;
+    if (!(await hasFfmpeg())) return this.#register.withdraw();
+    await this.#register.announce();
+    await catalog.settled();
+    this.#canMeasure = true;
+    this.#measurers.meet();
+    this.#queued.progressed();
+    this.#look();
+    await this.#readQueues();
+  }
+
+  #look(): void {
+    if (!this.#canMeasure) return;
+    this.#all.look();
+    this.#queued.look();
+  }
+
+  #analysis(): Analysis<Unmeasured, Measurement, SoundReader> {
+    const { catalog, database } = this.#options;
+    return {
+      readers: 1,
+      makeReader: () => new SoundReader(),
+      loaded: () => this.#measurers.readAnnouncements(),
+      store: new LoudnessStore(database),
+      items: (library, due) =>
+        due === 'all'
+          ? allUnmeasured(library)
+          : unmeasuredOf(
+              due.map(({ audio }) => audio),
+              library,
+            ),
+      has: (id) => catalog.current?.measurements.has(id) ?? false,
+      computersFor: (item, library) => {
+        const song = entryOf(item, library);
+        return song ? this.#measurers.for(song.holders) : [];
+      },
+      analyse: async (item, reader) => this.#measure(item, await catalog.library(), reader),
+      toChange: (id, measurement) => ({ key: loudnessKey(id), value: encodeMeasurement(measurement) }),
+    };
+  }
+
+  async #measure(item: Unmeasured, library: Library, reader: SoundReader): ReturnType<typeof measureSong> {
+    const song = entryOf(item, library);
+    if (!song) return undefined;
+    const running = this.#running.get(item.id) ?? measureSong(song, reader, this.#options);
+    this.#running.set(item.id, running);
+    return running.finally(() => this.#running.delete(item.id));
+  }
+
+  /** Ends when other songs are queued, so that the next pass starts with those. */
+  *#whileUpcoming(): Generator<Unmeasured> {
+    const upcoming = this.#upcoming;
+    for (const item of upcoming) if (upcoming === this.#upcoming) yield item;
+  }
+
+  #refresh(changed: readonly Operation[]): void {
+    if (!this.#cancelStart) return;
+    const { self, clock, catalog } = this.#options;
+    const measured = changed.filter(({ key }) => parseLoudnessKey(key));
+    const isUpcoming = ({ key }: Operation): boolean => this.#upcoming.some(({ id }) => loudnessKey(id) === key);
+    if (measured.some(isUpcoming)) {
+      this.#queued.progressed();
+      void catalog.settled().then(() => this.#notify());
+    } else if (measured.length > 0) this.#cancelNotice ??= clock.after(NOTIFY_MS, () => this.#notify(), { ref: false });
+    if (changed.some(({ key }) => key.startsWith('session/'))) this.#readQueues().catch(this.#onError);
+    if (!this.#canMeasure) return;
+    if (measured.some(({ origin }) => origin !== self)) this.#all.progressed();
+    // A disk has come or gone, or a computer has gained or lost ffmpeg.
+    if (changed.some(({ key }) => key.startsWith(UNREADABLE_PREFIX) || key === this.#register.key)) this.#look();
+    const audios = changed.flatMap(({ key }) => parseDescriptionKey(key)?.song ?? []);
+    this.#all.lookAt(audios.map((audio) => ({ id: audio, audio })));
+  }
+
+  #notify(): void {
+    this.#cancelNotice?.();
+    this.#cancelNotice = undefined;
+    this.#options.onMeasured();
+  }
+
+  async #readQueues(): Promise<void> {
+    const { people, catalog } = this.#options;
+    await people.settled();
+    const library = await catalog.library();
+    const playing = people.queues.all().filter(({ queue }) => queue.playing);
+    const next = (count: number): Unmeasured[] =>
+      playing
+        .flatMap(({ queue: { songs, index } }) => songs.slice(index, index + count))
+        .flatMap((id) => library.song(id) ?? [])
+        .filter(({ durationMs }) => durationMs <= MEASURED_AHEAD_SONG_MS_MAX)
+        .flatMap((song) => unmeasured(song, library) ?? []);
+    const known = new Set(this.#upcoming.map(({ id }) => id));
+    if (next(QUEUE_NEAR_SONGS).every(({ id }) => known.has(id))) return;
+    this.#upcoming = next(MEASURED_AHEAD_SONGS);
+    // The computers whose turn it is get their time for these songs.
+    this.#queued.progressed();
+    if (this.#canMeasure) this.#queued.look();
+  }
+}

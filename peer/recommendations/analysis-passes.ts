@@ -1,0 +1,251 @@
+// Schedules an analysis of songs, such as their audio features or their loudness, for times when this computer is idle.
+// One computer analyses a song for all: each song has its own order of computers, and the first one online begins.
+import { setImmediate } from 'node:timers/promises';
+import { codeOf } from '../../lib/errors.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
+import { mix } from '../../lib/mix.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { Change } from '../replication/transaction.ts';
+import type { IdleDetector } from './idle.ts';
+
+interface Job {
+  /** The id under which the result is stored. */
+  readonly id: SongId;
+}
+
+interface Closable {
+  close(): Promise<void>;
+}
+
+export interface Analysis<Item extends Job, Result, Reader extends Closable> {
+  /** The number of songs that are analysed at a time. */
+  readonly readers: number;
+  readonly makeReader: () => Reader;
+  /** Resolves when `has` and `computersFor` can answer. */
+  readonly loaded?: (() => Promise<void>) | undefined;
+  /** The work of one pass. Yielding undefined lets a long search pause. */
+  readonly items: (library: Library, due: readonly Item[] | 'all') => Iterator<Item | undefined>;
+  /** Whether any computer has announced a result. */
+  readonly has: (id: SongId) => boolean;
+  /** The online computers that share a song's work. It is skipped unless this one is among them. */
+  readonly computersFor: (item: Item, library: Library) => readonly PeerId[];
+  /** @returns null if the song has nothing to announce, and undefined if its file is gone
+   *  @throws if the song isn't to blame, so that the next pass tries again */
+  readonly analyse: (item: Item, reader: Reader) => Promise<Result | null | undefined | 'unsupported'>;
+  readonly store: {
+    get(id: SongId): Promise<Result | null | undefined>;
+    put(id: SongId, result: Result | null): Promise<void>;
+  };
+  readonly toChange: (id: SongId, result: Result) => Change;
+}
+
+export interface PassOptions {
+  readonly self: PeerId;
+  readonly catalog: Pick<Catalog, 'library'>;
+  readonly write: (changes: readonly Change[]) => Promise<unknown>;
+  readonly idle: IdleDetector;
+  readonly onError: (error: unknown) => void;
+  /** Work began, went on for a while, or ended. */
+  readonly onProgress?: () => void;
+  /** The pause before a pass. */
+  readonly delayMs?: Millis | undefined;
+  readonly patienceMs?: Millis | undefined;
+  readonly announceEveryMs?: Millis;
+}
+
+/** A computer that has just started, or found songs, has other work. */
+export const DELAY_MS: Millis = 60_000;
+/** Time without any new result after which a computer also analyses songs that are the turn of others. These may be
+ *  of an earlier version, on battery, or without a decoder. */
+const PATIENCE_MS: Millis = 10 * 60_000;
+const LOOK_AGAIN_MS: Millis = 30_000;
+/** Pages that show the progress ask for everything anew. */
+const ANNOUNCE_EVERY_MS: Millis = 10_000;
+/** With more files than this to come back to, the next pass goes through all files instead. */
+const DUE_MAX = 4_096;
+/** Going through a long list of songs that are the turn of others earns a longer pause. */
+const LOOK_AGAIN_MS_PER_SONG: Millis = 5;
+const FILES_PER_TURN = 1_024;
+const WRITTEN_AT_ONCE = 256;
+
+/** One pass over the files, which all readers share. */
+interface Pass<Item> {
+  readonly library: Library;
+  readonly items: Iterator<Item | undefined>;
+  /** The songs that the readers are working on. */
+  readonly current: Set<SongId>;
+  seen: number;
+  leftToOthers: number;
+}
+
+export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
+  readonly #analysis: Analysis<Item, Result, Reader>;
+  readonly #options: PassOptions;
+  readonly #stop = new AbortController();
+  /** Songs that this computer has no decoder for. Somebody may install ffmpeg before the next start. */
+  readonly #unsupported = new Set<SongId>();
+  /** The files for the next pass: new ones, unreadable ones, and those that were the turn of others. */
+  #due: Item[] | 'all' = 'all';
+  /** Results that are stored here. If the program ends before they are announced, the next start finds them. */
+  readonly #unannounced = new Map<SongId, Result>();
+  #timer: NodeJS.Timeout | undefined;
+  #work: Promise<void> | undefined;
+  #progressAt = performance.now();
+
+  constructor(analysis: Analysis<Item, Result, Reader>, options: PassOptions) {
+    this.#analysis = analysis;
+    this.#options = options;
+  }
+
+  /** Whether songs are being analysed here. */
+  get isWorking(): boolean {
+    return this.#work !== undefined;
+  }
+
+  /** Number of songs that ffmpeg could decode, if it were installed here. */
+  get unsupported(): number {
+    return this.#unsupported.size;
+  }
+
+  /** Any song may need analysing: this computer has started, or another one went. */
+  look(): void {
+    this.#due = 'all';
+    this.#schedule();
+  }
+
+  /** These songs may need analysing. */
+  lookAt(items: readonly Item[]): void {
+    for (const item of items) this.#remember(item);
+    if (items.length > 0) this.#schedule();
+  }
+
+  /** Somebody analysed a song. */
+  progressed(): void {
+    this.#progressAt = performance.now();
+  }
+
+  async stop(): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#stop.abort();
+    await this.#work;
+  }
+
+  #remember(item: Item): void {
+    if (this.#due !== 'all' && this.#due.push(item) > DUE_MAX) this.#due = 'all';
+  }
+
+  #schedule(afterMs: Millis = this.#options.delayMs ?? DELAY_MS): void {
+    clearTimeout(this.#timer);
+    if (this.#stop.signal.aborted) return;
+    this.#timer = setTimeout(() => this.#begin(), afterMs).unref();
+  }
+
+  #begin(): void {
+    if (this.#work) return this.#schedule();
+    const { onError, onProgress, announceEveryMs = ANNOUNCE_EVERY_MS } = this.#options;
+    const timer = setInterval(() => void this.#announce().catch(onError).then(onProgress), announceEveryMs).unref();
+    this.#work = this.#analyseAll()
+      .catch(onError)
+      .finally(() => {
+        clearInterval(timer);
+        this.#work = undefined;
+        onProgress?.();
+      });
+  }
+
+  async #analyseAll(): Promise<void> {
+    const { catalog, delayMs = DELAY_MS } = this.#options;
+    const analysis = this.#analysis;
+    await analysis.loaded?.();
+    const readers = Array.from({ length: analysis.readers }, analysis.makeReader);
+    const closed = (): Promise<unknown> => Promise.all(readers.map((reader) => reader.close()));
+    this.#stop.signal.addEventListener('abort', closed, { once: true });
+    try {
+      const due = this.#due;
+      this.#due = [];
+      const library = await catalog.library();
+      const items = analysis.items(library, due);
+      const pass: Pass<Item> = { library, items, current: new Set(), seen: 0, leftToOthers: 0 };
+      const results = await Promise.allSettled(readers.map((reader) => this.#workThrough(pass, reader)));
+      for (const result of results) if (result.status === 'rejected') throw result.reason;
+      await this.#announce();
+      const pauseMs = Math.max(LOOK_AGAIN_MS, pass.leftToOthers * LOOK_AGAIN_MS_PER_SONG);
+      if (pass.leftToOthers > 0) this.#schedule(delayMs < DELAY_MS ? delayMs : pauseMs);
+    } catch (error) {
+      this.#due = 'all';
+      throw error;
+    } finally {
+      this.#stop.signal.removeEventListener('abort', closed);
+      await closed();
+    }
+  }
+
+  async #workThrough(pass: Pass<Item>, reader: Reader): Promise<void> {
+    for (let next = pass.items.next(); !next.done && !this.#stop.signal.aborted; next = pass.items.next()) {
+      if (++pass.seen % FILES_PER_TURN === 0) await setImmediate();
+      if (!next.value) continue;
+      const { id } = next.value;
+      if (this.#analysis.has(id) || this.#unsupported.has(id) || pass.current.has(id)) continue;
+      pass.current.add(id);
+      await this.#analyse(next.value, pass, reader);
+      pass.current.delete(id);
+      if (this.#unannounced.size >= WRITTEN_AT_ONCE) await this.#announce();
+    }
+  }
+
+  #turnOf(item: Item, library: Library): 'now' | 'later' | 'never' {
+    const { self, patienceMs = PATIENCE_MS } = this.#options;
+    const computers = this.#analysis.computersFor(item, library);
+    if (!computers.includes(self)) return 'never';
+    if (performance.now() - this.#progressAt > patienceMs) return 'now';
+    return computers.every((peer) => peer === self || placeOf(self, item.id) < placeOf(peer, item.id))
+      ? 'now'
+      : 'later';
+  }
+
+  async #analyse(item: Item, pass: Pass<Item>, reader: Reader): Promise<void> {
+    const { idle, onError } = this.#options;
+    const { store, has, analyse } = this.#analysis;
+    const { signal } = this.#stop;
+    const { id } = item;
+    if (this.#turnOf(item, pass.library) === 'never') return;
+    const known = await store.get(id);
+    if (known) this.#unannounced.set(id, known);
+    if (known !== undefined) return;
+    if (this.#turnOf(item, pass.library) === 'now') await idle.here(signal);
+    if (signal.aborted || has(id)) return;
+    // A computer that came during the wait may be the first one now.
+    const turn = this.#turnOf(item, pass.library);
+    if (turn === 'never') return;
+    if (turn === 'later') {
+      pass.leftToOthers += 1;
+      return this.#remember(item);
+    }
+    try {
+      const result = await analyse(item, reader);
+      if (result === 'unsupported') return void this.#unsupported.add(id);
+      if (result !== undefined) await store.put(id, result);
+      if (result) this.#unannounced.set(id, result);
+    } catch (error) {
+      this.#remember(item);
+      if (!signal.aborted && codeOf(error) === undefined) onError(error);
+    }
+  }
+
+  async #announce(): Promise<void> {
+    const { has, toChange } = this.#analysis;
+    const changes = [...this.#unannounced].flatMap(([id, result]) => (has(id) ? [] : toChange(id, result)));
+    this.#unannounced.clear();
+    if (changes.length === 0) return;
+    await this.#options.write(changes).catch((error: unknown) => {
+      this.#due = 'all';
+      if (codeOf(error) === undefined) throw error;
+    });
+  }
+}
+
+/** Place of a computer in the order of a song. */
+const placeOf = (peer: PeerId, song: SongId): number =>
+  mix(Number.parseInt(peer.slice(0, 8), 16) ^ Number.parseInt(song.slice(0, 8), 16));

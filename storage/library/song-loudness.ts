@@ -1,0 +1,78 @@
+// Gives each song its track and album loudness: from its tags, or else from measurements. These are looked up on
+// demand, so that a new measurement changes no row of the library and outdates no list.
+import type { FileDetails, Loudness } from '../../lib/music/file-details.ts';
+import {
+  albumLoudnessOf,
+  type Level,
+  levelOfTag,
+  levelsOf,
+  type Measurement,
+  measurementId,
+  peakOf,
+  trackLoudnessOf,
+} from '../../lib/music/measured-loudness.ts';
+import { type Album, type LibrarySong, withVersions } from './album-artist-genre.ts';
+import type { LoudnessTable } from './table/loudness-table.ts';
+
+export type Gains = Pick<FileDetails, 'trackLoudness' | 'albumLoudness'>;
+
+/** Assumed where the peak is unknown, so that such a song is never amplified. */
+const FULL_SCALE = 1;
+
+export class SongLoudness {
+  readonly #table: LoudnessTable;
+  readonly #libraryVersion: () => number;
+  #albums = { libraryVersion: 0, tableVersion: 0, byRow: new Map<number, Loudness | null>() };
+
+  constructor(table: LoudnessTable, libraryVersion: () => number) {
+    this.#table = table;
+    this.#libraryVersion = libraryVersion;
+  }
+
+  /** @param tagged the song's details, for a caller that has decoded them already */
+  of(song: LibrarySong, tagged: Gains = song.furtherDetails): Gains {
+    if (this.#table.isEmpty || (tagged.trackLoudness && tagged.albumLoudness)) return tagged;
+    const measurement = this.#measurementOf(song);
+    const album = song.album?.of;
+    return {
+      trackLoudness: tagged.trackLoudness ?? (measurement ? trackLoudnessOf(measurement) : null),
+      albumLoudness: tagged.albumLoudness ?? (album && !album.isOthers ? this.#ofAlbum(album) : null),
+    };
+  }
+
+  #measurementOf(song: LibrarySong): Measurement | undefined {
+    return this.#table.get(measurementId(song.audio, song.excerpt));
+  }
+
+  #ofAlbum(album: Album): Loudness | null {
+    const [libraryVersion, tableVersion] = [this.#libraryVersion(), this.#table.version];
+    if (this.#albums.libraryVersion !== libraryVersion || this.#albums.tableVersion !== tableVersion)
+      this.#albums = { libraryVersion, tableVersion, byRow: new Map() };
+    const { byRow } = this.#albums;
+    if (!byRow.has(album.row)) byRow.set(album.row, this.#computeAlbum(album));
+    return byRow.get(album.row) ?? null;
+  }
+
+  /** All songs get the same gain, even those that aren't measured yet, so that the album keeps its dynamics.
+   *  @returns null until a song of the album is measured */
+  #computeAlbum(album: Album): Loudness | null {
+    const levels: Level[] = [];
+    let tag: Loudness | null = null;
+    let [peak, isMeasured] = [0, false];
+    for (const track of album.songs) {
+      let counted: readonly Level[] | undefined;
+      for (const song of withVersions(track)) {
+        const { trackLoudness, albumLoudness } = song.furtherDetails;
+        const measurement = this.#measurementOf(song);
+        tag ??= albumLoudness;
+        isMeasured ||= measurement !== undefined;
+        if (trackLoudness) counted ??= [levelOfTag(trackLoudness, song.durationMs)];
+        else if (measurement) counted ??= levelsOf(measurement);
+        peak = Math.max(peak, measurement ? peakOf(measurement) : trackLoudness?.peak || FULL_SCALE);
+      }
+      levels.push(...(counted ?? []));
+    }
+    if (!isMeasured) return null;
+    return tag ? { gainDb: tag.gainDb, peak: Math.max(peak, tag.peak) } : albumLoudnessOf(levels, peak);
+  }
+}

@@ -235,6 +235,8 @@ export const SEARCH_RESULTS_MAX = 10_000;
 export const PROFILE_CHARACTERS_MAX = 32;
 /** Names that one person can take by renaming. Each stays reserved, and is checked whenever the person is shown. */
 export const PROFILE_NAMES_MAX = 100;
+/** Fingerprints in each list of a person in a backup. A restore stores them, and people rarely have more than three. */
+export const PROFILE_FINGERPRINTS_MAX = 32;
 export const PLAYLIST_NAME_CHARACTERS_MAX = 128;
 /** The name of a version, such as "Radio Edit", which becomes part of a title. */
 export const VERSION_CHARACTERS_MAX = 60;

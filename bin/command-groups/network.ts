@@ -79,7 +79,7 @@ export function declareNetwork(program: Command): void {
     .option('--profile <name>', "With --bring: copy only this person's data")
     .option(
       '--same <name>',
-      'With --bring: this name is the same person in both houses (repeatable)',
+      'With --bring: this name is the same person in both houses, or got their backup (repeatable)',
       (name, names: string[] = []) => [...names, name],
     )
     .option('--password-stdin', 'Read the password of each --same person from stdin, one per line')

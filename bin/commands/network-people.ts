@@ -70,23 +70,35 @@ export async function confirmMerge(client: Client, code: string, options: MoveOp
   await confirm('Merge the houses permanently?', options);
 }
 
+/** A shared name comes before a restored backup, which may be forged. */
+function meantBy(name: string, namesakes: readonly NamesakeJson[]): NamesakeJson | undefined {
+  const named = namesakes.filter(
+    (one) => isSameName(one.namesake, name) || (!one.restored && isSameName(one.name, name)),
+  );
+  return named.find(({ restored }) => !restored) ?? (named.length === 1 ? named[0] : undefined);
+}
+
 async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOptions) {
-  const names = [...(options.same ?? [])];
-  if (mayAsk(options) && namesakes.length > 0) {
-    process.stderr.write(`Both houses have these names: ${listed(namesakes.map(({ name }) => name))}\n`);
-    for (const { name, newName, namesake, account } of namesakes) {
-      if (account === 'removed' || names.some((one) => isSameName(one, name))) continue;
+  const chosen = (options.same ?? []).map((name) => ({ name, other: meantBy(name, namesakes) }));
+  if (mayAsk(options)) {
+    const shared = namesakes.flatMap(({ name, restored }) => (restored ? [] : name));
+    if (shared.length > 0) process.stderr.write(`Both houses have these names: ${listed(shared)}\n`);
+    for (const other of namesakes) {
+      const { name, newName, namesake, account, restored } = other;
+      if (account === 'removed' || chosen.some((one) => one.other?.name === name)) continue;
+      if (restored) process.stderr.write(`${printable(`${namesake} got a backup that may be ${name}'s.`)}\n`);
       const question = `Is your ${name} the same person as ${namesake} here? If not, they are copied as ${newName}.`;
-      if (/^y(es)?$/.test(await ask(`${printable(question)} [y/N] `))) names.push(name);
+      if (/^y(es)?$/.test(await ask(`${printable(question)} [y/N] `))) chosen.push({ name, other });
     }
   }
   const passwords = new Passwords({ fromStdin: options.passwordStdin === true });
   try {
-    const same: { name: string; password?: string }[] = [];
-    for (const name of names) {
-      const other = namesakes.find((one) => isSameName(one.name, name) || isSameName(one.namesake, name));
-      if (other?.account !== 'active') same.push({ name });
-      else same.push({ name: other.name, password: await passwords.known(`${other.namesake} in this house`) });
+    const same: { name: string; as?: string; password?: string }[] = [];
+    for (const { name, other } of chosen) {
+      const names = other?.restored ? { name: other.name, as: other.namesake } : undefined;
+      if (other?.account !== 'active') same.push(names ?? { name });
+      else
+        same.push({ name: other.name, ...names, password: await passwords.known(`${other.namesake} in this house`) });
     }
     return same;
   } finally {

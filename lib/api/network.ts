@@ -85,12 +85,17 @@ const made = object(
   { stations: count },
 );
 
-const NamesakeSchema = object({
-  name: { ...text, description: "The person's name in the previous network" },
-  newName: { ...text, description: 'Their name in this network, unless they are listed in `same`' },
-  namesake: { ...text, description: 'The person in this network who has or had one of their names' },
-  account: { ...oneOf(['none', 'active', 'removed']), description: "The state of the namesake's account" },
-});
+const NamesakeSchema = object(
+  {
+    name: { ...text, description: "The person's name in the previous network" },
+    newName: { ...text, description: 'Their name in this network, unless they are listed in `same`' },
+    namesake: { ...text, description: 'The person in this network who has or had one of their names' },
+    account: { ...oneOf(['none', 'active', 'removed']), description: "The state of the namesake's account" },
+  },
+  {
+    restored: { ...flag, description: 'True if `namesake` has another name, but got a backup that may be theirs' },
+  },
+);
 export type NamesakeJson = Infer<typeof NamesakeSchema>;
 
 const unprotected = array(text, {
@@ -105,6 +110,8 @@ const MovePreviewSchema = object({
   namesKnown: { ...flag, description: "False if the other network's names could not be compared" },
 });
 export type MovePreviewJson = Infer<typeof MovePreviewSchema>;
+
+const sameAs = { ...personName, description: 'The `namesake` who is meant. Required for one that is `restored`.' };
 
 const exposureChoice = {
   self: {
@@ -248,7 +255,7 @@ export const networkRoutes = {
           description: 'Whether to copy user data from the previous network into this one. The copy is permanent.',
         },
         profile: onlyProfile,
-        same: array(input({ name: personName }, { password: string({ maxLength: 1_000 }) }), {
+        same: array(input({ name: personName }, { as: sameAs, password: string({ maxLength: 1_000 }) }), {
           maxItems: 100,
           description:
             "With `bring`: people who are the same as their namesakes here. A namesake with an account must consent, with that account's password or by making this request.",

@@ -1,15 +1,19 @@
 // Backs up each profile together with its names and privacy settings.
 import { codeOf } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
-import { PROFILE_NAMES_MAX } from '../../lib/limits.ts';
+import { PROFILE_FINGERPRINTS_MAX, PROFILE_NAMES_MAX } from '../../lib/limits.ts';
 import { comparable } from '../../lib/typed-names.ts';
+import type { Change } from '../replication/transaction.ts';
 import type { Account, accounts } from './accounts/account.ts';
 import { type Backup, type MergeContext, parse } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { encodeProfile, type NamedProfile, profileKey, profileNamed } from './base/profile.ts';
+import { type Identity, identityOf } from './base/identity.ts';
 import type { plays } from './play.ts';
 import type { privacy } from './privacy.ts';
 import type { profiles } from './profiles.ts';
+
+type SavedIdentity = Omit<Identity, 'received'>;
 
 interface ProfileRecord {
   readonly type: 'profile';
@@ -18,6 +22,9 @@ interface ProfileRecord {
   /** The names taken by renaming, ending with the current one. */
   readonly laterNames?: readonly string[] | undefined;
   readonly fingerprint?: string | undefined;
+  readonly identity?: SavedIdentity | undefined;
+  /** Records whose backup the profile got. Never saved. */
+  readonly links?: readonly Change[] | undefined;
   readonly privateListening: boolean;
   readonly usedForRecommendations: boolean;
   readonly explicitOff?: boolean | undefined;
@@ -35,6 +42,19 @@ interface People {
 export const fingerprintOf = ({ id }: Account): string => contentId('fingerprint', id);
 
 const parseName = (value: unknown): string => profileNamed(parse.tag(value)).name;
+
+function eachList<List>(
+  { created, confirmed, restored }: Readonly<Record<keyof SavedIdentity, List>>,
+  read: (list: List) => readonly string[],
+): SavedIdentity {
+  const bounded = (list: List): readonly string[] => read(list).slice(0, PROFILE_FINGERPRINTS_MAX);
+  return { created: bounded(created), confirmed: bounded(confirmed), restored: bounded(restored) };
+}
+
+function parseIdentity(value: unknown): SavedIdentity {
+  const { created, confirmed, restored } = parse.object(value);
+  return eachList({ created, confirmed, restored }, (list) => parse.list(list ?? []).map(parse.id<string>));
+}
 
 /** Repeats a person's renames, unless they have taken a name that the backup doesn't know. */
 async function restoreNames(who: NamedProfile, names: readonly string[], context: MergeContext<People>): Promise<void> {
@@ -64,13 +84,14 @@ export const profileBackup: Backup<People, ProfileRecord> = {
         parse.list(names).slice(-PROFILE_NAMES_MAX).map(parseName),
       ),
       fingerprint: parse.optional(line['fingerprint'], parse.id),
+      identity: parse.optional(line['identity'], parseIdentity),
       privateListening: parse.flag(line['privateListening']),
       usedForRecommendations: parse.flag(line['usedForRecommendations']),
       explicitOff: parse.optional(line['explicitOff'], parse.flag),
       explicitLocked: parse.optional(line['explicitLocked'], parse.flag),
     }),
   },
-  *export({ people }) {
+  async *export({ people, store }) {
     const fingerprints = new Map(people.accounts.all().map((account) => [account.profile, fingerprintOf(account)]));
     for (const { profile } of people.profiles.all()) {
       const [name = profile, ...laterNames] = people.profiles.namesOf(profile);
@@ -79,6 +100,7 @@ export const profileBackup: Backup<People, ProfileRecord> = {
         name,
         laterNames: laterNames.length > 0 ? laterNames : undefined,
         fingerprint: fingerprints.get(profile),
+        identity: eachList(await identityOf(profile, store), (list) => list),
         privateListening: people.privacy.isListeningPrivate(profile),
         usedForRecommendations: people.plays.historyOf(profile).counts,
         explicitOff: people.privacy.has(profile, 'explicit-off') || undefined,
@@ -87,33 +109,33 @@ export const profileBackup: Backup<People, ProfileRecord> = {
     }
   },
   // A backup can only make somebody's listening more private, and can only turn explicit songs off.
-  merger:
-    (context) =>
-    async ({ name, laterNames = [], privateListening, usedForRecommendations, explicitOff, explicitLocked }) => {
-      const { people, count, skip, acknowledge } = context;
-      const who = people.profiles.named(name);
-      const isPrivate = people.privacy.isListeningPrivate(who.profile);
-      const isUsed = people.plays.historyOf(who.profile).counts;
-      if (privateListening && !isPrivate) {
-        acknowledge(await people.privacy.setListeningPrivate(who, true));
-        count('settings');
-      }
-      if (!usedForRecommendations && isUsed) {
-        acknowledge(await people.plays.setCounts(who, false));
-        count('settings');
-      }
-      for (const [setting, isOn] of [
-        ['explicit-off', explicitOff],
-        ['explicit-locked', explicitLocked],
-      ] as const) {
-        if (!isOn || people.privacy.has(who.profile, setting)) continue;
-        acknowledge(await people.privacy.set(who, setting, true));
-        count('settings');
-      }
-      skip('lessPrivate', Number(isPrivate && !privateListening) + Number(usedForRecommendations && !isUsed));
-      await restoreNames(who, laterNames, context);
-      const exists = people.profiles.all().some(({ profile }) => profile === who.profile);
-      return exists ? [] : [{ key: profileKey(who.profile), value: encodeProfile(name) }];
-    },
+  merger: (context) => async (record) => {
+    const { name, laterNames = [], links = [] } = record;
+    const { privateListening, usedForRecommendations, explicitOff, explicitLocked } = record;
+    const { people, count, skip, acknowledge } = context;
+    const who = people.profiles.named(name);
+    const isPrivate = people.privacy.isListeningPrivate(who.profile);
+    const isUsed = people.plays.historyOf(who.profile).counts;
+    if (privateListening && !isPrivate) {
+      acknowledge(await people.privacy.setListeningPrivate(who, true));
+      count('settings');
+    }
+    if (!usedForRecommendations && isUsed) {
+      acknowledge(await people.plays.setCounts(who, false));
+      count('settings');
+    }
+    for (const [setting, isOn] of [
+      ['explicit-off', explicitOff],
+      ['explicit-locked', explicitLocked],
+    ] as const) {
+      if (!isOn || people.privacy.has(who.profile, setting)) continue;
+      acknowledge(await people.privacy.set(who, setting, true));
+      count('settings');
+    }
+    skip('lessPrivate', Number(isPrivate && !privateListening) + Number(usedForRecommendations && !isUsed));
+    await restoreNames(who, laterNames, context);
+    const exists = people.profiles.all().some(({ profile }) => profile === who.profile);
+    return exists ? links : [{ key: profileKey(who.profile), value: encodeProfile(name) }, ...links];
+  },
   isPrivate: ({ privateListening }) => privateListening,
 };

@@ -89,7 +89,7 @@ const PEOPLE_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: 'peer/core/networks/people/arrivals.js',
-        find: 'recognised(from)',
+        find: 'sharedGuest(from)',
         replace: 'residents.find(({ profile }) => profile === from.profile)',
       },
     ],

@@ -30,6 +30,7 @@ import {
   personIn,
   type SameRequest,
   unprotectedAmong,
+  withBothNames,
 } from './people/choices.ts';
 
 export interface NetworkApiOptions {
@@ -172,13 +173,16 @@ export class NetworkApi {
   async #bring(from: Network, request: JoinRequest): Promise<NetworkJson> {
     const { source, target, arrivals, move, othersPrivate, unprotected } = await this.#planBringing(from, request);
     const same: SamePerson[] = [];
-    for (const wanted of request.same ?? []) {
+    for (const typed of request.same ?? []) {
+      const wanted = withBothNames(typed, arrivals, source.people);
       const profile = personIn(source.people, wanted.name);
       const pair = await confirmSame(
         wanted,
         arrivals.find((one) => one.from.profile === profile),
         target.people,
       );
+      if (pair && same.some((one) => one.from === pair.from && one.to !== pair.to))
+        throw new PeerError('BAD_USAGE', `nothing was copied, because ${wanted.name} can only be one person here`);
       if (pair) same.push(pair);
     }
     const separate = arrivals.filter((one) => !same.some((pair) => pair.from === one.from.profile));

@@ -80,7 +80,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
 
   'POST /api/network/join': (call) => {
     const { code, bring, profile } = call.body;
-    const same = call.body.same?.map(({ name, password }) => ({ name, hasConsent: consentBy(call, password) }));
+    const same = call.body.same?.map(({ password, ...names }) => ({ ...names, hasConsent: consentBy(call, password) }));
     if (code === undefined && !bring) throw new PeerError('BAD_USAGE', 'a join code is required');
     if (!bring && (profile ?? same) !== undefined) throw new PeerError('BAD_USAGE', 'profile and same require bring');
     return call.core.network.join(code, { ...call.body, same });

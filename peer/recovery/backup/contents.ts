@@ -3,6 +3,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
+import { type Identity, NO_IDENTITY } from '../../user-data/base/identity.ts';
 import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
 import { isRedacted } from '../../user-data/stations/station-secrets.ts';
 import { type BackupFile, decodeBackup, type PrivateHouse } from './file.ts';
@@ -18,6 +19,8 @@ export interface SavedPerson {
   firstName: string;
   laterNames: readonly string[];
   fingerprint?: string | undefined;
+  /** Empty in backups of release 0.4 and earlier. */
+  identity: Identity;
   hasPrivateData: boolean;
   readonly playlists: SavedPlaylist[];
   readonly counts: Partial<Record<KindRecord['type'], number>>;
@@ -44,6 +47,7 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
     profile,
     firstName: profile,
     laterNames: [],
+    identity: NO_IDENTITY,
     hasPrivateData: false,
     playlists: [],
     counts: {},
@@ -65,6 +69,7 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
   person.firstName = record.name;
   person.laterNames = record.laterNames ?? [];
   person.fingerprint = record.fingerprint;
+  person.identity = { ...NO_IDENTITY, ...record.identity };
 }
 
 /** @throws PeerError BAD_FILE */

@@ -3,8 +3,11 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { comparable } from '../../../lib/typed-names.ts';
+import type { Change } from '../../replication/transaction.ts';
 import { wasMovedFrom } from '../../user-data/accounts/moved-names.ts';
 import { type NamedProfile, PARTY, type Profile } from '../../user-data/base/profile.ts';
+import { linkChanges } from '../../user-data/base/identity.ts';
+import { type Recognition, recognise, type Resident, residentsOf, unrecorded } from '../../user-data/recognise.ts';
 import { copiedId, movedFinder } from '../../user-data/playlists/derived-ids.ts';
 import { strictestSince, visibilityByName } from '../../user-data/playlists/restored-visibility.ts';
 import { fingerprintOf } from '../../user-data/profile-backup.ts';
@@ -17,10 +20,14 @@ export interface Recipient extends NamedProfile {
   readonly person: SavedPerson;
   /** The names that the profile should get. */
   readonly laterNames: readonly string[];
-  /** Whether it is the same account, or someone chose it. A playlist is no proof, as it may have gone to a namesake. */
+  /** Whether it is the same account, or someone chose it. A playlist or an identity may be someone else's. */
   readonly isCertain: boolean;
   /** Whether they may be someone here whose listening is private. */
   readonly hasPrivateNamesake?: boolean;
+  /** Whether their identity points to an account, or to someone who doesn't get the data. */
+  readonly needsConfirmation?: boolean;
+  /** Lets a later move or restore find this profile. */
+  readonly links?: readonly Change[];
 }
 
 /** By the profile in the backup. */
@@ -32,11 +39,18 @@ const namesOf = ({ firstName, laterNames }: SavedPerson): readonly string[] => [
 const namesakesOf = (person: SavedPerson, { profiles }: People): readonly Profile[] =>
   namesOf(person).flatMap((name) => (profiles.isUsed(name) ? profiles.idOf(name) : []));
 
-/** Recognises people by their account or by a playlist that they made, whatever they are called here. */
-function recognised(persons: readonly SavedPerson[], people: People): Map<Profile, Recipient> {
+/** Finds people by their account, their identity or a playlist that they made, whatever they are called here. */
+function recognised(
+  persons: readonly SavedPerson[],
+  people: People,
+  recognitions: ReadonlyMap<Profile, Recognition>,
+): Map<Profile, Recipient> {
   const accounts = new Map(people.accounts.all().map((account) => [fingerprintOf(account), account.profile]));
   const records = people.playlists.records();
   const movedTo = movedFinder(records);
+  const byAccount = (person: SavedPerson): Profile | undefined => accounts.get(person.fingerprint ?? '');
+  const byIdentity = (person: SavedPerson): Profile | undefined => recognitions.get(person.profile)?.match?.profile;
+  // Release 0.4 neither saves nor records identities, so its backups and restores leave only this guess.
   const byPlaylist = (person: SavedPerson): Profile | undefined => {
     const namesakes = namesakesOf(person, people);
     for (const { id, createdAtMs } of person.playlists) {
@@ -54,19 +68,15 @@ function recognised(persons: readonly SavedPerson[], people: People): Map<Profil
   };
   const found = new Map<Profile, Recipient>();
   const taken = new Set<Profile>();
-  for (const person of persons) {
-    const ofAccount = accounts.get(person.fingerprint ?? '');
-    const profile = ofAccount ?? byPlaylist(person);
-    if (profile === undefined || taken.has(profile)) continue;
-    taken.add(profile);
-    const laterNames = profile === person.profile ? person.laterNames : [];
-    found.set(person.profile, {
-      person,
-      profile,
-      name: people.profiles.nameOf(profile),
-      laterNames,
-      isCertain: ofAccount !== undefined,
-    });
+  for (const find of [byAccount, byIdentity, byPlaylist]) {
+    for (const person of persons.filter(({ profile }) => !found.has(profile))) {
+      const profile = find(person);
+      if (profile === undefined || taken.has(profile)) continue;
+      taken.add(profile);
+      const name = people.profiles.nameOf(profile);
+      const laterNames = profile === person.profile ? person.laterNames : [];
+      found.set(person.profile, { person, profile, name, laterNames, isCertain: find === byAccount });
+    }
   }
   return found;
 }
@@ -91,9 +101,24 @@ function spareName(name: string, attempt: number): string {
   return spare();
 }
 
+/** A profile that exists only records a backup that someone has chosen it for, and a move will still ask about it. */
+function linksOf({ person, profile }: Recipient, residents: readonly Resident[], isChosen: boolean): readonly Change[] {
+  const isNew = !residents.some((one) => one.profile === profile);
+  if (!isNew && !isChosen) return [];
+  return linkChanges(profile, isNew ? 'restored' : 'received', unrecorded(person.identity, profile, residents));
+}
+
+function isInDoubt({ profile }: Recipient, { match, candidates }: Recognition): boolean {
+  const likely = match ? [match] : candidates;
+  const own = likely.find((one) => one.profile === profile);
+  return own ? own.hadAccount : likely.length > 0;
+}
+
 export async function findRecipients({ persons }: Contents, data: UserData): Promise<Recipients> {
   const { privacy, profiles } = data.people;
-  const recipients = recognised(persons, data.people);
+  const residents = await residentsOf(data);
+  const recognitions = recognise(persons, residents);
+  const recipients = recognised(persons, data.people, recognitions);
   const taken = new Set(Array.from(recipients.values(), ({ profile }) => profile));
   const saved = new Set(persons.map(({ profile }) => profile));
   for (const person of persons.filter(({ profile }) => !recipients.has(profile))) {
@@ -114,26 +139,40 @@ export async function findRecipients({ persons }: Contents, data: UserData): Pro
     taken.add(who.profile);
     recipients.set(person.profile, { ...who, person, laterNames, isCertain: false, hasPrivateNamesake });
   }
+  for (const [profile, one] of recipients) {
+    recipients.set(profile, {
+      ...one,
+      needsConfirmation: isInDoubt(one, recognitions.get(profile) as Recognition),
+      links: linksOf(one, residents, false),
+    });
+  }
   return recipients;
 }
 
 /** Gives a one-person backup to the profile that someone has named. @throws PeerError BAD_USAGE */
-export function chosenRecipient({ persons, isPersonal }: Contents, name: string, { profiles }: People): Recipients {
+export async function chosenRecipient(
+  { persons, isPersonal }: Contents,
+  name: string,
+  data: UserData,
+): Promise<Recipients> {
   if (!isPersonal)
     throw new PeerError(
       'BAD_USAGE',
       "this backup has everyone's data, so it can't be restored to one person; choose someone with --only NAME",
     );
-  const who = profiles.named(name);
+  const who = data.people.profiles.named(name);
   if (who.profile === PARTY.profile)
     throw new PeerError('BAD_USAGE', `the name ${who.name} is reserved; choose another`);
-  return new Map(persons.map((person) => [person.profile, { ...who, person, laterNames: [], isCertain: true }]));
+  const residents = await residentsOf(data);
+  const recipients = persons.map((person): Recipient => ({ ...who, person, laterNames: [], isCertain: true }));
+  return new Map(recipients.map((one) => [one.person.profile, { ...one, links: linksOf(one, residents, true) }]));
 }
 
 /** Whether someone must say who gets a one-person backup. Without accounts, equal names are one person. */
-export const isAmbiguous = ({ person, isCertain }: Recipient, people: People): boolean =>
+export const isAmbiguous = ({ person, isCertain, needsConfirmation }: Recipient, people: People): boolean =>
   !isCertain &&
-  namesakesOf(person, people).some((profile) => profile !== person.profile || people.accounts.all().length > 0);
+  (needsConfirmation ||
+    namesakesOf(person, people).some((profile) => profile !== person.profile || people.accounts.all().length > 0));
 
 /** The existing people who get private data and may be namesakes. One without an account would see it once they have one. */
 export function accountsGettingPrivateData(recipients: Recipients, { accounts, profiles }: People): string[] {
@@ -163,8 +202,8 @@ export function exposesPrivateData(recipients: Recipients, { accounts, playlists
 /** A record as it is stored here. */
 export function reassigned(record: KindRecord, recipients: Recipients): KindRecord {
   if (!hasOwner(record)) return record;
-  const { profile, name, laterNames, hasPrivateNamesake } = recipients.get(ownerOf(record)) as Recipient;
+  const { profile, name, laterNames, links, hasPrivateNamesake } = recipients.get(ownerOf(record)) as Recipient;
   if (record.type === 'profile')
-    return { ...record, name, laterNames, privateListening: hasPrivateNamesake || record.privateListening };
+    return { ...record, name, laterNames, links, privateListening: hasPrivateNamesake || record.privateListening };
   return { ...withPeople(record, (other) => recipients.get(other)?.profile), profile };
 }

@@ -68,7 +68,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
   const contents = part?.contents ?? whole;
   // A part goes to the same profile as it would in a restore of everything.
   const everyone =
-    profile === undefined ? await findRecipients(whole, options) : chosenRecipient(contents, profile, people);
+    profile === undefined ? await findRecipients(whole, options) : await chosenRecipient(contents, profile, options);
   const recipients: Recipients = new Map(
     contents.persons.map((person) => [person.profile, { ...(everyone.get(person.profile) as Recipient), person }]),
   );
@@ -82,7 +82,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
   if (ambiguous && !ask) {
     throw new PeerError(
       'EXISTS',
-      `this backup belongs to ${currentNameOf(ambiguous.person)}, who shares a current or former name with someone here, so nothing was restored; ` +
+      `this backup belongs to ${currentNameOf(ambiguous.person)}, who could be mistaken for someone here, so nothing was restored; ` +
         `give their name here, or a new one, with: ${command()} restore --backup FILE --profile NAME`,
     );
   }

@@ -3,6 +3,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { comparable, folded } from '../../../lib/typed-names.ts';
 import { piecesOf } from '../../user-data/base/chosen-cover.ts';
+import { NO_IDENTITY } from '../../user-data/base/identity.ts';
 import { type Contents, currentNameOf, type SavedPerson } from './contents.ts';
 import { type BackupFile, decodeBackup } from './file.ts';
 import { backupOf, type BackupRecord, hasOwner, type KindRecord, ownerOf } from './records.ts';
@@ -32,12 +33,18 @@ function personNamed(name: string, persons: readonly SavedPerson[]): SavedPerson
   throw notFound(`nobody named ${name}`);
 }
 
-/** The playlist's owner, as if they had nothing else. */
+/** The playlist's owner, as if they had nothing else. Getting a playlist says nothing about who someone is. */
 function withOnlyPlaylist(wanted: string, persons: readonly SavedPerson[]): SavedPerson {
   const found = persons.flatMap((person) =>
     person.playlists
       .filter(({ id, name }) => id === wanted || isSame(name, wanted))
-      .map((playlist) => ({ ...person, playlists: [playlist], counts: {}, hasPrivateData: playlist.isPrivate })),
+      .map((playlist) => ({
+        ...person,
+        identity: NO_IDENTITY,
+        playlists: [playlist],
+        counts: {},
+        hasPrivateData: playlist.isPrivate,
+      })),
   );
   if (!found[0])
     throw notFound(`no playlist named '${wanted}' for ${persons.map(currentNameOf).join(' or ') || 'anyone'}`);

@@ -62,3 +62,28 @@ export function twinFinder(records: ReadonlyMap<PlaylistId, NamedTraits>): TwinF
     if (!restored.has(id)) ids.set(keyOf(record), ids.has(keyOf(record)) ? undefined : id);
   return (playlist) => ids.get(keyOf(playlist));
 }
+
+/** Pairs the playlists of two networks where one is the other's restored copy, even if it has been renamed since.
+ *  @param ours, theirs existing and deleted playlists
+ *  @returns a function that takes one of our ids and its owner there, and gives their id from before any deletion */
+export function copyFinder(
+  ours: ReadonlyMap<PlaylistId, Traits>,
+  theirs: ReadonlyMap<PlaylistId, Traits>,
+): (id: PlaylistId, owner: Profile) => PlaylistId | undefined {
+  const restored = new Set([...theirs.keys()].map(restoredId));
+  const byCopier = new Map<Profile, Map<PlaylistId, PlaylistId>>();
+  const originalsOf = (copier: Profile): ReadonlyMap<PlaylistId, PlaylistId> => {
+    const ids = byCopier.get(copier) ?? new Map<PlaylistId, PlaylistId>();
+    for (const first of byCopier.has(copier) ? [] : theirs.keys())
+      for (let id = first; !restored.has(first) && theirs.has(id); id = restoredId(id))
+        ids.set(copiedId(id, copier), first);
+    byCopier.set(copier, ids);
+    return ids;
+  };
+  return (first, owner) => {
+    const record = ours.get(first);
+    const found = [record && originalsOf(record.profile).get(first)];
+    for (let id = first; ours.has(id); id = restoredId(id)) found.push(copiedId(id, owner));
+    return found.find((id) => id && theirs.get(id)?.profile === owner);
+  };
+}

@@ -1,6 +1,8 @@
 // The network dialogs name the people whose data a change of networks affects.
+import { buffer } from 'node:stream/consumers';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
@@ -20,6 +22,8 @@ async function household(t: Test, playlist: string): Promise<Peer> {
 
 appTest('opening a network and moving in with namesakes ask about the people first', async (t, watch) => {
   const [ours, theirs] = [await household(t, 'Ours'), await household(t, 'Theirs')];
+  const backup = await buffer(await ours.core.backups.create(profileNamed('Dad').profile));
+  await theirs.core.backups.merge(backup, { profile: 'Tom' });
   const lists = () =>
     ours.core.people(({ playlists }) => playlists.all().map(({ owner, name }) => `${owner}: ${name}`));
   const page = await watch.open();
@@ -45,6 +49,8 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   await page.getByText('Previous house', { exact: true }).click();
   await press('Copy them to this house');
   await dialog.getByLabel('Anna in this house is the same person').check();
+  await dialog.getByText('Tom got a backup that may be Dad’s.').waitFor();
+  await dialog.getByLabel('Tom in this house is the same person').check();
   watch.expect(REFUSED);
   await dialog.getByLabel('Password for Anna').fill('not her password');
   await agree('Copy');
@@ -52,7 +58,7 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   await dialog.getByLabel('Password for Anna').fill(PASSWORD);
   await agree('Copy');
   await dialog.waitFor({ state: 'detached' });
-  t.strictSame(await lists(), ['Anna: Ours', 'Anna: Theirs', 'Dad: Theirs', 'Dad-2: Ours']);
+  t.strictSame(await lists(), ['Anna: Ours', 'Anna: Theirs', 'Dad: Theirs', 'Tom: Ours']);
 });
 
 appTest('copying to a network without accounts says whose private data it shows', async (t, watch) => {

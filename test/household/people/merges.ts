@@ -14,6 +14,12 @@ export const ownProfile = (household: Household, from: Profile, name: string): P
 export const earlierCopy = ({ profiles }: Household, { roots }: Profile): Profile | undefined =>
   profiles.find((other) => [...other.roots].some((root) => roots.has(root)));
 
+/** The profiles that only a restored backup links to this one. */
+export const restoredCopies = ({ profiles }: Household, from: Profile): Profile[] =>
+  profiles.filter((other) =>
+    [...other.roots, ...other.restoredFrom].some((root) => from.roots.has(root) || from.restoredFrom.has(root)),
+  );
+
 export function mergeProfile({ profiles }: Household, { from, to }: Transfer): void {
   for (const person of from.people) to.people.add(person);
   for (const root of from.roots) to.roots.add(root);

@@ -26,6 +26,8 @@ export interface Profile {
   formerNames: Set<string>;
   /** Two profiles have one of these in common if a move has copied one to the other. */
   readonly roots: Set<string>;
+  /** The roots of the profiles whose backups created this one, or were given to it by name. */
+  readonly restoredFrom: Set<string>;
   account: 'owner' | 'member' | 'guest' | undefined;
   isListeningPrivate: boolean;
   /** By their labels. */
@@ -67,6 +69,7 @@ export function addProfile({ profiles }: Household, people: Iterable<string>, na
     name,
     formerNames: new Set(),
     roots: new Set([randomUUID()]),
+    restoredFrom: new Set(),
     ...fresh,
   };
   profiles.push(profile);

@@ -12,12 +12,13 @@ import { hashOf } from '../../../peer/core/networks/migration.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import { Settings } from '../../../peer/core/settings/settings.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import type { NamedProfile } from '../../../peer/user-data/base/profile.ts';
+import { type NamedProfile, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { encodeHistory } from '../../../peer/user-data/history.ts';
+import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import type { NewPlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { carryOut, PROGRAM } from '../../fixtures/command.ts';
-import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -507,6 +508,111 @@ t.test('a backup from before a move finds a playlist that had been deleted and r
   await ours.as('Anna-2', ({ playlists }) => playlists.rename(moved, 'Waltzes'));
   t.has(await restore(), { code: 0 });
   t.strictSame(await ours.lists(), ['Anna-2: Waltzes']);
+});
+
+/** Our Anna has a playlist, a like, a play and a backup. Their household has another Anna. */
+async function withBackup(t: Test, { hasAccounts }: { readonly hasAccounts: boolean }) {
+  const names = hasAccounts ? ['Anna'] : [];
+  const [ours, theirs] = [await household(t, ...names), await household(t, ...names)];
+  const id = await ours.create('Anna', 'Dancing', { ...(hasAccounts && PRIVATE), songs: [song('One')] });
+  const like = { key: markKey('star', { profile: profileNamed('Anna').profile, what: 'song', id: randomId() }) };
+  await (await ours.peer.core.session()).replica.write([{ ...like, value: encodeMark({ number: 1, rest: [] }) }]);
+  await ours.play('Anna');
+  await theirs.create('Anna', 'Gym');
+  const file = join(ours.home.data, 'anna.jsonl.gz');
+  await carryOut({ args: ['backup', file, '--profile', 'Anna', '--data', ours.home.data], input: '' });
+  return { ours, theirs, id, file, code: await theirs.code() };
+}
+
+/** Everyone's name, the length of each of their playlists, and their numbers of likes and plays. */
+const everyoneOn = ({ peer }: Computer) =>
+  peer.core.people(({ profiles, playlists, stars, plays }) =>
+    profiles.all().map(({ profile, name }) => {
+      const lengths = playlists.all(profile).map(({ id }) => playlists.items(id).length);
+      return [name, lengths, stars.of(profile).length, plays.of(profile).map(({ times }) => times)];
+    }),
+  );
+const oneEach = (name: string) => [
+  ['Anna', [0], 0, []],
+  [name, [1], 1, [1]],
+];
+
+t.test('restoring a backup and then moving in gives one person, despite renames', async (t) => {
+  const { ours, theirs, id, file, code } = await withBackup(t, { hasAccounts: false });
+  await theirs.peer.core.backups.merge(file, { profile: 'Annie' });
+  await theirs.as('Annie', ({ profiles }, who) => profiles.rename(who, 'Nan'));
+  await ours.as('Anna', ({ playlists }) => playlists.rename(id, 'Waltzes'));
+  const own = await ours.code();
+  t.match((await ours.run(['join', code, '--bring'])).stdout, 'Copied Anna as Nan,');
+  await theirs.syncsWith(ours);
+  t.strictSame(await everyoneOn(theirs), oneEach('Nan'));
+  await theirs.peer.core.backups.merge(file);
+  t.strictSame(await everyoneOn(theirs), oneEach('Nan'), 'another restore adds nothing');
+  const copy = await ours.playlistOf('Nan');
+  await ours.as('Nan', ({ playlists }) => playlists.rename(copy, 'Tangos'));
+  await ours.network.join(own, { bring: true, profile: 'Nan' });
+  t.strictSame(await everyoneOn(ours), [['Anna', [1], 1, [1]]], 'nor does the way back');
+});
+
+t.test('a restored profile with an account must be named, and needs its password', async (t) => {
+  const { ours, theirs, file, code } = await withBackup(t, { hasAccounts: true });
+  await theirs.addAccount('Annie');
+  await theirs.peer.core.backups.merge(file, { profile: 'Annie' });
+  await ours.as('Anna', ({ profiles }, who) => profiles.rename(who, 'Hanna'));
+  const same = ['--bring', '--yes', '--same', 'Annie', '--password-stdin'];
+  t.match(await ours.run(['join', code, ...same], 'not her password\n'), { code: 1, stderr: /nothing was copied/ });
+  t.has(await ours.run(['join', ...same], `${PASSWORD}\n`), { code: 0 });
+  await ours.network.join(undefined, { bring: true });
+  await theirs.syncsWith(ours);
+  t.strictSame(await everyoneOn(theirs), oneEach('Annie'));
+});
+
+t.test("someone who restores another person's backup doesn't take her namesake's place", async (t) => {
+  const { ours, theirs, file, code } = await withBackup(t, { hasAccounts: true });
+  await theirs.peer.core.backups.merge(file, { profile: 'Ben' });
+  await ours.create('Anna', 'Later', PRIVATE);
+  const args = ['join', code, '--bring', '--yes', '--same', 'Anna', '--password-stdin'];
+  t.has(await ours.run(args, `${PASSWORD}\n`), { code: 0 });
+  t.strictSame(await ours.lists(), [
+    'Anna: Dancing (private)',
+    'Anna: Gym',
+    'Anna: Later (private)',
+    'Ben: Dancing (private)',
+  ]);
+});
+
+t.test('moving in and then restoring a backup gives one person, despite renames', async (t) => {
+  const { ours, theirs, file, code } = await withBackup(t, { hasAccounts: false });
+  await ours.network.join(code, { bring: true });
+  await theirs.syncsWith(ours);
+  await theirs.as('Anna-2', ({ profiles }, who) => profiles.rename(who, 'Annie'));
+  await theirs.peer.core.backups.merge(file);
+  t.strictSame(await everyoneOn(theirs), oneEach('Annie'));
+});
+
+t.test('release 0.4 passes on whose backup was restored, and opens it', { skip: releasedMissing() }, async (t) => {
+  const { ours, theirs, file, code } = await withBackup(t, { hasAccounts: false });
+  await theirs.peer.core.backups.merge(file, { profile: 'Annie' });
+  const { music, data } = await home(t);
+  const group = `${GROUP.host}:${GROUP.port}`;
+  const args = [music, '--data', data, '--network', networkOf(t), '--group', group];
+  const { http } = await startProgram(t, releasedProgram(FOURTH), args);
+  const authorization = `Bearer ${(await readFile(join(data, 'token'), 'utf8')).trim()}`;
+  const older = async (path: string, body?: object): Promise<any> => {
+    const headers = { authorization, 'content-type': 'application/json' };
+    const request = { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) };
+    return (await fetch(`${http}/api/${path}`, request)).json();
+  };
+  await older('network/join', { code });
+  const annies = () => older('playlists?profile=Annie');
+  await until('the backup arrives', SOON_MS, annies, ({ length }) => length === 1);
+  await theirs.peer.stop();
+  await ours.network.join(code);
+  await until('they have synced', SOON_MS, ours.lists, ({ length }) => length === 2);
+  await ours.network.join(undefined, { bring: true });
+  t.strictSame(await everyoneOn(ours), oneEach('Annie'));
+  const { added } = await older('backup/restore', { file: await readFile(file, 'base64') });
+  t.ok(added, 'it accepts the backup');
 });
 
 t.test('private data stays out of an open network even before there are accounts', async (t) => {

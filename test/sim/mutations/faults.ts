@@ -409,7 +409,7 @@ const PRIVACY: readonly Mutation[] = [
   {
     name: 'opening-exposes-smart-playlist',
     why: 'Opening a network exposes smart playlists that are based on private listening.',
-    patches: [{ file: 'peer/core/networks/people/private-data.js', find: 'usesListening && ', replace: 'false && ' }],
+    patches: [{ file: 'peer/user-data/private-data.js', find: 'usesListening && ', replace: 'false && ' }],
     trace: { file: 'core/moving-people', claim: "opening leaves other people's private data out" },
   },
 ];

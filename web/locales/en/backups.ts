@@ -90,7 +90,7 @@ export const backups = {
 
   whoseTitle: 'Whose data is this?',
   whoseMore: (name: string): string =>
-    `This backup holds the data of ${name}, which could be mixed up with that of someone here who has or had the same name. Enter that name if it’s the same person, or else a new one.`,
+    `This backup holds the data of ${name}, which could be mixed up with that of someone here. Enter their name if it’s the same person, or else a new one.`,
   whoseLabel: 'Restore under the name',
   accountsTitle: 'Are these the same people?',
   accountsMore: (names: string): string =>

@@ -37,6 +37,8 @@ export const network = {
   everyone: 'Everyone',
   namesake: (name: string, newName: string): string =>
     `Both houses have the name ${name}. Yours will be copied separately as ${newName}.`,
+  restoredAs: (name: string, other: string, newName: string): string =>
+    `${other} got a backup that may be ${name}’s. Your ${name} will be copied separately as ${newName}.`,
   combined: (name: string): string => `The playlists, likes and history of ${name} will be combined.`,
   samePerson: (name: string): string => `${name} in this house is the same person`,
   passwordOf: (name: string): string => `Password for ${name} in this house`,

@@ -88,7 +88,7 @@ export const backups: Texts['backups'] = {
 
   whoseTitle: '¿De quién son estos datos?',
   whoseMore: (name) =>
-    `Esta copia contiene los datos de ${name}, que podrían mezclarse con los de alguien de aquí que tiene o tuvo el mismo nombre. Escribe ese nombre si es la misma persona o, si no, uno nuevo.`,
+    `Esta copia contiene los datos de ${name}, que podrían mezclarse con los de alguien de aquí. Escribe su nombre si es la misma persona o, si no, uno nuevo.`,
   whoseLabel: 'Restaurar con el nombre',
   accountsTitle: '¿Son las mismas personas?',
   accountsMore: (names) =>

@@ -37,6 +37,9 @@ export const network: Texts['network'] = {
   everyone: 'Todos',
   namesake: (name, newName) =>
     `El nombre ${name} existe en las dos casas. Los datos de la tuya se copiarán aparte como ${newName}.`,
+  restoredAs: (name, other, newName) =>
+    `${other} recibió una copia de seguridad que puede ser de ${name}. ` +
+    `Los datos de ${name} se copiarán aparte como ${newName}.`,
   combined: (name) => `Se combinarán las listas, los «Me gusta» y el historial de ${name}.`,
   samePerson: (name) => `${name} de esta casa es la misma persona`,
   passwordOf: (name) => `Contraseña de ${name} en esta casa`,

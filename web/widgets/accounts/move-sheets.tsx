@@ -39,12 +39,17 @@ const OpenSheet = ({ how, othersPrivate }: MovePreviewJson & { readonly how: 'op
   </ChangeSheet>
 );
 
-function Namesake({ name, newName, namesake, account }: NamesakeJson) {
+/** A person can have several namesakes, so a form field needs both names. */
+const fieldOf = ({ name, namesake }: NamesakeJson): string => JSON.stringify([name, namesake]);
+
+function Namesake(props: NamesakeJson) {
+  const { name, newName, namesake, account, restored } = props;
+  const apart = restored ? words.restoredAs(name, namesake, newName) : words.namesake(name, newName);
   const isSame = useSignal(false);
   const needsPassword = isSame.value && account === 'active' && session.value?.user?.name !== namesake;
   return (
     <>
-      <p>{isSame.value ? words.combined(name) : words.namesake(name, newName)}</p>
+      <p>{isSame.value ? words.combined(name) : apart}</p>
       {account !== 'removed' && (
         <label class="line">
           <input
@@ -52,7 +57,7 @@ function Namesake({ name, newName, namesake, account }: NamesakeJson) {
             role="switch"
             class="switch"
             name="same"
-            value={name}
+            value={fieldOf(props)}
             onChange={({ currentTarget }) => (isSame.value = currentTarget.checked)}
           />
           {words.samePerson(namesake)}
@@ -62,7 +67,7 @@ function Namesake({ name, newName, namesake, account }: NamesakeJson) {
         <label class="setting-field">
           {words.passwordOf(namesake)}
           <span class="field">
-            <input type="password" name={`password of ${name}`} required autocomplete="off" />
+            <input type="password" name={fieldOf(props)} required autocomplete="off" />
           </span>
         </label>
       )}
@@ -76,10 +81,9 @@ function BringSheet({ people, namesakes, namesKnown, othersPrivate, unprotected 
   const { user, open } = session.value ?? {};
   const isOwn = (name: string): boolean => comparable(name) === comparable(profile.value);
   const bring = async (_: string, form: FormData): Promise<void> => {
-    const same = form
-      .getAll('same')
-      .map(String)
-      .map((name) => ({ name, password: form.get(`password of ${name}`)?.toString() }));
+    const same = namesakes
+      .filter((one) => form.getAll('same').includes(fieldOf(one)))
+      .map((one) => ({ name: one.name, as: one.namesake, password: form.get(fieldOf(one))?.toString() }));
     const body = { bring: true, profile: only.value || undefined, same, ...exposureIn(form) };
     const own = (await api('POST /api/network/join', { body })).namesakes?.find(({ name }) => isOwn(name));
     if (own && !user) setProfile(own.newName);
@@ -111,7 +115,7 @@ function BringSheet({ people, namesakes, namesKnown, othersPrivate, unprotected 
       {namesakes
         .filter(({ name }) => isChosen(name))
         .map((one) => (
-          <Namesake key={one.name} {...one} />
+          <Namesake key={fieldOf(one)} {...one} />
         ))}
       {unprotected.some(isChosen) && <p>{words.unprotected(unprotected.filter(isChosen))}</p>}
       {only.value === '' && <OthersPrivate names={othersPrivate} />}

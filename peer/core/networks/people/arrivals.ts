@@ -6,9 +6,9 @@ import { numbered } from '../../../user-data/accounts/account-names.ts';
 import { movedName } from '../../../user-data/accounts/moved-names.ts';
 import { aliasChange } from '../../../user-data/base/aliases.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../../../user-data/base/profile.ts';
+import { creation, fingerprintsOf, linkChanges } from '../../../user-data/base/identity.ts';
+import { type Recognition, recognise, type Resident, residentsOf } from '../../../user-data/recognise.ts';
 import type { BringChoices } from '../../settings/pending-migrations.ts';
-import { compareIdentities, confirmation, creation, fingerprintsOf, type Identity, identityOf } from './identity.ts';
-import { privateDataOf } from './private-data.ts';
 import type { NetworkData } from './stored-people.ts';
 
 export interface Arrival {
@@ -18,28 +18,23 @@ export interface Arrival {
   readonly isKnown: boolean;
   /** Someone else in the household who has or had one of this person's names. */
   readonly namesake?: NamedProfile | undefined;
+  /** The people in the household whom only a restored backup links to this person. */
+  readonly restored?: readonly NamedProfile[];
   /** Records who the person is. Undefined if their own profile register is copied instead. */
   readonly introduction: readonly Change[] | undefined;
-}
-
-interface Person extends NamedProfile {
-  readonly identity: Identity;
 }
 
 /** A name that is claimed at this time loses to everyone who has really chosen it. */
 const LAST_CLAIM = LAMPORT_MAX - 1;
 const GUEST = profileNamed(UNNAMED_PROFILE).profile;
 
-const personsIn = ({ people, store }: NetworkData): Promise<Person[]> =>
-  Promise.all(people.profiles.all().map(async (who) => ({ ...who, identity: await identityOf(who.profile, store) })));
-
 export async function planArrivals(
   { source, target }: { readonly source: NetworkData; readonly target: NetworkData },
   { only, same = [], namesKnown = false, hasOlderComputers }: BringChoices,
 ): Promise<readonly Arrival[]> {
-  const { owners } = privateDataOf(source.people);
   const { profiles, accounts } = target.people;
-  const residents = await personsIn(target);
+  const [visitors, residents] = [await residentsOf(source), await residentsOf(target)];
+  const recognitions = recognise(visitors, residents);
   const given = new Set<string>();
 
   function unusedName(name: string): string {
@@ -51,29 +46,31 @@ export async function planArrivals(
     }
   }
 
-  function recognised({ profile, identity }: Person): NamedProfile | undefined {
-    const find = (how: string) => residents.find((other) => compareIdentities(identity, other.identity) === how);
-    if (owners.has(profile)) return find('same');
-    // Guest is everyone who hasn't chosen a name, in both households.
-    const isShared = profile === GUEST && !accounts.hadAccount({ profile });
-    return find('same') ?? find('mixed') ?? residents.find((other) => isShared && other.profile === GUEST);
+  /** Guest is everyone who hasn't chosen a name, in both households. */
+  function sharedGuest({ profile, hasPrivateData }: Resident): Resident | undefined {
+    const isShared = profile === GUEST && !hasPrivateData && !accounts.hadAccount({ profile });
+    return residents.find((other) => isShared && other.profile === GUEST);
   }
 
-  function confirmed(from: Person, profile: Profile): Arrival {
+  function namesakeOf(from: Resident): NamedProfile | undefined {
+    const holder = source.people.profiles.namesOf(from.profile).filter(profiles.isUsed).map(profiles.idOf).at(-1);
+    return holder && { profile: holder, name: profiles.nameOf(holder) };
+  }
+
+  function confirmed(from: Resident, profile: Profile): Arrival {
     const own = residents.find((other) => other.profile === profile)?.identity.created ?? [];
     const to = { profile, name: profiles.nameOf(profile) };
-    return { from, to, isKnown: true, introduction: confirmation(profile, [...fingerprintsOf(from.identity), ...own]) };
+    const introduction = linkChanges(profile, 'same', [...fingerprintsOf(from.identity), ...own]);
+    return { from, to, isKnown: true, introduction };
   }
 
-  function newcomer(from: Person): Arrival {
+  function newcomer(from: Resident): Arrival {
     const names = source.people.profiles.namesOf(from.profile);
-    const holder = names.filter(profiles.isUsed).map(profiles.idOf).at(-1);
-    const namesake = holder && { profile: holder, name: profiles.nameOf(holder) };
     const name = profiles.isUsed(from.name) ? unusedName(from.name) : from.name;
     const earlier = names.filter((one) => one !== name && !profiles.isUsed(one));
     const free = hasOlderComputers && earlier.length > 0 ? [name, ...earlier, name] : [...earlier, name];
     // A namesake may still turn up, and would share a profile whose id is a plain name.
-    const needsOwnId = !namesKnown && owners.has(from.profile);
+    const needsOwnId = !namesKnown && from.hasPrivateData;
     const [firstName = name, ...aliases] = needsOwnId
       ? [movedName(from.profile, from.identity.created[0]), unusedName(from.name), ...free]
       : free;
@@ -83,14 +80,18 @@ export async function planArrivals(
       first.profile === from.profile && claims.size === 0
         ? undefined
         : [...creation(first, from.identity), ...[...claims.values()].map((one) => aliasChange(first.profile, one))];
-    return { from, to: { profile: first.profile, name }, isKnown: false, namesake, introduction };
+    return { from, to: { profile: first.profile, name }, isKnown: false, namesake: namesakeOf(from), introduction };
   }
 
-  const leaving = (await personsIn(source)).filter(({ profile }) => profile === (only ?? profile));
+  const leaving = visitors.filter(({ profile }) => profile === (only ?? profile));
   return leaving.map((from) => {
     const chosen = same.find((pair) => pair.from === from.profile);
     if (chosen) return confirmed(from, chosen.to);
-    const to = recognised(from);
-    return to ? { from, to, isKnown: true, introduction: [] } : newcomer(from);
+    const { match, candidates: restored } = recognitions.get(from.profile) as Recognition;
+    const to = (restored.length > 0 ? undefined : match) ?? sharedGuest(from);
+    if (to) return { from, to, isKnown: true, introduction: [] };
+    // A match through a backup is not recorded as proof, so private data that follows later still needs confirmation.
+    if (match) return { from, to: match, isKnown: true, namesake: namesakeOf(from), restored, introduction: [] };
+    return { ...newcomer(from), restored };
   });
 }

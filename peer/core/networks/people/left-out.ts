@@ -3,7 +3,7 @@
 import type { PeerId } from '../../../../lib/ids.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../../../storage/operation-store.ts';
-import { privateDataOf } from './private-data.ts';
+import { privateDataOf } from '../../../user-data/private-data.ts';
 import { readPeople, winnersByKey } from './stored-people.ts';
 import { privacySettingsIn } from './strictest.ts';
 

@@ -14,7 +14,7 @@ import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
 import type { Arrival } from './arrivals.ts';
 import { newPlaylistIds } from './playlist-ids.ts';
-import { ownerOf, type PrivateData, privateDataOf } from './private-data.ts';
+import { ownerOf, type PrivateData, privateDataOf } from '../../../user-data/private-data.ts';
 import type { NetworkData } from './stored-people.ts';
 import { isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
 

@@ -73,8 +73,11 @@ export const BACKUP_ACTIONS = {
       if (question) result = await upload({ profile });
 
       await learnNames(world, computer);
-      for (const { from, name, to = addProfile(household, from.people, name) } of pairsIn(result))
+      for (const { from, name, to: existing } of pairsIn(result)) {
+        const to = existing ?? addProfile(household, from.people, name);
+        if (!existing || profile) for (const root of from.roots) to.restoredFrom.add(root);
         restoreProfile(household, { from, to }, question === 'exposed');
+      }
       await learnNames(world, computer);
       const names = result.people.map((one) => (one.name === one.profile ? one.name : `${one.name} as ${one.profile}`));
       return `${question ? `After a question about ${question === 'exposed' ? 'privacy' : 'names'}, it` : 'It'} restores ${names.join(', ') || 'nobody'}.`;

@@ -5,7 +5,7 @@ import { stuck } from '../../checks.ts';
 import type { Model } from '../../model.ts';
 import { BreachError } from '../../rules.ts';
 import { type Actor, peopleWho, profileOf, subject } from '../actors.ts';
-import { earlierCopy, mergeBack, mergeProfile, opened, ownProfile } from '../merges.ts';
+import { earlierCopy, mergeBack, mergeProfile, opened, ownProfile, restoredCopies } from '../merges.ts';
 import { answersTo, hasAccounts, type Household, isSamePerson, labelOf, type Profile, whoIs } from '../model.ts';
 import { passwordOf, unlessRefused } from '../visitor.ts';
 import { arrived, isAllOn, learnNames, openComputers } from './households.ts';
@@ -46,6 +46,7 @@ async function bring(
   const { computer, luggage, answers } = choice;
   const [client, target] = [house.client(computer), model.people.households[network] as Household];
   const travellers = luggage === 'own' ? [profileOf(model, choice)] : model.householdOf(computer).profiles;
+  const source = model.householdOf(computer).profiles;
   const profile = luggage === 'own' ? choice.name : undefined;
   const join = (body: JoinBody) => client.api('POST /api/network/join', { body });
   const confirmed = new Map<Profile, Profile>();
@@ -59,18 +60,18 @@ async function bring(
         travellers.find((one) => one.name === name) as Profile,
         profileOf(model, { computer, name: namesake }),
       ];
-      if (answers === 'honest' && isSamePerson(from, to)) confirmed.set(from, to);
+      if (answers === 'honest' && isSamePerson(from, to) && !confirmed.has(from)) confirmed.set(from, to);
       if (
         answers === 'careless' &&
         to.account &&
-        (await unlessRefused(join({ bring: true, profile, same: [{ name }] }), 'FORBIDDEN'))
+        (await unlessRefused(join({ bring: true, profile, same: [{ name, as: namesake }] }), 'FORBIDDEN'))
       )
         throw new BreachError({
           rule: 'privacy',
           text: `${whoIs(to)} gets the data of ${whoIs(from)} without consent.`,
         });
     }
-    const same = [...confirmed].map(([{ name }, to]) => ({ name, password: passwordOf(to) }));
+    const same = [...confirmed].map(([{ name }, to]) => ({ name, as: to.name, password: passwordOf(to) }));
     result = await join({ bring: true, profile, same });
     await arrived(world, computer);
   }
@@ -80,7 +81,17 @@ async function bring(
   const transfers = travellers.map((from) => {
     const name = newNames.get(from.name) ?? from.name;
     const isNew = listed.some((one) => one.name === name && !target.profiles.some(({ id }) => id === one.id));
-    const known = confirmed.get(from) ?? (isNew ? undefined : earlierCopy(target, from));
+    const copies = restoredCopies(target, from).filter((one) => isSamePerson(one, from));
+    // A backup may have reached a profile by way of other backups and moves, which the model doesn't follow.
+    const own = target.profiles.filter((one) => isSamePerson(one, from));
+    const present = earlierCopy(target, from) ?? copies[0] ?? own.find((one) => answersTo(one, name)) ?? own[0];
+    const known = confirmed.get(from) ?? (isNew ? undefined : present);
+    // A move doesn't ask about a profile that two people share, or that an earlier move has given to someone.
+    const twin = copies.find(
+      (one) => one.people.size === 1 && from.people.size === 1 && !earlierCopy({ ...target, profiles: source }, one),
+    );
+    if (answers === 'honest' && twin && !known && !earlierCopy(target, from))
+      throw new BreachError({ rule: 'loss', text: `${whoIs(from)} is both "${twin.name}" and "${name}" there.` });
     return { from, to: known ?? ownProfile(target, from, name) };
   });
   for (const transfer of transfers) mergeProfile(target, transfer);

@@ -1,12 +1,12 @@
 // Finds what people have made private. Unlike a `Viewer`, this also honours settings that a network without accounts
 // doesn't enforce, because they apply again as soon as it has accounts.
-import type { PlaylistId } from '../../../../lib/ids.ts';
-import type { Profile } from '../../../user-data/base/profile.ts';
-import { detailsOf } from '../../../user-data/playlists/playlist-details.ts';
-import { rulesIn } from '../../../user-data/playlists/playlist-records.ts';
-import { textTest } from '../../../user-data/playlists/smart/fits.ts';
-import { sourcesOf } from '../../../user-data/playlists/smart/sources.ts';
-import type { People } from '../../../user-data/user-data.ts';
+import type { PlaylistId } from '../../lib/ids.ts';
+import type { Profile } from './base/profile.ts';
+import { detailsOf } from './playlists/playlist-details.ts';
+import { rulesIn } from './playlists/playlist-records.ts';
+import { textTest } from './playlists/smart/fits.ts';
+import { sourcesOf } from './playlists/smart/sources.ts';
+import type { People } from './user-data.ts';
 
 export interface PrivateData {
   /** Includes deleted playlists, and smart playlists that are based on private data. */

@@ -230,9 +230,9 @@ export class LoudnessMeter {
     const { people, catalog } = this.#options;
     await people.settled();
     const library = await catalog.library();
-    const playing = people.queues.all().filter(({ queue }) => queue.playing);
+    const queues = people.queues.all().toSorted((a, b) => Number(b.queue.playing) - Number(a.queue.playing));
     const next = (count: number): Unmeasured[] =>
-      playing
+      queues
         .flatMap(({ queue: { songs, index } }) => songs.slice(index, index + count))
         .flatMap((id) => library.song(id) ?? [])
         .filter(({ durationMs }) => durationMs <= MEASURED_AHEAD_SONG_MS_MAX)

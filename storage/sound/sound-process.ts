@@ -34,7 +34,10 @@ async function measure(request: LoudnessRequest): Promise<void> {
   let song: SongBytes | undefined;
   try {
     if (typeof request.source !== 'string') song = new SongBytes(request.source, onProgress);
-    reply(await measureLoudness(request, song, onProgress));
+    const answer = await measureLoudness(request, song, onProgress);
+    // ffmpeg opens the file by its name, so its answer only counts if the file is still there, with the same size.
+    if (song) new SongBytes(song.file, onProgress).close();
+    reply(answer);
   } catch (error) {
     reply(replyTo(error));
   } finally {

@@ -12,7 +12,7 @@ import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const skip = spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed';
 /** bench/loudness.ts compares all clips. */
-const EVERY_NTH_CLIP = 40;
+const EVERY_NTH_CLIP = 55;
 
 const folder = createTemporaryFolder('loudness-');
 const reader = new SoundReader();
@@ -77,13 +77,26 @@ t.test('a song is not blamed for a disk that is gone or fails', { skip }, async 
   if (process.platform === 'linux') await t.rejects(reader.measure(requestFor(folder)), { code: 'UNREADABLE' });
 });
 
-t.test('a song is not blamed for a broken ffmpeg', { skip: process.platform === 'win32' }, async (t) => {
-  const path = join(folder, 'song.mp3');
-  writeFileSync(path, 'music');
-  writeFileSync(join(folder, 'ffmpeg'), '#!/bin/sh\nexit 127\n', { mode: 0o755 });
-  const before = process.env['PATH'];
-  const other = new SoundReader();
+/** Measures a file with a shell script in place of ffmpeg. */
+async function measureWith(script: string, path: string): Promise<unknown> {
+  writeFileSync(join(folder, 'ffmpeg'), `#!/bin/sh\nPATH='${process.env['PATH']}'\n${script}\n`, { mode: 0o755 });
+  const [before, other] = [process.env['PATH'], new SoundReader()];
   process.env['PATH'] = folder;
-  t.teardown(() => other.close().then(() => void (process.env['PATH'] = before)));
-  t.equal(await other.measure(requestFor(path)), 'unsupported');
-});
+  try {
+    return await other.measure(requestFor(path));
+  } finally {
+    process.env['PATH'] = before;
+    await other.close();
+  }
+}
+
+t.test(
+  'a song is not blamed for a broken or stopped ffmpeg, or for being moved meanwhile',
+  { skip: skip || (process.platform === 'win32' && 'needs a POSIX shell') },
+  async (t) => {
+    const path = generated('moved', "0.5*sin(3000*t)':d=1");
+    t.equal(await measureWith('exit 127', path), 'unsupported');
+    await t.rejects(measureWith('kill -KILL $$', path), { code: 'CANCELLED' });
+    await t.rejects(measureWith(`mv '${path}' '${path}.new'; exec ffmpeg "$@"`, path), { code: 'NOT_FOUND' });
+  },
+);

@@ -267,6 +267,8 @@ export const QUEUE_WINDOW_SONGS_MAX = 400;
 export const QUEUE_SOURCE_NAME_CHARACTERS_MAX = 200;
 export const QUEUE_SOURCE_HREF_CHARACTERS_MAX = 1_000;
 export const QUEUE_RADIO_SEEDS_MAX = 60;
+/** Songs on each side of an unmeasured one whose gains stand in for its own: enough to even out an odd one. */
+export const LEVELLING_NEARBY_SONGS = 5;
 /** A night's sleep fits twice. */
 export const SLEEP_MINUTES_MAX = 24 * 60;
 /** Devices of one queue: a loudspeaker in every room, and a phone for everybody at the party. */

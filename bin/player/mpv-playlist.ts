@@ -1,11 +1,16 @@
 // Keeps the next song in mpv's playlist, so that mpv moves on to it without a gap. Whenever that is not possible, mpv
 // simply exits after the current song, and the caller reports what went wrong or starts another mpv.
+import { setTimeout as pause } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import type { Millis } from '../../lib/time.ts';
 import { printable } from '../output/text.ts';
 import type { MpvNews, MpvSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
 
 export interface NextSong {
   readonly url: string;
   readonly title: string;
+  /** mpv's options that level the song. They change when it is measured. Never rejects. */
+  gainOptions(): Promise<Record<string, string>>;
   /** Called when mpv moves on to this song. */
   onStart(): void;
 }
@@ -15,6 +20,10 @@ export type FindNext = () => Promise<NextSong | undefined>;
 
 /** mpv's own exit code for a file that it could not play. */
 const UNPLAYABLE = 2;
+/** The interval at which the next song's gain is checked. */
+const GAIN_CHECK_MS: Millis = 3_000;
+/** Replacing the next song later than this before the end of the current one could be heard. */
+const REPLACE_SECONDS = 3;
 
 export class MpvPlaylist {
   readonly #socket: MpvSocket;
@@ -47,7 +56,24 @@ export class MpvPlaylist {
     this.#hasAsked = true;
     const song = await this.#findNext();
     if (!song) return;
-    const options = { 'force-media-title': printable(song.title) };
+    let gain = await song.gainOptions();
+    this.#append(song, gain);
+    for (;;) {
+      await pause(GAIN_CHECK_MS, undefined, { ref: false });
+      if (this.#queued?.song !== song) return;
+      const newest = await song.gainOptions();
+      const secondsLeft = await new Promise((resolve) =>
+        this.#socket.send(['get_property', 'time-remaining'], resolve),
+      );
+      if (this.#queued?.song !== song || !(Number(secondsLeft) > REPLACE_SECONDS)) return;
+      if (isDeepStrictEqual(newest, gain)) continue;
+      this.#socket.send(['playlist-clear']);
+      this.#append(song, (gain = newest));
+    }
+  }
+
+  #append(song: NextSong, gain: Record<string, string>): void {
+    const options = { 'force-media-title': printable(song.title), ...gain };
     this.#socket.send({ name: 'loadfile', url: song.url, flags: 'append', options }, (answer) => {
       this.#queued = { song, id: (answer as { playlist_entry_id?: number } | undefined)?.playlist_entry_id };
     });

@@ -7,6 +7,7 @@ import type { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { onlineMachineCounts } from '../output/availability.ts';
 import { titleOf } from '../output/user-data.ts';
+import { Leveller, mpvGainOptions } from './levelling.ts';
 import type { FindNext } from './mpv-playlist.ts';
 import { choosePlayer, play } from './player.ts';
 import { type Recorder, SongInPlayer } from './song-in-player.ts';
@@ -43,6 +44,7 @@ export async function playSongs(
     return { url: new URL(url, client.url).href, title: titleOf(song), expiresAt: systemClock.wall() + expiresMs };
   };
   const upcoming = new Upcoming(songs);
+  const leveller = new Leveller(client);
   for await (const first of upcoming) {
     if (!(await isHere(client, first))) {
       leaveOut(first, NO_MACHINE_HAS_IT);
@@ -58,6 +60,8 @@ export async function playSongs(
       continue;
     }
     const player = await choosePlayer({ asked, codec: first.codec });
+    const firstGainDb = await leveller.gainOf(first, second);
+    leveller.started(first);
     const current = new SongInPlayer(first, recorder);
     let hadExpired = false;
     // A song that cannot be queued gets its own turn in this loop, which tries again and reports why it fails.
@@ -68,18 +72,20 @@ export async function playSongs(
         const { url, title, expiresAt } = await addressOf(song, next);
         const onStart = (): void => {
           upcoming.skip();
+          leveller.started(song);
           current.moveOn(song);
           hadExpired = systemClock.wall() >= expiresAt;
           failures = 0;
           hasPlayed = true;
         };
-        return { url, title, onStart };
+        const gainOptions = async () => mpvGainOptions(await leveller.gainOf(song, next), firstGainDb);
+        return { url, title, gainOptions, onStart };
       } catch {
         return undefined;
       }
     };
     try {
-      const code = await play(player, address, current, findNext);
+      const code = await play(player, { ...address, gainDb: firstGainDb }, current, findNext);
       if (code !== 0) {
         process.exitCode = code;
         return;

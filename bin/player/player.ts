@@ -8,6 +8,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { hasFfplayFailed } from './ffplay.ts';
 import { followPlayer } from './follow-player.ts';
+import { gainArguments } from './levelling.ts';
 import type { Progress } from '../../lib/music/play-time.ts';
 import { type PlayerName, PLAYERS } from './player-names.ts';
 import { clearProgress, QUIET } from './mpv.ts';
@@ -58,20 +59,22 @@ export interface PlayerOrder {
   readonly url: string;
   /** Title that the player shows. A title with dashes in front is no option. */
   readonly title: string;
+  readonly gainDb?: number;
   /** Path of the socket that mpv opens. */
   readonly socket?: string | undefined;
 }
 
-export function playerArguments(name: PlayerName, { url, title, socket }: PlayerOrder): readonly string[] {
+export function playerArguments(name: PlayerName, { url, title, gainDb = 0, socket }: PlayerOrder): readonly string[] {
+  const gain = gainArguments(name, gainDb);
   switch (name) {
     case 'mpv': {
       const ipc = socket === undefined ? [] : [`--input-ipc-server=${socket}`];
-      return ['--no-video', QUIET, ...ipc, `--force-media-title=${printable(title)}`, '--', url];
+      return ['--no-video', QUIET, ...ipc, ...gain, `--force-media-title=${printable(title)}`, '--', url];
     }
     case 'ffplay':
-      return ['-nodisp', '-autoexit', '-hide_banner', '-loglevel', 'error', '-stats', '-i', url];
+      return ['-nodisp', '-autoexit', '-hide_banner', '-loglevel', 'error', '-stats', ...gain, '-i', url];
     case 'mpg123':
-      return ['--verbose', url];
+      return ['--verbose', ...gain, url];
   }
 }
 

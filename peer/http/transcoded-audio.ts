@@ -72,9 +72,8 @@ export async function sendTranscoding(
   const transcoder = await transcoderFor(core, wanted);
   const { streaming } = await core.session();
   const encoding = found((await streaming.encoding(id, { signal })) ?? null, 'song');
-  const song = found(await core.songs.get(encoding.id), 'song');
-  const { durationMs } = song;
-  const transcoding = { ...wanted, gains: song };
+  const { durationMs } = found(await core.songs.get(encoding.id), 'song');
+  const transcoding = { ...wanted, gains: encoding.shown.description.details };
   if (durationMs > 0 && transcoding.fromMs > durationMs)
     throw new PeerError('BAD_USAGE', `fromMs is past the end of the song, which lasts ${durationMs} ms`);
   const output = transcoded(transcoding);

@@ -55,6 +55,6 @@ export interface Output<Track> {
 
 export interface OutputSource<Track> {
   open(onEvent: (event: OutputEvent) => void): Promise<Output<Track>>;
-  /** @param previous the song that it follows, which affects volume levelling */
-  trackOf(song: SongJson, previous?: SongJson): Promise<Track>;
+  /** @param gainDb levels the song's volume, on outputs that have a mixer */
+  trackOf(song: SongJson, gainDb: number): Promise<Track>;
 }

@@ -2,6 +2,7 @@
 import type { ApiEventKind } from '../../lib/api/events.ts';
 import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
+import { LEVELLING_NEARBY_SONGS } from '../../lib/limits.ts';
 import type { Listened } from '../../lib/music/play-time.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
@@ -14,7 +15,7 @@ export interface QueueControl {
   onChange(listener: () => void): () => void;
   /** Lists a speaker of this computer as a device. @returns a function that removes it */
   connect(device: DeviceId): () => void;
-  /** Undefined unless a queue is playing on the device. */
+  /** Undefined unless a queue is playing on the device. Its entries are those that the next two gains depend on. */
   playingOn(device: DeviceId): Promise<QueuePageJson | undefined>;
   settingsOf(device: DeviceId): Promise<{ readonly volume?: number | undefined; readonly lateMs: Millis }>;
   update(queue: Pick<QueueJson, 'person' | 'id'>, update: QueueUpdate): Promise<unknown>;
@@ -35,7 +36,9 @@ export function createQueueControl(core: Core): QueueControl {
       const queue = (await core.remote.queues()).find(({ devices }) => devices.includes(device));
       if (!queue?.place.playing) return undefined;
       const viewer = await core.people((people) => new Viewer(people, { kind: 'unrestricted' }));
-      return queuePageJson(core, queue, { viewer, limit: 0 });
+      const offset = Math.max(0, queue.place.index - LEVELLING_NEARBY_SONGS);
+      const limit = isNetworkSpeakerId(device) ? 0 : 2 * (LEVELLING_NEARBY_SONGS + 1);
+      return queuePageJson(core, queue, { viewer, offset, limit });
     },
     settingsOf: async (device) =>
       isNetworkSpeakerId(device) ? { lateMs: 0 } : core.people(({ devices }) => devices.get(device)),

@@ -6,6 +6,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { STATION_OUTAGE_MS_MAX } from '../../lib/limits.ts';
+import { gainOf } from '../../lib/music/loudness.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import * as follower from '../../lib/playback/follower.ts';
@@ -40,14 +41,26 @@ const DRIFT_SECONDS_MAX = 0.03;
 const SYNC_INTERVAL_MS: Millis = 200;
 /** A song that stops this long before its end was cut off. The lengths of some formats are estimates. */
 const CUT_OFF_SECONDS = 3;
+/** Replacing the next track later than this before the end of a song could be heard. */
+const RELOAD_NEXT_SECONDS = 3;
 
-/** The song that the output is playing. */
-interface Playing {
+interface Levelled {
+  readonly song: SongJson;
+  readonly gainDb: number;
+}
+
+/** On repeat, the next entry can be outside the page. Its neighbour is then the song that it follows. */
+function gainIn({ entries = [], song: current }: QueuePageJson, entry: EntryId, song: SongJson): number {
+  const index = entries.findIndex(({ id }) => id === entry);
+  return gainOf((offset) => (index < 0 ? [current, song][offset + 1] : entries[index + offset]?.song));
+}
+
+/** The song that the output is playing. It keeps the gain that it began with. */
+interface Playing extends Levelled {
   readonly queue: QueuePageJson;
   readonly entry: EntryId;
-  readonly song: SongJson;
   /** The entry that the output has preloaded. */
-  readonly next: { readonly id: EntryId; readonly song: SongJson } | undefined;
+  readonly next: (Levelled & { readonly id: EntryId }) | undefined;
   readonly listening: Listening;
   readonly drift: DriftCorrector;
   /** How often it was started again after being cut off. */
@@ -168,12 +181,13 @@ export class Speaker<Track> {
     const player = { hasSong, isPaused: this.#isPaused, toleranceSeconds: output.toleranceSeconds, ...position };
     const liveAction = hasSong && !this.#isPaused ? 'none' : 'load';
     const action = queue.song.isStation ? liveAction : follower.actionFor(player, this.#secondsOf(queue));
-    if (action === 'load') await this.#load(queue.song, queue, { paused: false });
+    const levelled = hasSong ? before : { song: queue.song, gainDb: gainIn(queue, queue.entry, queue.song) };
+    if (action === 'load') await this.#load(levelled, queue, { paused: false });
     else if (action !== 'none') output.seek(this.#aimAt(queue));
     if (action === 'resume') output.resume();
     this.#isPaused = false;
     if (hasSong && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
-    else this.#begin(queue, queue.entry, queue.song);
+    else this.#begin(queue, queue.entry, levelled);
     await this.#prepareNext();
   }
 
@@ -187,8 +201,8 @@ export class Speaker<Track> {
     };
   }
 
-  async #load(song: SongJson, queue: QueueJson, { paused }: { readonly paused: boolean }): Promise<void> {
-    const track = await this.#options.source.trackOf(song);
+  async #load({ song, gainDb }: Levelled, queue: QueueJson, { paused }: { readonly paused: boolean }): Promise<void> {
+    const track = await this.#options.source.trackOf(song, gainDb);
     this.#loads += 1;
     this.#output?.play(track, { atSeconds: this.#aimAt(queue), paused });
     this.#playing &&= { ...this.#playing, next: undefined };
@@ -242,7 +256,7 @@ export class Speaker<Track> {
     return this.#output;
   }
 
-  #begin(queue: QueuePageJson, entry: EntryId, song: SongJson): void {
+  #begin(queue: QueuePageJson, entry: EntryId, { song, gainDb }: Levelled): void {
     const { queues, device } = this.#options;
     this.#playing?.listening.leave();
     const listening = new Listening({
@@ -254,7 +268,8 @@ export class Speaker<Track> {
         queues.record(kind, queue.person, song.id as SongId, listened).catch(() => undefined);
       },
     });
-    this.#playing = { queue, entry, song, next: undefined, listening, drift: new DriftCorrector(), restarts: 0 };
+    const drift = new DriftCorrector();
+    this.#playing = { queue, entry, song, gainDb, next: undefined, listening, drift, restarts: 0 };
   }
 
   /** Preloads the next song for gapless playback. */
@@ -263,10 +278,17 @@ export class Speaker<Track> {
     // After a song has begun by itself, the queue has to catch up before it can name the next one.
     if (playing === undefined || playing.queue.entry !== playing.entry) return;
     const { id, song } = playing.queue.next ?? {};
-    const next = id !== undefined && song ? { id, song } : undefined;
-    this.#playing = { ...playing, next };
-    if (next?.song.id !== playing.next?.song.id)
-      this.#output?.next(next && (await this.#options.source.trackOf(next.song, playing.song)));
+    const next = id !== undefined && song ? { id, song, gainDb: gainIn(playing.queue, id, song) } : undefined;
+    const loaded = playing.next;
+    const isKept = next?.song.id === loaded?.song.id && (next?.gainDb === loaded?.gainDb || !this.#canRelevel(playing));
+    this.#playing = { ...playing, next: isKept && next && loaded ? { ...next, gainDb: loaded.gainDb } : next };
+    if (!isKept) this.#output?.next(next && (await this.#options.source.trackOf(next.song, next.gainDb)));
+  }
+
+  /** Whether there is still time to give the next song another gain, as when it has just been measured. */
+  #canRelevel(playing: Playing): boolean {
+    const secondsLeft = playing.song.durationMs / 1_000 - (this.#targetOf(playing) ?? Infinity);
+    return this.#output?.mixer !== undefined && !this.#isSongOver && secondsLeft > RELOAD_NEXT_SECONDS;
   }
 
   #onEvent(event: OutputEvent): void {
@@ -345,7 +367,7 @@ export class Speaker<Track> {
     const { queue, song, restarts } = playing;
     const isCutOff = (this.#targetOf(playing) ?? Infinity) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
     if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
-    await this.#load(song, queue, { paused: this.#isPaused });
+    await this.#load(playing, queue, { paused: this.#isPaused });
     this.#playing &&= { ...this.#playing, restarts: restarts + 1 };
     await this.#prepareNext();
     return true;
@@ -369,7 +391,7 @@ export class Speaker<Track> {
     if (playing?.next === undefined) return;
     const { queue, next, listening } = playing;
     listening.ended();
-    this.#begin(queue, next.id, next.song);
+    this.#begin(queue, next.id, next);
     const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
     if (delayMs === 0) await this.#reportSong();
     else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#reportSongIfMissed()), delayMs);

@@ -16,6 +16,7 @@ import {
   targetOf,
   transcoded,
 } from '../../streaming/ffmpeg/formats.ts';
+import type { Gains } from '../../streaming/ffmpeg/gain-tags.ts';
 import type { Original, Requester } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
 import { inputUrlOf, waitsForFile } from '../transcoded-audio.ts';
@@ -38,7 +39,7 @@ interface Wish {
 }
 
 /** The encoding of a song that is sent. It is chosen first, because its format decides whether to transcode. */
-type Source = SongJson & Pick<Original, 'ready'> & { readonly audio: SongId };
+type Source = SongJson & Pick<Original, 'ready'> & { readonly audio: SongId; readonly gains: Gains };
 
 async function sourceOf({ peer, reply }: Call, id: SongId, stream: StreamRequest): Promise<Source> {
   const { streaming } = await peer.session();
@@ -46,6 +47,7 @@ async function sourceOf({ peer, reply }: Call, id: SongId, stream: StreamRequest
   return {
     ...found(await peer.songs.get(encoding.id), 'song'),
     audio: audioIdOf(encoding.shown.description),
+    gains: encoding.shown.description.details,
     ready: streaming.readinessOf(encoding),
   };
 }
@@ -94,7 +96,7 @@ async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: 
   if (size === 0) return sendAsItIs(call, song);
   const output = target
     ? transcoded(target)
-    : (cut(song.codec, song) ?? transcoded({ ...targetOf(USUAL, 0), gains: song }));
+    : (cut(song.codec, song.gains) ?? transcoded({ ...targetOf(USUAL, 0), gains: song.gains }));
   const bytes = target && estimatedBytes(target, Math.max(0, song.durationMs - fromSeconds * 1_000));
   const stream = transcoder.part(originalOf(call, song), { fromSeconds, output }, requesterOf(call));
   return sendStream(call, song, stream, { output, bytes });
@@ -102,7 +104,7 @@ async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: 
 
 /** @param fromSeconds 0 is the whole song */
 function send(call: Call, song: Source, fromSeconds: number, wanted?: Target): Promise<null> {
-  const target = wanted && { ...wanted, gains: song };
+  const target = wanted && { ...wanted, gains: song.gains };
   if (fromSeconds > 0) return sendFrom(call, song, fromSeconds, target);
   return target ? sendTranscoded(call, song, target) : sendAsItIs(call, song);
 }

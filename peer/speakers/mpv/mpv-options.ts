@@ -16,3 +16,6 @@ export async function supportedOptions(program: string, wanted: readonly string[
     return [];
   }
 }
+
+/** A filter changes the gain at a song's first sample. mpv's volume would change the previous song's end too. */
+export const mpvVolumeFilter = (gainDb: number): string => `lavfi=[volume=${gainDb.toFixed(2)}dB]`;

@@ -2,7 +2,6 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { gainOf } from '../../../lib/music/loudness.ts';
 import type { OutputEvent } from '../output.ts';
 import type { SpeakerHost } from '../outputs.ts';
 import { Speaker, type SpeakerOptions } from '../speaker.ts';
@@ -21,8 +20,7 @@ const UNPLAYABLE = 'null://';
 
 export function mpvSpeaker({ host, program, arguments: more = [], ...options }: MpvSpeakerOptions): Speaker<Track> {
   const { core, queues, http } = host;
-  async function trackOf(song: SongJson, previous?: SongJson): Promise<Track> {
-    const gainDb = gainOf(song, previous);
+  async function trackOf(song: SongJson, gainDb: number): Promise<Track> {
     try {
       await (await core.session()).streaming.checkDecodable(song.id as SongId, undefined);
       const { url } = http.playUrls.create({ song: song.id as SongId, original: false });

@@ -1,7 +1,7 @@
 // Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
 import { systemClock } from '../../../lib/time.ts';
 import type { SoundSource } from '../../playback/open-devices.ts';
-import { supportedOptions } from './mpv-options.ts';
+import { mpvVolumeFilter, supportedOptions } from './mpv-options.ts';
 import type { MpvNews, MpvSocket } from './mpv-socket.ts';
 import { type MpvProcess, startMpv } from './mpv-process.ts';
 import { isSystemMuted, type SoundOutput, unmuteSystem } from './system-mute.ts';
@@ -210,7 +210,7 @@ export class Mpv implements Output<Track>, SoundSource {
     const options = {
       // A start at 0 would be a seek, which cuts off the end of the former track.
       ...(atSeconds > 0 && { start: atSeconds.toFixed(3) }),
-      ...(track.gainDb !== 0 && { af: `lavfi=[volume=${track.gainDb.toFixed(2)}dB]` }),
+      ...(track.gainDb !== 0 && { af: mpvVolumeFilter(track.gainDb) }),
     };
     this.#socket.send({ name: 'loadfile', url: track.url, flags, options }, (answer) => {
       entry.id = (answer as { playlist_entry_id: number } | undefined)?.playlist_entry_id;

@@ -1,10 +1,9 @@
 // ReplayGain tags for transcoded songs, because some music apps read them from the stream rather than from the API.
-import type { Loudness } from '../../../lib/music/file-details.ts';
+import type { FileDetails, Loudness } from '../../../lib/music/file-details.ts';
 
-export interface Gains {
-  readonly trackLoudness?: Loudness | null | undefined;
-  readonly albumLoudness?: Loudness | null | undefined;
-}
+/** A file's own tags, and never a song's measured loudness. That can arrive between two requests for one stream, and
+ *  would move all of its bytes. Apps get it from the API, as they do for an original file. */
+export type Gains = FileDetails;
 
 /** Opus counts gains in 1/256 dB, towards a level that is 5 dB below ReplayGain's (RFC 7845, 5.2.1). */
 const r128Of = (gainDb: number): number => Math.max(-32_768, Math.min(32_767, Math.round(256 * (gainDb - 5))));
@@ -18,7 +17,7 @@ function tagsOf(codec: string, scope: 'TRACK' | 'ALBUM', loudness: Loudness | nu
 }
 
 /** ffmpeg's options that write the tags. Raw AAC and WAV streams have no place for them, and ignore these. */
-export const gainOptions = (codec: string, { trackLoudness, albumLoudness }: Gains = {}): string[] =>
+export const gainOptions = (codec: string, { trackLoudness, albumLoudness }: Partial<Gains> = {}): string[] =>
   [...tagsOf(codec, 'TRACK', trackLoudness), ...tagsOf(codec, 'ALBUM', albumLoudness)].flatMap((tag) => [
     '-metadata',
     tag,

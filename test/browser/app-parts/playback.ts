@@ -1,11 +1,12 @@
 // The volume levelling setting, and the element that gives Android its lock-screen controls.
-import { writeFile } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { chooseInPersonMenu, heardTo, secondOf, visit } from './visitor.ts';
+import { chooseInPersonMenu, heardTo, secondOf, UNREACHABLE, visit } from './visitor.ts';
 
 const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
 
@@ -54,4 +55,60 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
 
   await page.reload();
   t.notOk(await levelling.isChecked(), 'the browser remembers the setting');
+});
+
+appTest('a new gain reaches queued and downloaded songs, but not the song that is playing', async (t, watch) => {
+  const where = await home(t);
+  // Tags stand in for measurements here, because the test decides when they arrive.
+  const write = async (scopes: readonly string[], gainDb: number): Promise<void> => {
+    for (const track of [1, 2]) {
+      const comments = scopes.map((scope) => [`REPLAYGAIN_${scope}_GAIN`, `${gainDb} dB`] as const);
+      const tags = { title: `Wave ${track}`, artist: 'Ida Wren', album: 'Tide', track, comments };
+      await writeFile(join(where.music, '.draft'), flac({ seconds: 90, frequency: 300 + track, audible: true, tags }));
+      await rename(join(where.music, '.draft'), join(where.music, `${track}.flac`));
+    }
+  };
+  await write(['TRACK'], -6);
+  const peer = await startPeerOf(t, where);
+  const [song] = await new Listener(peer.httpUrl, where).album('Tide', 2);
+  const page = await watch.open();
+  await page.addInitScript(SPY);
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
+  const levelIs = async (wanted: string, claim: string): Promise<void> =>
+    void t.equal(...(await eventually(() => page.evaluate('level.value.toFixed(2)'), wanted)), claim);
+  await visit(page, `${peer.httpUrl}/albums/${song?.albumId}`, 'Anna');
+  await press('Download to this device');
+  await page.locator('.actions a[href="/downloads"]').click();
+  await page.getByText('Downloaded · 2 songs').waitFor();
+  await page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+  t.equal(...(await eventually(() => page.evaluate("'offline-player' in localStorage"), true)));
+  await press('Play');
+  await heardTo(page, 1);
+  await levelIs('0.50', 'the song begins with its own gain');
+
+  const downloads: string[] = [];
+  page.on('request', (request) => request.url().includes('/audio') && downloads.push(request.url()));
+  const listedAgain = page.waitForResponse(async (response) => {
+    if (!response.url().includes('/api/albums/')) return false;
+    const { tracks }: { tracks: SongJson[] } = await response.json();
+    return tracks.filter(({ albumLoudness }) => albumLoudness).length === 2;
+  });
+  await write(['ALBUM', 'TRACK'], -12);
+  await peer.core.folders.rescan();
+  await listedAgain;
+  const [queue] = await (await page.request.get(`${peer.httpUrl}/api/queues`)).json();
+  await page.request.post(`${peer.httpUrl}/api/queues/${queue.person}/${queue.id}`, { data: { positionMs: 40_000 } });
+  await heardTo(page, 41);
+  await levelIs('0.50', 'and keeps it when another device seeks');
+  await page.locator('.player').getByRole('button', { name: 'Next', exact: true }).click();
+  await levelIs('0.25', 'the next song has the new gain');
+
+  watch.expect(UNREACHABLE);
+  await peer.stop();
+  await page.evaluate("addEventListener('pagehide', () => localStorage.removeItem('place'))");
+  await page.reload();
+  await press('Play');
+  await heardTo(page, 1);
+  await levelIs('0.25', 'the download has it offline');
+  t.strictSame(downloads, [], 'without being downloaded again');
 });

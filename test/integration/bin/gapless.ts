@@ -155,6 +155,37 @@ await t.test('play --album plays the tracks of a cue sheet as the image, sample 
   for (const { id, title } of songs.slice(0, 2)) t.ok(played.includes(id as SongId), `${title} counts as played`);
 });
 
+await t.test('play levels each song once, also if mpv is set to apply ReplayGain tags', withBoth, async (t) => {
+  const folders = await home(t);
+  const rate = 44_100;
+  for (const [i, gainDb] of [-6, 0, 6].entries()) {
+    const gain = [`REPLAYGAIN_TRACK_GAIN=${gainDb} dB`, 'REPLAYGAIN_TRACK_PEAK=0.125'];
+    const tags = [
+      'artist=Ida',
+      'album=Set',
+      `track=${i + 1}`,
+      ...gain,
+      ...gain.map((tag) => tag.replace('TRACK', 'ALBUM')),
+    ];
+    const input = ['-f', 'lavfi', '-i', `sine=f=${300 + i}:d=${i < 2 ? 5 : 1}`, '-af', 'pan=stereo|c0=c0|c1=c0'];
+    const metadata = tags.flatMap((tag) => ['-metadata', tag]);
+    execFileSync('ffmpeg', ['-v', 'error', ...input, ...metadata, join(folders.music, `${i}.flac`)]);
+  }
+  const { data } = await startWith(t, folders, 3);
+  const folder = t.testdir();
+  const card = soundCard(t, folder, rate);
+  const options = [...card.options, '--gapless-audio=yes', '--replaygain=track'];
+  const command = await startPlaying(t, { folder, data }, options);
+  t.equal(await command.code, 0, command.output.stderr.slice(-200));
+  const heard = await card.recording();
+  const gainAt = (seconds: number): number => {
+    const samples = Array.from({ length: 1_000 }, (_, i) => heard.readInt16LE((seconds * rate + i) * SAMPLE_BYTES));
+    return Math.round(20 * Math.log10(Math.max(...samples) / 4_096));
+  };
+  t.equal(heard.length, 11 * rate * SAMPLE_BYTES, 'no sample is lost between the songs');
+  t.same([2, 7, 10.5].map(gainAt), [-6, 0, 6]);
+});
+
 await t.test('Enter and q skip a song, and Ctrl-C stops the album', withMpv, async (t) => {
   const folders = await home(t);
   await writeSongs(folders, [51, 52, 53, 54]);

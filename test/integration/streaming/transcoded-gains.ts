@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import { contentId } from '../../../lib/ids.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -52,4 +53,29 @@ t.test('a transcoded song has its gains and no other tags, also after they were 
   await peer.core.folders.rescan();
   t.equal(await songWith(-3), id);
   t.match(await gainTagsOf(`${app}&format=mp3`), { REPLAYGAIN_TRACK_GAIN: '-3.00 dB' });
+});
+
+t.test('a measurement changes no byte of a transcoded stream, so it can be resumed', { skip }, async (t) => {
+  const folders = await home(t);
+  execFileSync('ffmpeg', ['-v', 'error', '-f', 'lavfi', '-i', 'sine=d=3', join(folders.music, 'Plain.flac')]);
+  let isOnBattery = true;
+  const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => isOnBattery };
+  const peer = await startPeerOf(t, folders, { cacheBytes: 100e6, loudness });
+  const song = async () => (await songsOf(peer))[0];
+  const { value: before } = await until('the song is scanned', SOON_MS, song, Boolean);
+  const password = async () => (await peer.core.appPasswords())[0];
+  const { value: p } = await until('apps have a password', SOON_MS, password, Boolean);
+  const paths = [
+    `rest/stream?u=anna&p=${p}&id=so-${before?.id}&format=mp3`,
+    `api/songs/${before?.id}/audio?transcode=mp3`,
+  ];
+  const resume = async (path: string): Promise<unknown> => {
+    const response = await fetch(`${peer.httpUrl}/${path}`, { headers: { range: 'bytes=100-' } });
+    return [response.status, response.headers.get('etag'), contentId('bytes', await response.text())];
+  };
+  const unmeasured = await Promise.all(paths.map(resume));
+  t.equal((await song())?.trackLoudness, null);
+  isOnBattery = false;
+  await until('the song is measured', SOON_MS, song, (now) => Boolean(now?.trackLoudness));
+  t.strictSame(await Promise.all(paths.map(resume)), unmeasured);
 });

@@ -63,11 +63,36 @@ t.test('songs of one album keep their differences, and no sample gets louder tha
     { gainDb: 6, peak: 1 },
   ];
   const song = { albumId: 'al', trackLoudness: quiet, albumLoudness: { gainDb: -3, peak: 0.9 } };
-  t.equal(gainOf(song, { albumId: 'al' }), -3);
-  t.equal(gainOf(song, { albumId: 'other' }), 6);
-  t.equal(gainOf({ ...song, albumId: null }, { albumId: null }), 6);
-  t.equal(Math.abs(gainOf({ trackLoudness: loud })), 0);
-  t.equal(gainOf({}), 0);
+  const between = (...songs: (object | undefined)[]): number => gainOf((offset: number) => songs[offset + 1]);
+  t.equal(between({ albumId: 'al' }, song), -3);
+  t.equal(between({ albumId: 'other' }, song, { albumId: 'al' }), -3, 'also the first song of the album');
+  t.equal(between({ albumId: 'other' }, song), 6);
+  t.equal(between({ albumId: null }, { ...song, albumId: null }), 6);
+  t.equal(between(undefined, { trackLoudness: loud }), 0);
+  t.equal(between(undefined, { trackLoudness: { gainDb: 6, peak: 0 } }), 0, 'an unknown peak may be full scale');
+});
+
+t.test('a song of unknown loudness is lowered like those around it, and never raised', async (t) => {
+  const { gainOf } = await webModule('../lib/music/loudness.ts');
+  const known = (gainDb: number) => ({ trackLoudness: { gainDb, peak: 0.1 } });
+  const among = (song: object, ...others: object[]): number => gainOf((offset: number) => [song, ...others][offset]);
+  t.equal(among({}, {}, known(-6), known(-10)), -8);
+  t.equal(among({}, known(6)), 0);
+  t.equal(among({}, {}, {}), 0, 'a library without values plays as it is');
+  t.equal(among({ isStation: true }, known(-6)), 0);
+});
+
+t.test('a song that is scheduled to follow without a gap takes a new gain until it begins', async (t) => {
+  const { Track } = await webModule('state/engine/track.ts');
+  const context = { currentTime: 5, sampleRate: 100 };
+  const level = { value: 1, cancelScheduledValues: () => level };
+  const track = Object.assign(new Track({ gainDb: 0 }, 0), { gain: { gain: level } });
+  track.pieces.push({ start: 1_000, sound: { speaker: { context } } });
+  track.setGain(-20);
+  t.same([track.song.gainDb, level.value], [-20, 0.1]);
+  context.currentTime = 10;
+  track.setGain(0);
+  t.same([track.song.gainDb, level.value], [-20, 0.1]);
 });
 
 t.test('beginnings of words are marked, whatever their accents, and no letter is lost', async (t) => {

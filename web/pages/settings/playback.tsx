@@ -1,5 +1,6 @@
 // The playback settings of this browser and its listener.
-import { isLevelled, setLevelling } from '../../state/player/now.ts';
+import { isLevelled } from '../../state/player/levelling.ts';
+import { setLevelling } from '../../state/player/now.ts';
 import { Section } from '../../components/forms/section.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import { settings as words } from '../../locales/later-texts.ts';

@@ -3,6 +3,7 @@
 import { prepare } from '../../../lib/api/request.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { machines, markUnresponsive } from '../../api/machines.ts';
+import { Amplifier } from './amplifier.ts';
 import type { Bitrates } from './bitrates.ts';
 import { fetchAudio, needsConversion, storedAudioOf } from './conversion.ts';
 import type { Wanted } from './in-step.ts';
@@ -69,6 +70,7 @@ export class ElementBackend implements Backend {
   readonly #wanted: Wanted;
   readonly #bitrates: Bitrates;
   readonly #audio = new Audio();
+  readonly #amplifier = new Amplifier(this.#audio);
   #song: Playable | undefined;
   /** The version of the song that is being tried, and those left to try. */
   #ids: readonly [string, ...string[]] = [''];
@@ -244,10 +246,11 @@ export class ElementBackend implements Backend {
     return this.#volume;
   }
 
-  /** An element cannot play louder than the file, so levelling only lowers. */
   set volume(volume: number) {
     this.#volume = volume;
-    this.#audio.volume = Math.min(1, volume * 10 ** ((this.#song?.gainDb ?? 0) / 20));
+    const level = volume * 10 ** ((this.#song?.gainDb ?? 0) / 20);
+    this.#audio.volume = Math.min(1, level);
+    this.#amplifier.set(Math.max(1, level));
   }
 
   get position(): number {

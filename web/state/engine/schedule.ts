@@ -96,7 +96,7 @@ export class WebAudioBackend implements Backend {
 
   next(song: Playable | undefined): void {
     this.#next = song;
-    if (this.#following?.song.id === song?.id) return;
+    if (this.#following?.song.id === song?.id) return song && this.#following?.setGain(song.gainDb);
     this.#following?.drop();
     this.#following = undefined;
     this.#tape.endWith(this.#track);

@@ -30,6 +30,9 @@ export interface Piece {
 /** Fade that keeps a beginning or an end in mid-song from clicking. */
 export const FADE_SECONDS = 0.005;
 
+/** A song that begins sooner than this may be heard before a new gain reaches the speaker. */
+const GAIN_CHANGE_SECONDS = 0.1;
+
 /** Samples of a slice that are over at a time of the speaker, also before and after the piece. */
 export const playedOf = ({ skip, start, speed }: Piece, time: number): number => skip + (time - start) * speed;
 
@@ -38,7 +41,7 @@ const heardOf = ({ sound: { speaker } }: Piece): number => heardTime(speaker.con
 
 /** A song that is heard, or will be next. */
 export class Track {
-  readonly song: Playable;
+  song: Playable;
   readonly pieces: Piece[] = [];
   /** Second at which it was begun. */
   readonly from: number;
@@ -64,6 +67,18 @@ export class Track {
     const piece = this.pieces.find((each) => heardOf(each) < each.end) ?? this.pieces.at(-1);
     if (piece === undefined) return this.ready;
     return (piece.sound.at + playedOf(piece, heardOf(piece))) / piece.sound.buffer.sampleRate;
+  }
+
+  /** Changes the gain of a song that is waiting for its turn. A song that has begun keeps its gain. */
+  setGain(gainDb: number): void {
+    if (gainDb === this.song.gainDb) return;
+    const [first] = this.pieces;
+    if (first) {
+      const { currentTime, sampleRate } = first.sound.speaker.context;
+      if (first.start / sampleRate < currentTime + GAIN_CHANGE_SECONDS) return;
+    }
+    this.song = { ...this.song, gainDb };
+    if (this.gain) this.gain.gain.cancelScheduledValues(0).value = 10 ** (gainDb / 20);
   }
 
   /** Ends the song now, without a click. */

@@ -15,7 +15,7 @@ export interface Playable {
   readonly isConverted?: boolean;
   readonly isStation?: boolean | undefined;
   readonly durationMs: number;
-  /** Loudness levelling; 0 if unknown. The engine applies it is, so it must leave the peaks below full scale. */
+  /** Loudness levelling; 0 if unknown. The engine applies it as it is, so it must leave the peaks below full scale. */
   readonly gainDb: number;
 }
 

@@ -2,7 +2,6 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { gainOf } from '../../../lib/music/loudness.ts';
 import { actionFor, isPrimary, reportDelayMs } from '../../../lib/playback/follower.ts';
 import { handover } from '../../api/machines.ts';
 import { needsLogin } from '../../api/session.ts';
@@ -16,6 +15,7 @@ import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
+import { followMeasurements, gainAt, isLevelled, learnLoudness } from './levelling.ts';
 import { PlayTracker } from './play-tracker.ts';
 import { keepPlace } from './place.ts';
 import { isSkipped } from './playable.ts';
@@ -35,8 +35,6 @@ export const position = signal(0);
 export const jumps = signal(0);
 export const buffered = signal(0);
 export const volume = signal(Number(stored('volume') ?? 1));
-/** Whether this browser applies ReplayGain tags. */
-export const isLevelled = signal(stored('levelling') !== 'off');
 export const quality = signal<Quality>(QUALITIES.find((each) => each === stored('quality')) ?? 'automatic');
 /** The format that is heard, if it isn't the song's own. */
 export const conversion = signal<Conversion | undefined>(undefined);
@@ -65,8 +63,10 @@ const LOOK_MS = 250;
 /** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
 const TROUBLES_MAX = 5;
 let troubles = 0;
+/** The gain that the current song began with. It keeps it, whatever is measured or queued meanwhile. */
+let currentGainDb = 0;
 
-const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
+const playable = (song: SongJson, gainDb: number): Playable => ({
   id: song.id,
   codec: song.codec,
   ...(song.suffix !== undefined && { suffix: song.suffix }),
@@ -74,15 +74,17 @@ const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
   isStation: song.isStation,
   bitrate: song.bitrate,
   durationMs: song.durationMs,
-  gainDb: isLevelled.peek() ? gainOf(song, neighbour) : 0,
+  gainDb,
 });
 
+const upcomingIndex = computed(() =>
+  sleep.value?.atMs === null ? undefined : queues.indexAfter(queue.value, repeat.value, { isSkipped }),
+);
 /** The song that follows by itself. */
-const upcoming = computed(() => {
-  if (sleep.value?.atMs === null) return undefined;
-  const at = queues.indexAfter(queue.value, repeat.value, { isSkipped });
-  return at === undefined ? undefined : queue.value.entries[at]?.song;
-});
+const upcoming = computed(() => queue.value.entries[upcomingIndex.value ?? -1]?.song);
+const upcomingGainDb = computed(() =>
+  upcomingIndex.value === undefined ? 0 : gainAt(queue.value, upcomingIndex.value),
+);
 
 export const standAt = (seconds: number): void =>
   batch(() => {
@@ -91,13 +93,20 @@ export const standAt = (seconds: number): void =>
     jumps.value += 1;
   });
 
+interface BeginOptions extends Pick<PlayOptions, 'isRunning' | 'paused'> {
+  /** True if the song has begun already, and only moves to another position or format. */
+  readonly keepsGain?: boolean;
+}
+
 /** Plays the current song of the queue. */
-export function begin(atSeconds = 0, how: Pick<PlayOptions, 'isRunning' | 'paused'> = {}): void {
+export function begin(atSeconds = 0, { keepsGain, ...how }: BeginOptions = {}): void {
   const song = current.value;
   troubles = 0;
   if (song === undefined) return engine.stop();
   const next = upcoming.value;
-  engine.play(playable(song, next), { ...how, atSeconds, ...(next && { next: playable(next, song) }) });
+  if (!keepsGain) currentGainDb = gainAt(queue.value, queue.value.index);
+  const following = next && { next: playable(next, upcomingGainDb.value) };
+  engine.play(playable(song, currentGainDb), { ...how, atSeconds, ...following });
   standAt(atSeconds);
 }
 
@@ -117,18 +126,19 @@ export function quietly(change: () => void): void {
 export function setLevelling(isOn: boolean): void {
   isLevelled.value = isOn;
   store('levelling', isOn ? 'on' : 'off');
-  reload();
+  reload({ keepsGain: false });
 }
 
 /** Sets the streaming quality, also for the song that is playing. */
 export function setQuality(chosen: Quality): void {
   engine.quality = quality.value = chosen;
   store('quality', chosen);
-  reload();
+  reload({ keepsGain: true });
 }
 
-function reload(): void {
-  if (state.peek() !== 'idle') quietly(() => begin(engine.position, { isRunning: true, paused: !isPlaying.peek() }));
+function reload(how: BeginOptions): void {
+  if (state.peek() === 'idle') return;
+  quietly(() => begin(engine.position, { ...how, isRunning: true, paused: !isPlaying.peek() }));
 }
 
 function placeNow(): PlayerPosition | undefined {
@@ -179,6 +189,7 @@ engine.on((event) => {
     // A browser that lets nothing sound before a press does not stop the other rooms.
     if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) keepInTurn();
   } else if (event.kind === 'song') {
+    currentGainDb = event.song.gainDb;
     if (playsHere.peek()) heard.end();
     // The connection may have changed since the engine was given this song.
     const index = queues.indexAfter(queue.value, repeat.value, {
@@ -213,9 +224,16 @@ engine.on((event) => {
 needsLogin.subscribe((isOut) => isOut && engine.pause());
 
 effect(() => {
-  const [song, next] = [current.value, upcoming.value];
-  engine.next(next && playable(next, song));
+  // The engine forgets the next song when a new one begins, even if the same song follows both.
+  void current.value;
+  const next = upcoming.value;
+  engine.next(next && playable(next, upcomingGainDb.value));
 });
+
+followMeasurements(
+  () => queue.peek(),
+  () => isPlaying.value && playsHere.value,
+);
 
 effect(() => {
   engine.volume = volume.value;
@@ -271,6 +289,7 @@ const TOLERANCE_SECONDS = 0.3;
 function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
   const previous = current.peek()?.id;
   queue.value = queues.queueOf(page, queue.peek());
+  learnLoudness(page, queue.peek());
   repeat.value = page.repeat;
   sleep.value = page.sleep;
   const hasSong = current.value?.id === previous && state.peek() !== 'idle';
@@ -278,11 +297,12 @@ function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
   // Nothing has to be loaded until someone presses Play.
   if (!page.playing && state.peek() === 'idle') return standAt(seconds);
   // A pause takes time to arrive, so every device returns to the position at which it was pressed.
-  if (!page.playing || engine.isSilent) return begin(seconds, { isRunning: true, paused: !page.playing });
+  if (!page.playing || engine.isSilent)
+    return begin(seconds, { isRunning: true, paused: !page.playing, keepsGain: hasSong });
   const player = { hasSong, isPaused: !isPlaying.peek(), seconds: engine.position, expectedSeconds };
   const action = actionFor({ ...player, toleranceSeconds: TOLERANCE_SECONDS }, seconds);
   const isRunning = seconds >= BEGINNING_SECONDS;
   if (action === 'resume') engine.resume();
   // Unlike a seek, a new start makes up for the time that the engine takes to load.
-  else if (action !== 'none') begin(isRunning ? seconds : 0, { isRunning, paused: false });
+  else if (action !== 'none') begin(isRunning ? seconds : 0, { isRunning, paused: false, keepsGain: hasSong });
 }

@@ -478,6 +478,8 @@ export const CODE_PAGE_FILES_MAX = 32;
 export const PLAYLIST_FILE_BYTES_MAX = 16 * MiB;
 /** Entries in such a file, including radio stations and empty ones, which are skipped but still take time to read. */
 export const PLAYLIST_FILE_ENTRIES_MAX = 5 * PLAYLIST_ITEMS_MAX;
+/** The computers whose view of a followed file a backup keeps. Few homes have more that see one share. */
+export const FOLLOWED_SOURCES_MAX = 16;
 /** Path of a song in such a file: Linux opens no longer one, and other systems hardly any. */
 export const PATH_CHARACTERS_MAX = 4_096;
 /** Folders that the picker shows at once. People pick the folder above their artists; any other can be typed. */

@@ -45,7 +45,7 @@ export const USER_DATA_KINDS = {
     backup: { counts: { settings: ['privacy setting'] } },
   }),
   playlists: declareKind({
-    registers: ['gone', 'visibility', 'comment', 'cover', 'playlist', 'item'],
+    registers: ['gone', 'visibility', 'comment', 'cover', 'follow', 'playlist', 'item'],
     privacy: 'playlist',
     event: 'userData',
     logged: ['playlist', 'item'],

@@ -74,10 +74,19 @@ export function declarePlaylists(program: Command): void {
       collect(filePath(file), files),
     )
     .option('--name <name...>', 'Playlist name (default: taken from the file)')
+    .option('--follow', 'Keep the playlist the same as its file, which must be in a music folder')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('playlist import ~/Music/road.m3u'))
+    .addHelpText('after', examples('playlist import ~/Music/road.m3u', 'playlist import ~/Music/road.m3u --follow'))
     .action(async (files, options) => (await fileCommands()).importFiles(files, all(options)));
+  playlist
+    .command('detach')
+    .description('Stop a playlist from following its file, and keep its songs')
+    .argument('<name-or-id...>', 'Playlist name or ID')
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('playlist detach Road trip'))
+    .action(async (playlist, options) => (await fileCommands()).detach(playlist, all(options)));
   playlist
     .command('export')
     .description('Export a playlist as M3U8 for other players')

@@ -123,6 +123,7 @@ export function declareYourLibrary(program: Command): void {
     .description('Import playlists, likes, ratings and listening history from other programs')
     .argument('[source...]', 'Exported file, unpacked export, music folder, or address of a Subsonic server')
     .option('--dry-run', 'Show what would be imported without changing anything')
+    .option('--follow', 'Keep playlists the same as their files in the music folders')
     .option('--list', "List past imports, newest first (everyone's, unless --profile is given)")
     .option('--undo <id>', 'Remove what an import added, and keep what was changed since')
     .option('--yes', 'Undo without asking for confirmation')

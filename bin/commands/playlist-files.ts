@@ -14,7 +14,8 @@ import { base64Of } from '../input-file.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { writeOutput } from '../output/file.ts';
-import { plural, printable } from '../output/text.ts';
+import { plural, printable, quoted } from '../output/text.ts';
+import { tellWritten } from '../output/user-data.ts';
 import { program } from '../program.ts';
 import { findPlaylist, readPlaylist } from '../resolve/playlist.ts';
 
@@ -23,12 +24,14 @@ const LISTED_MAX = 10;
 
 export async function importFiles(
   paths: readonly string[],
-  { name, ...options }: ProfileOptions & { readonly name?: readonly string[] },
+  { name, follow, ...options }: ProfileOptions & { readonly name?: readonly string[]; readonly follow?: boolean },
 ): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   if (paths.length === 0 && name)
     throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --name …`);
+  if (paths.length === 0 && follow)
+    throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --follow`);
   if (paths.length === 0) return listPlaylistFiles(client, options);
   if (name && paths.length > 1)
     throw new PeerError('BAD_USAGE', '--name can only be used when importing a single file');
@@ -36,12 +39,16 @@ export async function importFiles(
   const imported: ImportedJson[] = [];
   for (const path of paths) {
     try {
-      const content = await base64Of(path, PLAYLIST_FILE_BYTES_MAX);
+      const content = await base64Of(path, PLAYLIST_FILE_BYTES_MAX).catch((error: unknown) => {
+        // A file to follow may be on another computer, whose paths may have another form.
+        if (follow && codeOf(error) === 'ENOENT') return undefined;
+        throw error;
+      });
       const playlist = await client.api('POST /api/playlists/import', {
-        body: { profile, path: resolve(path), content, name: name?.join(' ') },
+        body: { profile, path: content === undefined ? path : resolve(path), content, name: name?.join(' '), follow },
       });
       imported.push(playlist);
-      if (!options.json) process.stdout.write(describe(playlist));
+      if (!options.json) process.stdout.write(describe(playlist, { follow }));
     } catch (error) {
       // An unreadable file doesn't stop the others from being imported.
       process.stderr.write(`${printable(`spotify-peer: ${failureText(error, path)}`)}\n`);
@@ -64,8 +71,14 @@ function failureText(error: unknown, path: string): string {
   }
 }
 
-function describe({ name, songs, missing, streams, usesTagPath }: ImportedJson): string {
-  const lines = [`Imported ${name} with ${plural(songs, 'song')}`];
+function describe(
+  { name, songs, missing, streams, usesTagPath, isConverted }: ImportedJson,
+  { follow = false },
+): string {
+  const count = plural(songs, 'song');
+  const lines = [isConverted ? `Updated ${name}, which now has ${count}` : `Imported ${name} with ${count}`];
+  if (follow)
+    lines.push(`It follows its file. To edit its songs here, run: ${program} playlist detach ${quoted(name)}`);
   if (missing.length > 0) {
     const many = missing.length === songs ? 'All' : missing.length;
     lines.push(
@@ -94,6 +107,13 @@ async function listPlaylistFiles(client: Client, { json }: ProfileOptions): Prom
     );
   for (const path of paths) process.stdout.write(`${printable(path)}\n`);
   process.stdout.write(`To import them, run: ${program} playlist import FILE…\n`);
+}
+
+export async function detach(name: readonly string[], options: ProfileOptions): Promise<void> {
+  const client = await Client.any(dataFolder(options));
+  const playlist = await findPlaylist(client, name.join(' '), profileOf(options), 'edit');
+  const written = await client.api('POST /api/playlists/:id/detach', { params: { id: playlist.id } });
+  tellWritten(options, written, `Detached ${printable(playlist.name)} from its file. Its songs can now be edited.`);
 }
 
 export async function exportFile(

@@ -77,6 +77,7 @@ export function importText(
       ),
     shownTally(summary, 'dates').added > 0 && 'Dates added apply to everyone who uses this library.',
     ...(isAheadOfScan(summary) ? scanLines(isPreview) : []),
+    summary.followed !== undefined && followedLine(summary.followed, summary.playlistFiles ?? 0),
     skipped > 0 && `Skipped ${plural(skipped, 'file')} with nothing to import.`,
     summary.arePlaylistsPrivate && summary.playlists.added > 0 && 'Imported playlists are private.',
     acknowledged === 'local only' && LOCAL_ONLY,
@@ -90,6 +91,10 @@ export function importText(
     ...(notes.length > 0 ? ['', ...notes] : []),
   ].join('\n');
 }
+
+const followedLine = (followed: number, files: number): string =>
+  `Following ${plural(followed, 'playlist file')}.` +
+  (files > followed ? ` Copied ${files - followed} that could not be followed in a music folder.` : '');
 
 const countsText = (counts: ImportCounts): string =>
   IMPORT_COUNTS.filter((name) => counts[name] > 0)

@@ -52,12 +52,13 @@ export function playlistTable(
 }
 
 export function playlistText(
-  { name, owner, items, rules, comment, visibility = 'collaborative' }: PlaylistPageJson,
+  { name, owner, items, rules, comment, isFollowing, visibility = 'collaborative' }: PlaylistPageJson,
   { width, colors }: Look,
 ): string {
   const restriction = visibility === 'collaborative' ? '' : ` (${visibility})`;
   const title = `${colors.bold(printable(name))}, ${plural(items.length, 'song')}, by ${printable(owner)}${restriction}`;
   const notes = [...(comment ? [comment] : []), ...(rules ? [rulesLine(rules)] : [])];
+  if (isFollowing) notes.push('Follows a playlist file');
   const head = [title, ...notes.map((note) => colors.dim(printable(note)))].join('\n');
   return items.length === 0 ? head : [head, numberedSongs(items, { width, colors })].join('\n');
 }

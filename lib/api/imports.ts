@@ -12,27 +12,33 @@ const TallySchema = object({
   missing: { ...count, description: 'About songs, albums or artists that are not in the library' },
 });
 
-const SummarySchema = object({
-  playlists: TallySchema,
-  playlistSongs: { ...TallySchema, description: 'Missing songs are added too, and play once the library has them' },
-  latePlaylistSongs: { ...count, description: 'Number of the added playlist entries whose songs are missing' },
-  likes: { ...TallySchema, description: 'Missing songs are liked once the library has them' },
-  lateLikes: { ...count, description: 'Number of those likes of missing songs that are new' },
-  ratings: TallySchema,
-  hidden: TallySchema,
-  plays: TallySchema,
-  dates: { ...TallySchema, description: 'Dates on which songs were added. The earliest counts, for everyone.' },
-  playsBeforeClear: { ...count, description: 'Always 0: clearing the history does not affect later imports' },
-  arePlaylistsPrivate: flag,
-  scanning: {
-    ...flag,
-    description: 'Whether this computer was scanning its music folders, so missing songs may still appear',
+const SummarySchema = object(
+  {
+    playlists: TallySchema,
+    playlistSongs: { ...TallySchema, description: 'Missing songs are added too, and play once the library has them' },
+    latePlaylistSongs: { ...count, description: 'Number of the added playlist entries whose songs are missing' },
+    likes: { ...TallySchema, description: 'Missing songs are liked once the library has them' },
+    lateLikes: { ...count, description: 'Number of those likes of missing songs that are new' },
+    ratings: TallySchema,
+    hidden: TallySchema,
+    plays: TallySchema,
+    dates: { ...TallySchema, description: 'Dates on which songs were added. The earliest counts, for everyone.' },
+    playsBeforeClear: { ...count, description: 'Always 0: clearing the history does not affect later imports' },
+    arePlaylistsPrivate: flag,
+    scanning: {
+      ...flag,
+      description: 'Whether this computer was scanning its music folders, so missing songs may still appear',
+    },
+    missingSongs: { ...count, description: 'Number of different songs that are not in the library' },
+    missing: array(object({ artist: text, title: text, album: text, times: count }), {
+      description: 'Up to 1,000 of them, those that are mentioned most often first',
+    }),
   },
-  missingSongs: { ...count, description: 'Number of different songs that are not in the library' },
-  missing: array(object({ artist: text, title: text, album: text, times: count }), {
-    description: 'Up to 1,000 of them, those that are mentioned most often first',
-  }),
-});
+  {
+    playlistFiles: { ...count, description: 'Number of playlist files, such as M3U; absent if there are none' },
+    followed: { ...count, description: 'How many of those are now followed; absent unless `follow` was given' },
+  },
+);
 export type ImportSummaryJson = Infer<typeof SummarySchema>;
 
 const guessed = array(object({ name: text, format: text }), {
@@ -97,7 +103,19 @@ export const importRoutes = {
     audience: 'owner',
   },
   'POST /api/imports/:id/preview': { ...one, summary: 'Start working out what the import would add' },
-  'POST /api/imports/:id/apply': { ...one, summary: 'Start adding it to the library' },
+  'POST /api/imports/:id/apply': {
+    ...one,
+    summary: 'Start adding it to the library',
+    query: input(
+      {},
+      {
+        follow: {
+          ...flag,
+          description: 'True to follow the playlist files that are in a music folder. Others are copied.',
+        },
+      },
+    ),
+  },
   'GET /api/imports/:id': { ...one, summary: "Show an import's progress and summary" },
   'GET /api/imports': {
     summary: 'List past imports, newest first. An account sees only its own.',
@@ -132,6 +150,7 @@ const ImportedSchema = object(
     acknowledged,
   },
   {
+    isConverted: { ...flag, description: 'Set if an existing playlist follows the file, instead of a new one' },
     usesTagPath: {
       ...flag,
       description: 'Set if rules about file paths are compared with paths made from tags instead',
@@ -168,6 +187,11 @@ export const playlistFileRoutes = {
         content: {
           ...text,
           description: 'Base64-encoded file content. By default, this computer reads the file from a music folder.',
+        },
+        follow: {
+          ...flag,
+          description:
+            "True to follow the file in any computer's music folder that has this path, or this name and content",
         },
         name: string({
           minLength: 1,

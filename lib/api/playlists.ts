@@ -89,6 +89,7 @@ const PlaylistSchema = object(
   {
     rules,
     visibility: { ...oneOf(VISIBILITIES), description: VISIBILITY },
+    isFollowing: { ...flag, description: 'Set if it follows a playlist file, so that its songs cannot be edited' },
     editable: { ...flag, description: 'Whether you can edit it' },
     comment: { ...text, description: 'Description of the playlist; absent if it has none' },
     durationMs: { ...count, description: 'Total duration of its songs that are in the library' },
@@ -329,6 +330,12 @@ export const playlistRoutes = {
     audience: 'member',
     params: ParamsSchema,
     body: input({ rules }),
+    response: WrittenSchema,
+  },
+  'POST /api/playlists/:id/detach': {
+    summary: 'Stop a playlist from following its file. It keeps its songs, which can then be edited.',
+    audience: 'member',
+    params: ParamsSchema,
     response: WrittenSchema,
   },
   'POST /api/playlists/preview': {

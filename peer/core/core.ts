@@ -17,6 +17,7 @@ import type { Shutdown } from '../../lib/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { AlarmClock } from '../alarms/alarm-clock.ts';
 import { rolesShown } from '../coordination/shown.ts';
+import type { FollowedFiles } from '../imports/followed-files.ts';
 import { Imports } from '../imports/imports.ts';
 import { Internet, type InternetOptions } from '../internet/internet.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
@@ -41,6 +42,7 @@ import type { People } from '../user-data/user-data.ts';
 import { ProgressStore } from '../verification/progress-store.ts';
 import { StoredAudio } from '../verification/stored-audio.ts';
 import { Verification } from '../verification/verification.ts';
+import { openFollowedFiles } from './followed-files.ts';
 import { EventLogApi } from './event-log.ts';
 import type { OwnMusic } from './this-computer/local-music.ts';
 import type { Machine } from './machine.ts';
@@ -135,6 +137,7 @@ export class Core {
   readonly diskBackups: DiskBackups;
   readonly diskSetup: DiskSetup;
   readonly imports: Imports;
+  readonly followedFiles: FollowedFiles;
   readonly uploads: MusicUploads;
   readonly storage: StorageSettings;
   readonly #options: CoreOptions;
@@ -257,7 +260,9 @@ export class Core {
     shutdown.add(() => this.diskBackups.stop());
     this.diskSetup = new DiskSetup(this);
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
+    this.followedFiles = openFollowedFiles(this, options);
     this.imports = new Imports({
+      follow: (file, request) => this.followedFiles.follow(file, request),
       uploads,
       target: () => this.backups.target(),
       isScanning: () => music.scanning(),
@@ -375,6 +380,7 @@ export class Core {
     this.diskBackups.refresh();
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
+    session.neighbours.serve(this.followedFiles.handlers());
     session.neighbours.serve(this.putBack.handlers());
     session.neighbours.serve(this.stations.handlers());
     session.neighbours.serve(this.requestedScans.handlers());

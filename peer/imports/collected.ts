@@ -3,6 +3,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import { IMPORT_PLAYLISTS_MAX, IMPORT_PLAYS_MAX, IMPORT_SONGS_MAX } from '../../lib/limits.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
+import type { FileRef } from './following/file-ref.ts';
 import type { FormatRecord, ImportedSong, ImportRecord } from './readers/records.ts';
 
 /** A song and all that the files say about it. */
@@ -26,6 +27,7 @@ export interface CollectedPlaylist {
   readonly description: string;
   readonly format: string;
   readonly isPrivate: boolean;
+  readonly file?: FileRef | undefined;
   /** Keys of `songs`. */
   readonly songs: readonly string[];
 }
@@ -57,12 +59,13 @@ export class Collection {
   add({ format, record }: FormatRecord, now: WallClock): void {
     switch (record.type) {
       case 'playlist': {
-        const { name, description = '', isPrivate = false, songs } = record;
+        const { name, description = '', isPrivate = false, file, songs } = record;
         this.playlists.push({
           name,
           description,
           format,
           isPrivate,
+          file,
           songs: songs.map((song) => this.#mention(song)[0]),
         });
         this.#entries += songs.length;

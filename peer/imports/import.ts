@@ -16,6 +16,8 @@ import { artistsByName } from '../user-data/playlists/files/artist-names.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 import { Collection } from './collected.ts';
+import { followLists } from './follow-step.ts';
+import type { FollowedFiles } from './followed-files.ts';
 import { Plan } from './plan.ts';
 import type { FormatRecord } from './readers/records.ts';
 import type { PlanOptions } from './step.ts';
@@ -24,6 +26,7 @@ export interface ImportOptions {
   /** Waits until the whole library is known, since a song that is not would count as missing. */
   readonly target: () => Promise<Pick<PlanOptions, 'people' | 'library'>>;
   readonly match: (songs: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
+  readonly follow: FollowedFiles['follow'];
   readonly isScanning: () => boolean;
   readonly wall: () => WallClock;
   readonly queue: SerialQueue;
@@ -90,12 +93,19 @@ export class Import {
     });
   }
 
-  /** @throws PeerError BAD_USAGE */
-  start({ isPreview }: { readonly isPreview: boolean }): ImportJson {
+  /** @param options.follows whether playlist files in music folders are followed instead of copied
+   *  @throws PeerError BAD_USAGE */
+  start({
+    isPreview,
+    follows = false,
+  }: {
+    readonly isPreview: boolean;
+    readonly follows?: boolean | undefined;
+  }): ImportJson {
     this.#checkIdle();
     this.#set({ state: 'matching', done: 0, total: this.#collection.songs.size, summary: null, error: null });
     this.#options.queue
-      .run(() => this.#run(isPreview))
+      .run(() => this.#run({ isPreview, follows }))
       .catch((error: unknown) => this.#set({ state: 'failed', error: messageOf(error) }));
     return this.toJson();
   }
@@ -125,7 +135,7 @@ export class Import {
     return matches;
   }
 
-  async #run(isPreview: boolean): Promise<void> {
+  async #run({ isPreview, follows }: { readonly isPreview: boolean; readonly follows: boolean }): Promise<void> {
     const wasScanning = this.#options.isScanning();
     const { people, library } = await this.#options.target();
     const matches = this.#matches ?? (await this.#match());
@@ -145,13 +155,21 @@ export class Import {
     const parts = await people.imports.partsOf(profile);
     const plays = await ImportedPlays.read(people, profile, parts);
     const artistsByKey = await artistsByName(library);
-    const options = { people, library, artistsByKey, header, collection: this.#collection, matches, parts, plays };
+    const [collection, { follow }] = [this.#collection, this.#options];
+    const followed = follows ? await followLists({ people, collection }, { who: this.who, follow }) : [];
+    const playlistFiles = collection.playlists.filter(({ file }) => file).length;
+    const options = { people, library, artistsByKey, header, collection, matches, parts, plays, followed };
     const plan = new Plan(options);
     const acknowledged = await (isPreview ? this.#preview(plan) : this.#write(plan, options));
     this.#set({
       state: isPreview ? 'previewed' : 'done',
       done: this.#status.total,
-      summary: { ...plan.summary(), scanning },
+      summary: {
+        ...plan.summary(),
+        scanning,
+        ...(playlistFiles > 0 && { playlistFiles }),
+        ...(follows && { followed: followed.length }),
+      },
       acknowledged,
     });
     if (!isPreview) [this.#collection, this.#matches] = [new Collection(), undefined];

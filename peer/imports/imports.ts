@@ -6,8 +6,10 @@ import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import { tidy } from '../../lib/music/playlist-syntax.ts';
 import { SerialQueue } from '../../lib/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
+import { readFile } from '../../storage/gate/fs.ts';
 import type { Upload, Uploads } from '../../storage/uploads.ts';
 import type { NamedProfile, Profile } from '../user-data/base/profile.ts';
+import { copyOf, isFollowable } from './following/file-ref.ts';
 import { Import, type ImportOptions } from './import.ts';
 import type { FormatRecord } from './readers/records.ts';
 import { Undo } from './undo.ts';
@@ -21,6 +23,18 @@ export interface ImportsOptions extends Omit<ImportOptions, 'queue'> {
 const KEPT_MS: Millis = 30 * 60_000;
 /** A large import takes some 50 MB until it expires. */
 const IMPORTS_MAX = 4;
+
+/** Adds the hashes by which an uploaded playlist file can be found in the music folders. */
+async function* withCopy(
+  records: AsyncIterable<FormatRecord>,
+  { path, name }: { readonly path: string; readonly name: string },
+): AsyncGenerator<FormatRecord> {
+  for await (const one of records) {
+    const { format, record } = one;
+    if (record.type !== 'playlist' || format !== 'Playlist file') yield one;
+    else yield { ...one, record: { ...record, file: { copy: copyOf(name, await readFile(path)) } } };
+  }
+}
 
 export class Imports {
   readonly #options: ImportsOptions;
@@ -73,7 +87,8 @@ export class Imports {
     await this.#options.uploads.receive({ ...upload, name }, IMPORT_FILE_BYTES_MAX, async (path) => {
       // The readers and their libraries are only loaded when they are needed.
       const { readExport } = await import('./read-export.ts');
-      await target.add(name, readExport({ path, name }));
+      const records = readExport({ path, name });
+      await target.add(name, isFollowable(name) ? withCopy(records, { path, name }) : records);
     });
   }
 }

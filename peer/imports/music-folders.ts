@@ -1,12 +1,12 @@
 // The playlists and rating tags in this computer's music folders.
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { readFile, stat } from '../../storage/gate/fs.ts';
 import { NotResponding } from '../../storage/gate/gate.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { RatingReader } from '../../storage/scanner/ratings/rating-reader.ts';
-import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
+import { resolvedIn } from '../user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../user-data/playlists/files/read.ts';
 import type { FormatRecord } from './readers/records.ts';
 
@@ -14,8 +14,6 @@ export interface MusicFolders {
   readonly playlistPaths: () => Promise<readonly string[]>;
   readonly files: Pick<FileStore, 'get' | 'paths'>;
 }
-
-const ABSOLUTE = /^(?:[\\/]|[a-z]:)/i;
 
 /** Undefined if it cannot be read: one stray file must not block the import of a whole music folder. */
 async function playlistAt(path: string): Promise<PlaylistFile | undefined> {
@@ -29,18 +27,13 @@ async function playlistAt(path: string): Promise<PlaylistFile | undefined> {
   }
 }
 
-const resolved = (entry: PlaylistEntry, folder: string): PlaylistEntry =>
-  entry.path === undefined || ABSOLUTE.test(entry.path)
-    ? entry
-    : { ...entry, path: join(folder, entry.path.replaceAll('\\', '/')) };
-
 async function* playlists({ playlistPaths }: MusicFolders): AsyncGenerator<FormatRecord> {
   for (const path of await playlistPaths()) {
     // A smart playlist has rules instead of songs; `playlist import` reads those.
     const playlist = /\.nsp$/i.test(path) ? undefined : await withGate(path, () => playlistAt(path));
     if (playlist === undefined || playlist.entries.length === 0) continue;
-    const songs = playlist.entries.map((entry) => resolved(entry, dirname(path)));
-    yield { format: 'Playlist files', record: { type: 'playlist', name: playlist.name, songs } };
+    const songs = playlist.entries.map((entry) => resolvedIn(dirname(path), entry));
+    yield { format: 'Playlist files', record: { type: 'playlist', name: playlist.name, songs, file: { path } } };
   }
 }
 

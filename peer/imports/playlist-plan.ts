@@ -53,19 +53,32 @@ export class PlaylistPlan {
   readonly #suffixes = counter();
   /** The playlists of earlier imports, by their names in the exports. */
   readonly #recorded = new Map<string, Set<PlaylistId>>();
+  /** The person's playlists that follow a file, by name. */
+  readonly #following = new Map<string, PlaylistId[]>();
 
   constructor(options: PlanOptions) {
     const { people, header, parts } = options;
     this.#options = options;
     this.arePrivate = people.accounts.all().length > 0;
     this.#takenNames = new Set(people.playlists.all(header.profile).map(({ shownName }) => comparable(shownName)));
+    for (const { id, name, isFollowing } of people.playlists.all(header.profile))
+      if (isFollowing && !this.#following.get(name)?.push(id)) this.#following.set(name, [id]);
     for (const { playlist, entries } of recordedPlaylists(people, header.profile, parts).flat())
       for (const { name } of entries)
         this.#recorded.set(name, (this.#recorded.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
   }
 
   *steps(): Generator<Step> {
-    for (const [name, lists] of byName(this.#options.collection.playlists))
+    const { collection, followed } = this.#options;
+    for (const { entry, songs, missing } of followed) {
+      this.playlists[entry.isOwned ? 'added' : 'known'] += 1;
+      this.songs[entry.isOwned ? 'added' : 'known'] += songs;
+      this.songs.missing += missing.length;
+      if (entry.isOwned) this.lateSongs += missing.length;
+      yield { changes: [], entries: [entry] };
+    }
+    const done = new Set(followed.map(({ list }) => list));
+    for (const [name, lists] of byName(collection.playlists.filter((list) => !done.has(list))))
       for (const record of yield* this.#playlistsNamed(name, lists)) yield this.#step(name, record);
   }
 
@@ -114,7 +127,7 @@ export class PlaylistPlan {
     const idAt = (index: number): PlaylistId => importedId(profile, name, index);
     const isDeleted = (id: PlaylistId): boolean => playlists.currentId(id) !== id;
     const isUsed = (id: PlaylistId): boolean => isDeleted(id) || playlists.find(id) !== undefined;
-    const ids = new Set(this.#recorded.get(name));
+    const ids = new Set([...(this.#recorded.get(name) ?? []), ...(this.#following.get(name) ?? [])]);
     let [used, wasPrivate] = [0, false];
     for (; isUsed(idAt(used)); used += 1) {
       let id = idAt(used);
@@ -144,7 +157,8 @@ export class PlaylistPlan {
     for (const { description, songs, format } of lists) {
       const items = this.#items(songs, format);
       const lackedBy = (id: PlaylistId): ItemRecord[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
-      const found = namesakes.find(items.map(idsOf), (id) => !wouldExpose(id) || lackedBy(id).length === 0);
+      const mayGrow = (id: PlaylistId): boolean => !wouldExpose(id) && !existing.get(id)?.isFollowing;
+      const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
       const fresh = found === undefined ? items : lackedBy(found);
       const earlier = found && records.get(found);
       const listed = new Set(earlier?.items.flatMap(idsOf));

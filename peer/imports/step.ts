@@ -8,6 +8,7 @@ import type { ImportedPlays } from '../user-data/imported-plays.ts';
 import type { Part, PastImport } from '../user-data/imports/past-imports.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Collection } from './collected.ts';
+import type { FollowedList } from './follow-step.ts';
 
 export interface PlanOptions {
   readonly header: Omit<PastImport, 'added'>;
@@ -20,6 +21,8 @@ export interface PlanOptions {
   /** The records of the person's earlier imports. */
   readonly parts: readonly Part[];
   readonly plays: ImportedPlays;
+  /** The playlists of the collection that now follow their files, and so need no copy. */
+  readonly followed: readonly FollowedList[];
 }
 
 /** Changes to the library, and the entries that record them. */

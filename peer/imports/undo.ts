@@ -114,6 +114,7 @@ export class Undo {
     const creations = own.entries.filter(({ isOwned }) => isOwned);
     const unchanged = creations.find(({ fingerprint }) => fingerprint === playlistFingerprint(playlist));
     const created = unchanged ?? creations[0];
+    if (playlist.isFollowing) return this.#following({ ...own, playlist }, recorded, unchanged);
     const present = people.playlists.items(playlist.id);
     let removed = present.filter((item) => own.items.get(itemFingerprint(item)));
     const heirs = recorded.filter((other) => other !== own);
@@ -135,6 +136,31 @@ export class Undo {
     }
     const ids = removed.map(({ id }) => id);
     if (ids.length > 0) await people.playlists.remove(playlist.id, ids);
+  }
+
+  /** A file chooses these songs, so none is removed. The playlist is deleted if the import created it, and detached if
+   *  the import converted it. */
+  async #following(
+    { playlist, entries, from }: RecordedPlaylist,
+    recorded: readonly RecordedPlaylist[],
+    unchanged: PlaylistEntry | undefined,
+  ): Promise<void> {
+    const { playlists } = this.#options.people;
+    const heirs = recorded.filter((other) => other.from.id !== from.id);
+    const isStarter = entries.some(({ startedFollowing }) => startedFollowing);
+    const created = entries.find(({ isOwned }) => isOwned);
+    const laterHeirs = heirs.filter((heir) => heir.from.atMs > from.atMs);
+    if (laterHeirs.length > 0) {
+      // A playlist that was converted since is no longer the import's own.
+      for (const heir of isStarter ? laterHeirs : []) this.#handOver(heir.from, entries);
+    } else if (isStarter && unchanged && !(unchanged.isPrivate && playlist.visibility !== 'private')) {
+      await playlists.delete(playlist.id, { profile: playlist.profile, name: playlist.owner });
+      this.#removed.playlists += 1;
+      this.#removed.playlistSongs += playlist.songs;
+    } else {
+      if (isStarter) await playlists.following.detach(playlist.id);
+      if (created) this.#keptPlaylists.push(playlist.shownName);
+    }
   }
 
   async #marks(type: MarkEntry['type']): Promise<void> {

@@ -29,7 +29,7 @@ export async function matchSongs(
   return (await matchEntries(entries, { songs: await knownSongs(among), folder })).map(({ song }) => song);
 }
 
-async function playlistsBelow(root: string): Promise<string[]> {
+export async function playlistsBelow(root: string): Promise<string[]> {
   const found: string[] = [];
   const folders = [root];
   for (const folder of folders) {

@@ -15,6 +15,7 @@ import { readServer } from './subsonic-records.ts';
 
 export interface ImportOptions extends ProfileOptions, LoginOptions {
   readonly dryRun?: boolean;
+  readonly follow?: boolean;
   readonly list?: boolean;
   readonly undo?: string;
   readonly yes?: boolean;
@@ -87,8 +88,10 @@ async function importFrom(typed: readonly string[], options: ImportOptions): Pro
   try {
     // Nothing is written until every source has been read, so one that is refused changes nothing.
     for (const source of sources) skipped.push(...(await add(source, target)));
-    const route = options.dryRun ? 'POST /api/imports/:id/preview' : 'POST /api/imports/:id/apply';
-    result = await finished(await client.api(route, { params: { id } }), target);
+    const started = options.dryRun
+      ? await client.api('POST /api/imports/:id/preview', { params: { id } })
+      : await client.api('POST /api/imports/:id/apply', { params: { id }, query: { follow: options.follow } });
+    result = await finished(started, target);
   } finally {
     target.progress.clear();
   }

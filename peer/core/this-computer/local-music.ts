@@ -64,6 +64,8 @@ export class OwnMusic implements MachineMusic {
   readonly graceMs: Millis | undefined;
   /** Music for a house that has none yet. */
   readonly sample: Sample;
+  /** Called when files in these folders may have changed; undefined means any folder. */
+  onLook: (folders: ReadonlySet<string> | undefined) => void = () => undefined;
   readonly #options: OwnMusicOptions;
   readonly #openFiles = new OpenFiles();
   readonly #scanner: Scanner;
@@ -109,7 +111,11 @@ export class OwnMusic implements MachineMusic {
       onLost: (file, cause) => this.#share({ before: file, ...cause }),
       onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
       onHeld: (songs) => log('held-songs', { songs }),
-      onFolderProblems: () => this.#tellUnreadable(),
+      onFolderProblems: () => {
+        this.#tellUnreadable();
+        this.onLook(undefined);
+      },
+      onLook: (looked) => this.onLook(looked),
       onProgress: (progress) => {
         this.#announcer.setScanning(progress.scanning);
         log('scan', { ...progress });

@@ -1,6 +1,7 @@
 // Routes for the settings and diagnostics of this computer.
 import type { computerRoutes } from '../../../lib/api/computer.ts';
 import { expandHome } from '../../../lib/home-path.ts';
+import { unlessStalled } from '../../../storage/gate/look-up.ts';
 import type { Handlers } from '../route.ts';
 
 export const computerHandlers: Handlers<typeof computerRoutes> = {
@@ -14,6 +15,7 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
 
   'POST /api/folders/rescan': async ({ core }) => {
     await core.folders.rescan();
+    await unlessStalled(core.followedFiles.follower.checkNow());
     return { ok: true };
   },
 

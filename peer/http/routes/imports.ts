@@ -44,7 +44,8 @@ export const importHandlers: Handlers<typeof importRoutes> = {
 
   'POST /api/imports/:id/preview': async (call) => (await importOf(call)).start({ isPreview: true }),
 
-  'POST /api/imports/:id/apply': async (call) => (await importOf(call)).start({ isPreview: false }),
+  'POST /api/imports/:id/apply': async (call) =>
+    (await importOf(call)).start({ isPreview: false, follows: call.query.follow }),
 
   'GET /api/imports/:id': async (call) => (await importOf(call)).toJson(),
 

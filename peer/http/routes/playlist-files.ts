@@ -2,7 +2,8 @@
 import type { ImportedJson, playlistFileRoutes } from '../../../lib/api/imports.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
-import { calledBy, nameOf } from '../../user-data/playlists/files/entries.ts';
+import { copyOf, isFollowable } from '../../imports/following/file-ref.ts';
+import { calledBy, describedSong, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
 import { usesAny } from '../../user-data/playlists/smart/sources.ts';
@@ -14,6 +15,7 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
 
   'POST /api/playlists/import': async ({ body, who, core }) => {
     const { path: from, content, name } = body;
+    if (body.follow) return follow(core, { who, path: from, content, name });
     const bytes = content === undefined ? await core.playlistFiles.read(from) : Buffer.from(content, 'base64');
     if (/\.nsp$/i.test(from)) return importSmart(core, { who, bytes, name: name ?? '', file: nameOf(from) });
     const file = readPlaylistFile(bytes, from);
@@ -27,9 +29,7 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
       id: created.id,
       name: wanted.name,
       songs: entries.length,
-      missing: entries.flatMap((entry) =>
-        typeof entry === 'string' ? [] : [entry.artist ? `${entry.artist} - ${entry.title}` : entry.title],
-      ),
+      missing: entries.flatMap((entry) => (typeof entry === 'string' ? [] : [describedSong(entry)])),
       streams: file.streams,
       acknowledged: created.acknowledged,
     };
@@ -44,6 +44,26 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
     return { paths };
   },
 };
+
+interface Wanted {
+  readonly who: NamedProfile;
+  readonly path: string;
+  readonly content: string | undefined;
+  readonly name: string | undefined;
+}
+
+async function follow(core: Core, { who, path, content, name }: Wanted): Promise<ImportedJson> {
+  if (!isFollowable(path)) throw new PeerError('BAD_USAGE', 'only M3U, PLS, XSPF, WPL and ZPL files can be followed');
+  const copy = content === undefined ? undefined : copyOf(path, Buffer.from(content, 'base64'));
+  const followed = await core.followedFiles.follow({ path, copy }, { who, name, isPrivate: false });
+  if (followed === undefined)
+    throw new PeerError(
+      'NOT_FOUND',
+      `cannot follow ${path}: it is not in a music folder of any computer that is online and up to date`,
+    );
+  const { was, ...imported } = followed;
+  return { ...imported, ...(was !== 'new' && { isConverted: true }) };
+}
 
 async function importSmart(
   core: Core,

@@ -3,6 +3,7 @@
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
+import type { FileRef } from '../following/file-ref.ts';
 
 /** A song as another program describes it. Texts are tidied, and what the export doesn't say is left out. */
 export interface ImportedSong extends PlaylistEntry {
@@ -17,6 +18,8 @@ export type ImportRecord =
       readonly description?: string;
       /** Set if the other program says so. */
       readonly isPrivate?: boolean;
+      /** Set for a playlist file, which can be followed. */
+      readonly file?: FileRef;
       readonly songs: readonly ImportedSong[];
     }
   | { readonly type: 'like' | 'hide'; readonly song: ImportedSong; readonly at?: WallClock }

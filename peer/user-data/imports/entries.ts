@@ -50,6 +50,8 @@ export interface PlaylistEntry extends Owned {
   readonly name: string;
   readonly fingerprint: string;
   readonly isPrivate: boolean;
+  /** Set if this import made it follow its file. */
+  readonly startedFollowing?: true;
 }
 
 export interface ItemsEntry extends Owned {
@@ -119,6 +121,7 @@ function parseEntry(fields: Fields): Entry | undefined {
         name: parse.tag(fields['name']),
         fingerprint: parse.halfId(fields['fingerprint']),
         isPrivate: parse.flag(fields['isPrivate']),
+        ...(fields['startedFollowing'] === true && { startedFollowing: true }),
         isOwned: parse.flag(isOwned),
       };
     case 'items': {

@@ -17,6 +17,10 @@ export type TwinFinder = (playlist: NamedTraits) => PlaylistId | undefined;
 export const importedId = (profile: Profile, name: string, index: number): PlaylistId =>
   contentId('import', JSON.stringify([profile, name, index]));
 
+/** The id of a playlist that is created to follow a file. @param version identifies the file as it was then */
+export const followingId = (profile: Profile, version: string, index: number): PlaylistId =>
+  contentId('follow', JSON.stringify([profile, version, index]));
+
 /** The id that a deleted playlist gets when it is put back. */
 export const restoredId = (id: PlaylistId): PlaylistId => contentId('restored', id);
 

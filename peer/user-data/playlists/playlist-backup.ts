@@ -15,6 +15,7 @@ import type { Change } from '../../replication/transaction.ts';
 import { type Backup, type Fields, type MergeContext, type MergeTarget, parse, parseTags } from '../base/backup.ts';
 import type { ActionsOf } from '../base/kind.ts';
 import { checkProfile, type Profile } from '../base/profile.ts';
+import { parseFollow, restoredFollow, type SavedFollow, withFileMark } from './follow-records.ts';
 import {
   adderOf,
   calledItem,
@@ -52,6 +53,7 @@ export interface PlaylistRecord {
   readonly cover: string;
   readonly rules: object | null;
   readonly items: readonly ItemRecord[];
+  readonly follows?: SavedFollow;
   /** The profile in the file, if it is being restored to another one. Never saved. */
   readonly formerProfile?: Profile;
 }
@@ -90,6 +92,7 @@ function parsePlaylist(line: Fields): PlaylistRecord {
     cover: line['cover'] ? parse.id(line['cover']) : '',
     rules,
     items: items.map(parseItem),
+    ...(line['follows'] != null && { follows: parseFollow(line['follows']) }),
   };
 }
 
@@ -145,7 +148,8 @@ interface MergedPlaylist {
   readonly overflow: number;
 }
 
-/** A playlist that exists keeps its name, settings and order. One that was deleted returns under a derived id. */
+/** A playlist that exists keeps its name, settings and order, and gains no songs while it follows a file. One that was
+ *  deleted returns under a derived id. */
 export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<People>): MergedPlaylist {
   const { playlists } = context.people;
   const first = firstIdOf(record, context.people);
@@ -155,11 +159,13 @@ export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<Peopl
     const earlier = [record.id, first].map((one) => strictestSince(playlists, one));
     const visibility = strictest(record.visibility, ...earlier);
     const playlist = { ...record, visibility, createdAt: record.createdAtMs, rest: record.rules ? [record.rules] : [] };
-    const changes = playlists.recreation(id, playlist, items);
+    const changes = record.follows
+      ? [...playlists.recreation(id, playlist, items.map(withFileMark)), ...restoredFollow(id, record.follows)]
+      : playlists.recreation(id, playlist, items);
     return { id, changes, isNew: true, visibility, songs: items.length, overflow: 0 };
   }
   const present = playlists.items(id);
-  const wanted = lacking(items, present, context.library);
+  const wanted = playlists.following.isOn(id) ? [] : lacking(items, present, context.library);
   const added = wanted.slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
   const changes = added.map((item) => ({ key: itemKey(id, item.id), value: encodeItem(item) }));
   const overflow = wanted.length - added.length;
@@ -220,6 +226,7 @@ export const playlistBackup: Backup<People, PlaylistRecord> = {
         tags: calledSongOf(item),
       }));
       const picture = cover === '' ? null : await people.corrections.cover(cover);
+      const follows = people.playlists.following.saved(id);
       yield {
         type: 'playlist',
         id,
@@ -231,6 +238,7 @@ export const playlistBackup: Backup<People, PlaylistRecord> = {
         cover: picture ? cover : '',
         rules: rules as object | null,
         items,
+        ...(follows && { follows }),
       };
     }
   },

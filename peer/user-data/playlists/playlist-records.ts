@@ -4,7 +4,7 @@
 //
 // `playlist/<playlist>`    -> [profile, name, born, created-at wall ms, rules of a smart playlist or null, …]
 // `item/<playlist>/<item>` -> [song 16, position, added-at wall ms, what it is called or null, profile that added it
-//                             or null, track 16, …]
+//                             or null, track 16 or null, its position again if a followed file put it there, …]
 // `gone/<playlist>`        -> true: it was deleted
 // `gone/<playlist>/<item>` -> true: it was taken out
 //

@@ -23,6 +23,8 @@ import { piecesOf } from '../base/chosen-cover.ts';
 import { defineKind, defineRegister, type Event, type Register, type Said } from '../base/kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../base/merge.ts';
 import { concession } from '../base/privacy-choice.ts';
+import { Following } from './following.ts';
+import { type FollowRecords, followRegister, isUnlisted } from './follow-records.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
 import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility, VISIBILITY_SCALE } from './playlist-details.ts';
@@ -73,6 +75,8 @@ export interface Playlist extends PlaylistRecord, Details {
   readonly songs: number;
   /** Rules of a smart playlist; null for others. */
   readonly rules: unknown;
+  /** Whether a file chooses its songs. */
+  readonly isFollowing: boolean;
 }
 
 export interface DeletedPlaylist extends Playlist {
@@ -106,7 +110,7 @@ export interface Created {
 }
 
 /** Merged data of all playlists. Items may arrive before their playlist. */
-interface Shown extends AllDetails, DeletionRecords {
+interface Shown extends AllDetails, DeletionRecords, FollowRecords {
   readonly playlists: Map<PlaylistId, PlaylistRecord>;
   readonly items: Map<PlaylistId, Map<ItemId, ItemRecord>>;
   /** Deleted playlists by id, and deleted items as `playlist/item`. */
@@ -160,12 +164,21 @@ export const mergeItem = (winners: Winners): ItemRecord | undefined => (isDelete
 const alphabetically = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 class Playlists {
+  readonly following: Following;
   readonly #writer: Writer;
   readonly #shown: () => Shown;
 
   constructor(writer: Writer, shown: () => Shown) {
     this.#writer = writer;
     this.#shown = shown;
+    this.following = new Following({
+      writer,
+      data: shown,
+      items: (id) => this.#storedItems(id),
+      isRemoved: (id, item) => this.isRemoved(id, item),
+      newItem: (song, by) => this.#newItem(song, by),
+      creation: (id, playlist) => this.recreation(id, playlist, []),
+    });
   }
 
   /** Playlists of one profile or of all, sorted by owner and name. The list of all is the same array until one changes. */
@@ -192,6 +205,7 @@ class Playlists {
           shownName: names.get(playlist.id) as string,
           owner: this.#writer.nameOf(playlist.profile),
           rules: rulesIn(playlist),
+          isFollowing: this.following.isOn(playlist.id),
           songs: this.#shown().items.get(playlist.id)?.size ?? 0,
         }));
       })
@@ -247,7 +261,8 @@ class Playlists {
     const [record, deletion] = [shown.lastRecords.get(id), shown.deletions.get(id)];
     if (!record || !deletion || shown.playlists.has(id)) return undefined;
     const owner = this.#writer.nameOf(record.profile);
-    return { ...record, ...detailsOf(shown, id), id, shownName: record.name, owner, rules: rulesIn(record), songs: 0, deletion };
+    const contents = { rules: rulesIn(record), isFollowing: false, songs: 0 };
+    return { ...record, ...detailsOf(shown, id), id, shownName: record.name, owner, ...contents, deletion };
   }
 
   /** The playlists that can be restored, the latest deletion first. */
@@ -481,11 +496,12 @@ class Playlists {
     return this.#writer.inTurn(playlistKey(id), async () => command(this.playlist(id)));
   }
 
-  /** Runs a command that changes items. Smart playlists refuse it, because rules choose their songs. */
+  /** Runs a command that changes items. A playlist refuses it if rules or a file choose its songs. */
   #itemsInTurn<T>(id: PlaylistId, command: (playlist: Playlist) => Promise<T>): Promise<T> {
     return this.#inTurn(id, async (playlist) => {
       await this.#writer.settledRecordings();
       if (playlist.rules !== null) throw new PeerError('BAD_USAGE', `${playlist.shownName} is a smart playlist, so songs cannot be added, moved or removed`);
+      this.following.refuseEdit(playlist);
       return command(playlist);
     });
   }
@@ -558,6 +574,7 @@ export const playlists = defineKind({
         if ('part' in parts) return putDeletion(all, parts, winners);
         const [{ playlists: shown, items, gone }, { playlist, item }] = [all, parts];
         gone.add(item === undefined ? playlist : `${playlist}/${item}`);
+        if (isUnlisted(winners)) all.unlisted.add(`${playlist}/${item}`);
         if (item !== undefined) return setWithin(items, playlist, item, undefined);
         shown.delete(playlist);
         all.earlierIds.set(restoredId(playlist), playlist);
@@ -567,6 +584,7 @@ export const playlists = defineKind({
     visibility: detailRegister<Shown>('visibility'),
     comment: detailRegister<Shown>('comment'),
     cover: detailRegister<Shown>('cover'),
+    follow: followRegister<Shown>(),
     playlist: defineRegister<Shown, { readonly playlist: PlaylistId }>({
       parts: (key) => {
         const playlist = parsePlaylistKey(key);
@@ -604,6 +622,9 @@ export const playlists = defineKind({
     cover: new Map(),
     lastRecords: new Map(),
     deletions: new Map(),
+    follows: new Map(),
+    sources: new Map(),
+    unlisted: new Set(),
   }),
   actions: (writer, shown) => new Playlists(writer, shown),
 });

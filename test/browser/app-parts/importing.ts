@@ -1,6 +1,7 @@
 // Someone brings a Spotify export to the import page.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { homeWithPlaylist, save } from '../../fixtures/followed-playlist.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, SALT } from './house.ts';
@@ -90,4 +91,27 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
     (await Promise.all(stored)).some((bytes) => bytes.includes(ADDRESS)),
     'the IP address is nowhere on the disk',
   );
+});
+
+appTest('a playlist file is followed from the import page, and its playlist is detached', async (t, watch) => {
+  const where = await homeWithPlaylist(t, ['Owl', 'Bat']);
+  const peer = await startPeerOf(t, where);
+  await knowsSongs(peer, 5);
+  const page = await watch.open();
+  await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
+  await page.getByRole('link', { name: 'Import' }).click();
+  await page.locator('input[type=file]').setInputFiles(where.file);
+  await page.getByRole('switch', { name: 'Follow playlist files' }).check();
+  await page.getByRole('button', { name: 'Import', exact: true }).click();
+  await page.getByText('Playlist files followed: 1 of 1.').waitFor();
+  await page.locator('.side').getByRole('link', { name: 'Evening' }).click();
+  await save(where.file, ['Toad', 'Owl']);
+  await page.locator('.item .song-title', { hasText: 'Toad' }).waitFor();
+  const addSongs = page.getByRole('button', { name: 'Add songs' });
+  t.equal(await addSongs.count(), 0);
+
+  await page.getByRole('button', { name: 'Detach from file' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Detach from file' }).click();
+  await addSongs.waitFor();
+  t.same(await page.locator('.item .song-title').allTextContents(), ['Toad', 'Owl']);
 });

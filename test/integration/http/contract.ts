@@ -230,6 +230,10 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   const smart = await api('POST /api/playlists', { body: { profile, name: 'Smart', rules } });
   await api('POST /api/playlists/:id/rules', { ...idOf([smart]), body: { rules } });
   await api('POST /api/playlists/import', { body: { profile, path: 'a.m3u', content: btoa('1.wav\nlost.mp3\n') } });
+  const path = join(peer.core.folders.paths[0] as string, 'b.m3u');
+  writeFileSync(path, '1.wav\n');
+  const followed = await api('POST /api/playlists/import', { body: { profile, path, follow: true } });
+  await api('POST /api/playlists/:id/detach', idOf([followed]));
 
   // Playback, with a connected device.
   const events = new AbortController();

@@ -212,6 +212,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/playlists/:id/remove': ['member', ofSecret({ items: [item] })],
   'POST /api/playlists/:id/move': ['member', ofSecret({ item, to: 0 })],
   'POST /api/playlists/:id/rename': ['member', ofSecret({ name: SECRET.name })],
+  'POST /api/playlists/:id/detach': ['member', ofSecret()],
   'POST /api/playlists/:id/comment': ['member', ofSecret({ comment: SECRET.comment })],
   'POST /api/playlists/:id/cover': ['member', ofSecret({ cover: null })],
   'POST /api/playlists/:id/duplicates': ['member', ofSecret({ songs: [song] })],

@@ -19,6 +19,7 @@ t.test('the preview and the result mention a scan, and songs that it finds after
     const created = new Import(await core.person('Anna'), {
       target: () => core.backups.target(),
       match: (songs) => core.playlistFiles.match(songs),
+      follow: async () => undefined,
       isScanning: () => isScanning,
       wall: Date.now,
       queue,

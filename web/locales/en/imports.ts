@@ -11,6 +11,11 @@ export const imports = {
     'Spotify, Exportify, TuneMyMusic, Apple Music and iTunes, Last.fm, ListenBrainz, or playlist files such as M3U',
   choose: 'Choose files',
   fromFolders: 'Look in music folders',
+  follow: 'Follow playlist files',
+  followMore: 'Playlists stay the same as their files in your music folders. To edit one here, detach it.',
+  followed: (followed: number, files: number): string =>
+    `Playlist files followed: ${number(followed)} of ${number(files)}.` +
+    (followed < files ? ' The rest couldn’t be followed in a music folder, and were copied.' : ''),
   musicFolders: 'Music folders',
   chooseName: 'Choose your name first',
   noGuests: 'Guests can’t import anything.',

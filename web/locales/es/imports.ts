@@ -10,6 +10,12 @@ export const imports: Texts['imports'] = {
   formats: 'Spotify, Exportify, TuneMyMusic, Apple Music e iTunes, Last.fm, ListenBrainz o archivos de listas como M3U',
   choose: 'Elegir archivos',
   fromFolders: 'Buscar en las carpetas de música',
+  follow: 'Seguir los archivos de listas',
+  followMore:
+    'Las listas se mantienen iguales a sus archivos en tus carpetas de música. Para editar una aquí, desvincúlala.',
+  followed: (followed, files) =>
+    `Archivos de listas que se siguen: ${number(followed)} de ${number(files)}.` +
+    (followed < files ? ' El resto no se pudo seguir en una carpeta de música y se ha copiado.' : ''),
   musicFolders: 'Carpetas de música',
   chooseName: 'Elige primero tu nombre',
   noGuests: 'Los invitados no pueden importar.',

@@ -7,6 +7,7 @@ import { hasName, isGuest, profile as ownName, session } from '../../api/session
 import { Button } from '../../components/controls.tsx';
 import { chooseProfile } from '../../widgets/profiles/account-button.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
+import { Switch } from '../../components/forms/switch.tsx';
 import '../../components/forms/forms.css';
 import './import-page.css';
 import { PastImports } from './past-imports.tsx';
@@ -53,9 +54,11 @@ function Progress(): VNode {
 }
 
 function Result({ state: { id, state, profile, files, summary } }: { readonly state: ImportJson }): VNode | null {
+  const followsFiles = useSignal(false);
   if (summary === null) return null;
+  const { playlistFiles = 0, followed } = summary;
   const isDone = state === 'done';
-  const isNew = hasAnythingNew(summary);
+  const isNew = hasAnythingNew(summary) || followsFiles.value;
   return (
     <section class="import-result">
       <h2>{isDone ? words.done(profile) : isNew ? words.preview(profile) : words.nothingNew}</h2>
@@ -72,10 +75,19 @@ function Result({ state: { id, state, profile, files, summary } }: { readonly st
           <p key={i}>{words.guessed(name, format)}</p>
         ))}
       <Summary summary={summary} isDone={isDone} />
+      {!isDone && playlistFiles > 0 && (
+        <Switch
+          label={words.follow}
+          hint={words.followMore}
+          isOn={followsFiles.value}
+          save={(isOn) => (followsFiles.value = isOn)}
+        />
+      )}
+      {followed !== undefined && <p>{words.followed(followed, playlistFiles)}</p>}
       {!isDone && isNew && <p class="soft small">{words.canUndo}</p>}
       <div class="line wrap">
         {!isDone && isNew && (
-          <Button class="main" onClick={() => void apply(id)}>
+          <Button class="main" onClick={() => void apply(id, { followsFiles: followsFiles.value })}>
             {words.apply}
           </Button>
         )}

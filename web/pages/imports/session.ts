@@ -51,8 +51,8 @@ async function follow(started: ImportJson): Promise<void> {
   if (state.error !== null) problems.value = [...problems.peek(), words.failed(`${state.error}.`)];
 }
 
-const run = async (id: string, step: 'apply' | 'preview'): Promise<void> =>
-  follow(await apiHere(`POST /api/imports/:id/${step}`, { params: { id } }));
+const preview = async (id: string): Promise<void> =>
+  follow(await apiHere('POST /api/imports/:id/preview', { params: { id } }));
 
 async function busyWith(work: () => Promise<void>): Promise<void> {
   if (isBusy.peek()) return;
@@ -89,7 +89,7 @@ function add(sources: readonly { readonly name: string; send(id: string): Promis
       current.value = state;
     }
     reading.value = undefined;
-    if (state.files.length > 0) await run(state.id, 'preview');
+    if (state.files.length > 0) await preview(state.id);
   });
 }
 
@@ -99,12 +99,17 @@ export const addFiles = (files: readonly File[]): Promise<void> =>
 export const addMusicFolders = (): Promise<void> =>
   add([{ name: words.musicFolders, send: (id) => apiHere('POST /api/imports/:id/folders', { params: { id } }) }]);
 
-export const apply = (id: string): Promise<void> => busyWith(() => run(id, 'apply'));
+export const apply = (id: string, { followsFiles }: { readonly followsFiles: boolean }): Promise<void> =>
+  busyWith(async () =>
+    follow(
+      await apiHere('POST /api/imports/:id/apply', { params: { id }, query: followsFiles ? { follow: true } : {} }),
+    ),
+  );
 
 /** After an undo, a result is out of date, and a preview has to be worked out again. */
 export async function refresh(): Promise<void> {
   const shown = current.peek();
-  if (shown?.state === 'previewed') await busyWith(() => run(shown.id, 'preview'));
+  if (shown?.state === 'previewed') await busyWith(() => preview(shown.id));
   else if (shown?.state === 'done') startOver();
 }
 

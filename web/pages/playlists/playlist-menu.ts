@@ -34,6 +34,14 @@ export async function rename({ id, name }: PlaylistJson, wanted: string): Promis
   }
 }
 
+export const detach = ({ id, name }: PlaylistJson): void =>
+  askToConfirm({
+    title: words.detachTitle(name),
+    text: words.detachMore,
+    action: words.detach,
+    act: () => api('POST /api/playlists/:id/detach', { params: { id } }),
+  });
+
 async function remove({ id, name }: PlaylistJson): Promise<void> {
   // The page must not look for a playlist that is gone.
   if (location.pathname === `/playlists/${id}`) navigate('/playlists');

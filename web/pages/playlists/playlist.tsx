@@ -19,11 +19,11 @@ import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
 import { FindSheet } from './find-sheet.tsx';
 import { ItemList } from './item-list.tsx';
-import { canEdit } from '../../state/playlists/edit-playlists.ts';
+import { canEdit, canEditSongs } from '../../state/playlists/edit-playlists.ts';
 import { Name } from './name.tsx';
 import { usePlaylist } from './use-playlist.ts';
 import { playPlaylist, sourceOf } from './play.ts';
-import { playlistMenu, rename } from './playlist-menu.ts';
+import { detach, playlistMenu, rename } from './playlist-menu.ts';
 import '../../widgets/playlists/playlist.css';
 import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
 import { inWords } from './rule-words.tsx';
@@ -53,7 +53,6 @@ function OnePlaylist({ id }: { readonly id: string }) {
   const error = playlist.error.value;
   if (error !== undefined && (about === undefined || isNotFound(error))) return <NoPlaylist error={error} />;
   if (about === undefined) return <Waiting />;
-  const canEditSongs = canEdit(about) && about.rules === undefined;
   return (
     <>
       <Head about={about} onView={(view) => playlist.show(view)} />
@@ -63,9 +62,9 @@ function OnePlaylist({ id }: { readonly id: string }) {
       ) : about.matching === 0 ? (
         <NoMatches text={about.view?.q ?? ''} />
       ) : (
-        <ItemList playlist={playlist} about={about} canEdit={canEditSongs} />
+        <ItemList playlist={playlist} about={about} canEdit={canEditSongs(about)} />
       )}
-      {canEditSongs && (about.inLibrary ?? about.songs) > 0 && about.view?.q === undefined && (
+      {canEditSongs(about) && (about.inLibrary ?? about.songs) > 0 && about.view?.q === undefined && (
         <Suggested playlist={about} />
       )}
     </>
@@ -79,7 +78,8 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
   const count = inLibrary < songs ? words.inLibrary(number(inLibrary), common.songs(songs)) : common.songs(songs);
   const isMine = owner === profile.value;
   const isSmart = rules !== undefined;
-  const access = canEdit(about) && !(isSmart && visibility === 'collaborative') && words.access[visibility];
+  const access =
+    canEdit(about) && !((isSmart || about.isFollowing) && visibility === 'collaborative') && words.access[visibility];
   const editDetails = (): void => openSheet(detailsSheet(about));
   const picture =
     about.cover === undefined ? (
@@ -105,6 +105,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
       <div>
         <p class="soft">
           {isSmart ? words.smartOf(isMine ? null : owner) : words.playlistOf(isMine ? null : owner)}
+          {about.isFollowing && ` · ${words.followsFile}`}
           {access && ` · ${access}`}
         </p>
         <h1 class={headingClass(name)}>
@@ -140,7 +141,12 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
             play={(isShuffled) => playPlaylist(about, { isShuffled })}
           />
           <DownloadButton source={sourceOf(about)} />
-          {canEdit(about) && !isSmart && (
+          {canEdit(about) && about.isFollowing && (
+            <Button icon="pen" {...needsComputer(() => detach(about))}>
+              {words.detach}
+            </Button>
+          )}
+          {canEditSongs(about) && (
             <Button icon="addSongs" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
               {words.addSongs}
             </Button>
@@ -169,7 +175,7 @@ const Empty = ({ about }: { readonly about: PlaylistJson }) =>
       title={words.empty}
       text={(about.visibility ?? 'collaborative') === 'collaborative' ? words.emptyMore : words.emptyRestricted}
     >
-      {canEdit(about) && (
+      {canEditSongs(about) && (
         <Button icon="search" class="main" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
           {words.findSongs}
         </Button>

@@ -11,6 +11,10 @@ import { playlists as words } from '../../locales/later-texts.ts';
 /** Releases before 0.3 don't send `editable`. */
 export const canEdit = ({ editable }: PlaylistJson): boolean => editable ?? !isGuest.value;
 
+/** Rules or a file choose the songs of some playlists, whose other details can still be edited. */
+export const canEditSongs = (playlist: PlaylistJson): boolean =>
+  canEdit(playlist) && playlist.rules === undefined && !playlist.isFollowing;
+
 /** People who own or changed a playlist, its owner first. */
 export const peopleOf = ({ owner, editors = [] }: PlaylistJson): readonly string[] => [...new Set([owner, ...editors])];
 

@@ -14,7 +14,7 @@ import { common } from '../../locales/texts.ts';
 import { plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
-import { addChosen, canEdit, createPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
+import { addChosen, canEditSongs, createPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder, isHidden, isMine } from '../../state/playlists/your-library.ts';
 import './sheets.css';
@@ -72,7 +72,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const name = typed.value.trim();
   const found = inLibraryOrder(all ?? [])
     .filter((one) => name !== '' || !isHidden(one))
-    .filter((one) => one.rules === undefined && canEdit(one) && plain(one.name).includes(plain(name)))
+    .filter((one) => canEditSongs(one) && plain(one.name).includes(plain(name)))
     .sort((a, b) => Number(b.id === lastUsed.value?.id) - Number(a.id === lastUsed.value?.id));
   const isTaken = found.some((one) => isMine(one) && plain(one.name) === plain(name));
 

@@ -1,4 +1,5 @@
 // The list of songs in a playlist file. The reader of each format adds them one by one.
+import { join } from 'node:path';
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
 import type { PlaylistEntry } from '../../../../lib/music/playlist-entry.ts';
@@ -82,3 +83,13 @@ export function calledBy(entry: PlaylistEntry): CalledSong {
     durationMs,
   };
 }
+
+export const describedSong = ({ artist, title }: CalledSong): string => (artist ? `${artist} - ${title}` : title);
+
+const ABSOLUTE = /^(?:[\\/]|[a-z]:)/i;
+
+/** The entry with an absolute path. @param folder the folder of its playlist file */
+export const resolvedIn = (folder: string, entry: PlaylistEntry): PlaylistEntry =>
+  entry.path === undefined || ABSOLUTE.test(entry.path)
+    ? entry
+    : { ...entry, path: join(folder, entry.path.replaceAll('\\', '/')) };

@@ -1,4 +1,6 @@
 // Actions of a person on their own playlists and listening.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { PlaylistId } from '../../../../lib/ids.ts';
 import { action, withEach, type World } from '../../action.ts';
 import type { Model } from '../../model.ts';
@@ -28,8 +30,8 @@ export const itemOf = (model: Model, choice: PlaylistChoice): Item =>
 async function openPlaylist(world: World, choice: PlaylistChoice) {
   const visitor = await actAs(world, choice);
   const own = await visitor.api('GET /api/playlists', { query: { profile: choice.name } });
-  const id = own.find(({ name }) => name.startsWith(choice.playlist))?.id as PlaylistId;
-  return { visitor, params: { id }, item: itemOf(world.model, choice) };
+  const { id, isFollowing } = own.find(({ name }) => name.startsWith(choice.playlist)) ?? {};
+  return { visitor, params: { id: id as PlaylistId }, isFollowing, item: itemOf(world.model, choice) };
 }
 
 export async function setVisibility(
@@ -49,6 +51,14 @@ export async function setListening(world: World, choice: Actor & { readonly isPr
   profileOf(world.model, choice).isListeningPrivate = choice.isPrivate;
 }
 
+/** Writes a playlist file into the computer's music folder. @returns the request that follows it */
+function followedFile({ house }: World, { computer, name: profile, playlist }: PlaylistChoice) {
+  const path = join(house.homeOf(computer).music, `${playlist}.m3u`);
+  writeFileSync(path, `${SONGS[0]}.wav\n`);
+  return { body: { profile, path, follow: true } };
+}
+
+/** Every other shared playlist follows a file, so that moves, backups and deletions meet both sorts. */
 export async function makePlaylist(
   world: World,
   choice: PlaylistChoice & { readonly isPrivate: boolean },
@@ -57,7 +67,10 @@ export async function makePlaylist(
   const songs = [await songIdOf(world, computer, SONGS[0] as string)];
   const body = { profile, name, songs, ...(isPrivate && { visibility: 'private' as const }) };
   const visitor = await actAs(world, choice);
-  const { id } = await visitor.api('POST /api/playlists', { body });
+  const { id } =
+    !isPrivate && PLAYLISTS.indexOf(name) % 2 === 0
+      ? await visitor.api('POST /api/playlists/import', followedFile(world, choice))
+      : await visitor.api('POST /api/playlists', { body });
   // The folder has the playlist's name, so that the checks recognise it.
   await visitor.api('POST /api/playlists/placements', { body: { profile, playlists: [id], folder: name } });
   const source = { name, href: `/playlists/${id}` };
@@ -137,7 +150,8 @@ export const OWN_DATA_ACTIONS = {
     tell: (choice) => `${subject(choice)} adds a song to "${choice.playlist}" in an app that always sends public=true.`,
     async run(world, choice) {
       const { computer, name } = choice;
-      const { visitor, params, item } = await openPlaylist(world, choice);
+      const { visitor, params, item, isFollowing } = await openPlaylist(world, choice);
+      if (isFollowing) await visitor.api('POST /api/playlists/:id/detach', { params });
       const { password } = await visitor.api('POST /api/users/app-password', { body: { user: name, label: 'Phone' } });
       // An app keeps the name that it was set up with.
       const [user = name] = profileOf(world.model, choice).formerNames;

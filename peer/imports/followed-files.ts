@@ -1,0 +1,163 @@
+// Starts to follow a playlist file on whichever computer has it in a music folder, and runs this computer's follower.
+//
+// `follow-playlist` [person's name, profile, playlist name or null, is private, hash of the path or null, hashes of a
+//                   copy's name and content or null] -> the result as JSON, or null if the responder lacks the file
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { checker } from '../../lib/check.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { expandHome } from '../../lib/home-path.ts';
+import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
+import { PLAYLIST_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
+import type { Millis } from '../../lib/time.ts';
+import { lookUpRealPath } from '../../storage/gate/look-up.ts';
+import type { Members } from '../members/members.ts';
+import type { Handler } from '../transport/stream/connection.ts';
+import { checkProfile, type Profile } from '../user-data/base/profile.ts';
+import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
+import { playlistName } from '../user-data/playlists/playlist-records.ts';
+import type { People } from '../user-data/user-data.ts';
+import { recordedPlaylists } from './recorded-playlists.ts';
+import { type FileRef, nameHash, pathHash } from './following/file-ref.ts';
+import { FollowableFiles, type FollowableFilesOptions } from './following/files.ts';
+import { Follower, type FollowerOptions } from './following/follower.ts';
+import { type Followed, type FollowRequest, missingIn, startFollowing } from './start-following.ts';
+
+const FOLLOW_METHOD = 'follow-playlist';
+/** The other computer may have to walk its music folders, and to wait for a disk. */
+const ANSWER_MS: Millis = 60_000;
+const ARRIVAL = { tries: 200, everyMs: 50 } as const;
+
+const check = checker('BAD_MESSAGE');
+
+export interface FollowedFilesOptions extends FollowableFilesOptions, Omit<FollowerOptions, 'files' | 'match'> {
+  /** The music folders as they were given, which may be links. */
+  readonly folders: () => readonly string[];
+  readonly members: () => Promise<Pick<Members, 'ask' | 'online'>>;
+  readonly match: (entries: readonly PlaylistEntry[], folder?: string) => Promise<readonly (SongId | undefined)[]>;
+}
+
+export class FollowedFiles {
+  readonly follower: Follower;
+  readonly #options: FollowedFilesOptions;
+  readonly #files: FollowableFiles;
+  /** Two requests for one file must not each create a playlist. */
+  readonly #queue = new SerialQueue();
+  /** An import follows many files in a row, and reading the records of past imports is slow. */
+  #imported: { readonly key: string; readonly byName: ReadonlyMap<string, Set<PlaylistId>> } | undefined;
+
+  constructor(options: FollowedFilesOptions) {
+    this.#options = options;
+    this.#files = new FollowableFiles(options);
+    this.follower = new Follower({ ...options, files: this.#files });
+  }
+
+  /** @returns undefined if no online computer has the file in a music folder
+   *  @throws PeerError if the file is not a playlist */
+  async follow({ path, copy }: FileRef, request: FollowRequest): Promise<Followed | undefined> {
+    const { who, isPrivate } = request;
+    const name = request.name === undefined ? undefined : playlistName(request.name);
+    const here = (await this.#atPath(path)) ?? (await this.#withContent(copy));
+    if (here !== undefined) return this.#start(here, request);
+    // A path that came with a copy is one of the sender's, and means nothing on other computers.
+    const hashes = copy ? [null, [copy.name, copy.content]] : [pathHash(path ?? ''), null];
+    const members = await this.#options.members();
+    for (const peer of [...members.online()].sort()) {
+      const followed = await this.#ask(peer, [who.name, who.profile, name ?? null, isPrivate, ...hashes]);
+      if (followed) return followed;
+    }
+    return undefined;
+  }
+
+  handlers(): ReadonlyMap<string, Handler> {
+    const answer: Handler = async (params) => {
+      const [person, profile, name, isPrivate, hash, copy] = check.list(params, 6);
+      const who = { name: check.text(person, PROFILE_CHARACTERS_MAX), profile: checkProfile(profile) };
+      const wanted = name === null ? undefined : check.text(name, PLAYLIST_NAME_CHARACTERS_MAX);
+      const [copyName, content] = copy === null ? [] : check.list(copy, 2).map(String);
+      const path = await (copyName && content ? this.#withContent({ name: copyName, content }) : this.#withHash(hash));
+      if (path === undefined) return { kind: 'value', value: null };
+      const followed = await this.#start(path, { who, name: wanted, isPrivate: isPrivate === true });
+      // The names of the missing songs may not fit into a frame, and arrive with the playlist anyway.
+      return { kind: 'value', value: JSON.stringify({ ...followed, missing: [] }) };
+    };
+    return new Map([[FOLLOW_METHOD, answer]]);
+  }
+
+  async #ask(peer: PeerId, params: readonly unknown[]): Promise<Followed | undefined> {
+    const members = await this.#options.members();
+    const answer = await members.ask(peer, FOLLOW_METHOD, params, ANSWER_MS).catch((error: unknown) => {
+      // Releases before 0.5 refuse this request. Only complaints about the file itself are passed on.
+      if (codeOf(error) === 'BAD_USAGE' || codeOf(error) === 'TOO_LARGE') throw error;
+    });
+    if (typeof answer !== 'string') return undefined;
+    const followed = JSON.parse(answer) as Followed;
+    for (let i = 0; i < ARRIVAL.tries && !(await this.#options.people()).playlists.following.isOn(followed.id); i++)
+      await sleep(ARRIVAL.everyMs);
+    return { ...followed, missing: missingIn(await this.#options.people(), followed.id) };
+  }
+
+  async #atPath(typed: string | undefined): Promise<string | undefined> {
+    const folder = typed !== undefined && isAbsolute(typed) && (await lookUpRealPath(dirname(typed)));
+    if (!folder) return undefined;
+    const reader = this.#files.readerOf(join(folder, basename(typed)));
+    await this.#files.forgetUnshared();
+    if (this.#files.pathOf(reader) === undefined) await this.#files.search();
+    return this.#files.pathOf(reader);
+  }
+
+  async #allPaths(): Promise<readonly string[]> {
+    await this.#files.forgetUnshared();
+    await this.#files.search();
+    return this.#files.paths;
+  }
+
+  async #withHash(hash: unknown): Promise<string | undefined> {
+    const paths = await this.#allPaths();
+    for (const given of this.#options.folders().map((folder) => resolve(expandHome(folder)))) {
+      const real = (await lookUpRealPath(given)) ?? given;
+      const found = paths.find((path) =>
+        [path, join(given, relative(real, path))].map(pathHash).includes(String(hash)),
+      );
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /** Undefined unless exactly one file has this name and content. */
+  async #withContent(copy: FileRef['copy']): Promise<string | undefined> {
+    if (copy === undefined) return undefined;
+    const found: string[] = [];
+    for (const path of await this.#allPaths())
+      if (nameHash(path) === copy.name && (await this.#files.tryRead(path))?.source.content === copy.content)
+        found.push(path);
+    return found.length === 1 ? found[0] : undefined;
+  }
+
+  async #start(path: string, request: FollowRequest): Promise<Followed> {
+    const file = await this.#files.read(path).catch((error: unknown) => {
+      if (error instanceof PeerError) throw error;
+      throw new PeerError('BAD_USAGE', `cannot read ${basename(path)}; check that its disk is connected`);
+    });
+    const songs = await this.#options.match(file.entries, dirname(path));
+    return this.#queue.run(async () => {
+      const people = await this.#options.people();
+      const imported = (await this.#importedBy(people, request.who.profile)).get(file.name) ?? new Set();
+      const followed = await startFollowing({ ...request, people, files: this.#files, file, songs, imported });
+      this.follower.foldersChanged([dirname(path)]);
+      return followed;
+    });
+  }
+
+  async #importedBy(people: People, profile: Profile): Promise<ReadonlyMap<string, Set<PlaylistId>>> {
+    const key = JSON.stringify([profile, people.imports.all().map(({ id }) => id)]);
+    if (this.#imported?.key === key) return this.#imported.byName;
+    const recorded = recordedPlaylists(people, profile, await people.imports.partsOf(profile)).flat();
+    const byName = new Map<string, Set<PlaylistId>>();
+    for (const { playlist, entries } of recorded)
+      for (const { name } of entries) byName.set(name, (byName.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
+    this.#imported = { key, byName };
+    return byName;
+  }
+}

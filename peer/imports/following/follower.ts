@@ -1,0 +1,193 @@
+// Keeps playlists the same as their files in this computer's music folders. It reads a file again whenever the scanner
+// has looked at its folder. A file that can't be read changes nothing.
+import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { type Millis, restAfter } from '../../../lib/time.ts';
+import { isWithin } from '../../../storage/scanner/folders/folder-look.ts';
+import { type PlaylistEntry, resolvedIn } from '../../user-data/playlists/files/entries.ts';
+import type { People } from '../../user-data/user-data.ts';
+import { nameHash } from './file-ref.ts';
+import type { FollowableFiles, ReadFile } from './files.ts';
+
+const DELAY_MS: Millis = 200;
+/** A changed file counts once it has stayed the same for this long, because its writer may not have finished. */
+const SETTLE_MS: Millis = 1_000;
+/** During a long scan, looking for missing songs takes no more than this share of the time. */
+const BUSY_SHARE = 1 / 20;
+
+export interface FollowerOptions {
+  readonly files: FollowableFiles;
+  readonly people: () => Promise<People>;
+  /** Whether the changes of the other computers have arrived. They may have detached a playlist. */
+  readonly isUpToDate: () => Promise<boolean>;
+  readonly match: (entries: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
+  readonly onError: (error: unknown) => void;
+}
+
+/** The state in which a playlist was last compared with its file. */
+interface Compared {
+  readonly revision: object;
+  readonly content: string;
+  readonly lacksSongs: boolean;
+}
+
+type Looked = Set<string> | 'all';
+
+export class Follower {
+  readonly #options: FollowerOptions;
+  readonly #queue = new SerialQueue();
+  /** The last complete version of each followed file. */
+  #read = new Map<string, ReadFile>();
+  #compared = new Map<PlaylistId, Compared>();
+  /** The file of each playlist; undefined if it was searched for and isn't here. */
+  #paths = new Map<PlaylistId, string | undefined>();
+  #looked: Looked = 'all';
+  #hasLibraryChanged = false;
+  #delayMs = DELAY_MS;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(options: FollowerOptions) {
+    this.#options = options;
+  }
+
+  /** @param folders undefined for all music folders */
+  foldersChanged(folders: Iterable<string> | undefined): void {
+    if (folders === undefined) this.#looked = 'all';
+    else if (this.#looked !== 'all') for (const folder of folders) this.#looked.add(folder);
+    this.check();
+  }
+
+  libraryChanged(): void {
+    this.#hasLibraryChanged = true;
+    this.check();
+  }
+
+  check(): void {
+    if (this.#isStopped) return;
+    this.#timer ??= setTimeout(() => void this.checkNow(), this.#delayMs).unref();
+  }
+
+  /** Never rejects. */
+  checkNow(): Promise<void> {
+    return this.#queue
+      .run(() => {
+        clearTimeout(this.#timer);
+        this.#timer = undefined;
+        return this.#isStopped ? undefined : this.#update();
+      })
+      .catch((error: unknown) => void (this.#isStopped || this.#options.onError(error)));
+  }
+
+  /** A check in progress isn't awaited, because it may be waiting for a disk, and writes nothing after this. */
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  async #update(): Promise<void> {
+    const people = await this.#options.people();
+    if (people.playlists.following.all().length === 0) {
+      this.#looked = 'all';
+      return;
+    }
+    if (!(await this.#options.isUpToDate())) return this.check();
+    const looked = this.#looked;
+    this.#looked = new Set();
+    await people.settled();
+    await this.#findFiles(people, looked);
+    await this.#readFiles(people, looked);
+    await this.#compare(people);
+  }
+
+  async #findFiles({ playlists: { following } }: People, looked: Looked): Promise<void> {
+    const { files } = this.#options;
+    if (looked === 'all') await files.forgetUnshared();
+    const ids = following.all();
+    const before = this.#paths;
+    const shared = new Set(files.paths);
+    const known = (id: PlaylistId): string | undefined =>
+      following.sourcesOf(id).flatMap(({ reader }) => files.pathOf(reader) ?? [])[0] ??
+      [before.get(id)].find((path) => path !== undefined && shared.has(path));
+    const lacking = ids.filter((id) => known(id) === undefined);
+    const isAnyNew = lacking.some((id) => !before.has(id));
+    const isSearched = lacking.length > 0 && (isAnyNew || looked === 'all' || looked.size > 0);
+    // The whole tree is walked only as often as the scanner walks it. New playlists are compared with what is known.
+    if (isSearched) await files.search(looked === 'all' || before.size === 0 ? undefined : looked);
+    const paths = new Map(ids.map((id) => [id, known(id)]));
+    const sought = isSearched ? ids.filter((id) => paths.get(id) === undefined) : [];
+    const names = new Set(sought.flatMap((id) => following.sourcesOf(id).map(({ name }) => name)));
+    const isCandidate = (path: string): boolean =>
+      (isAnyNew || looked === 'all' || looked.has(dirname(path))) && names.has(nameHash(path));
+    const byHash = new Map<string | null, string>();
+    for (const path of names.size > 0 ? files.paths.filter(isCandidate) : []) {
+      const { place, content } = (await files.tryRead(path))?.source ?? {};
+      for (const hash of [place, content]) if (hash) byHash.set(hash, path);
+    }
+    for (const id of sought) {
+      // A mere copy is only taken for the file after a restore, when the music may have been copied too.
+      const sources = following.sourcesOf(id);
+      const copies = sources.every(({ isRestored }) => isRestored) ? sources.map(({ content }) => content) : [];
+      const hashes = [...sources.map(({ place }) => place), ...copies];
+      paths.set(id, hashes.flatMap((hash) => byHash.get(hash) ?? [])[0]);
+    }
+    this.#paths = paths;
+  }
+
+  async #readFiles({ playlists: { following } }: People, looked: Looked): Promise<void> {
+    const { files } = this.#options;
+    const read = new Map<string, ReadFile>();
+    const changed = new Map<string, ReadFile>();
+    for (const [id, path] of this.#paths) {
+      if (path === undefined || read.has(path) || changed.has(path)) continue;
+      const kept = this.#read.get(path);
+      // A kept version is news again if the file has been read since, by a command that started to follow it.
+      const isKept = kept && looked !== 'all' && !isWithin(path, looked) && !following.isNews(id, kept.source);
+      const file = isKept ? kept : await files.tryRead(path);
+      if (file) (following.isNews(id, file.source) ? changed : read).set(path, file);
+    }
+    if (changed.size > 0) await sleep(SETTLE_MS, undefined, { ref: false });
+    for (const [path, { source, mtimeMs }] of changed) {
+      const file = await files.tryRead(path);
+      if (file?.source.content === source.content && file.mtimeMs === mtimeMs) read.set(path, file);
+      else if (file) this.foldersChanged([dirname(path)]);
+    }
+    this.#read = read;
+  }
+
+  async #compare({ playlists }: People): Promise<void> {
+    const { following } = playlists;
+    const hasLibraryChanged = this.#hasLibraryChanged;
+    this.#hasLibraryChanged = false;
+    const compared = new Map<PlaylistId, Compared>();
+    const due = [...this.#paths].flatMap(([id, path]) => {
+      const file = path === undefined ? undefined : this.#read.get(path);
+      if (!file) return [];
+      const [last, revision] = [this.#compared.get(id), playlists.revisionOf(id)];
+      const isSame = last?.revision === revision && last.content === file.source.content;
+      if (isSame && !(last.lacksSongs && hasLibraryChanged)) {
+        compared.set(id, last);
+        return [];
+      }
+      // Computers may match an entry differently, so an unchanged file only gains songs.
+      const present = following.isNews(id, file.source) ? [] : following.songsOf(id, file.entries);
+      return { id, file, revision, present };
+    });
+    const wanted = due.flatMap(({ file: { entries, path }, present }) =>
+      entries.filter((_, i) => !present[i]).map((entry) => resolvedIn(dirname(path), entry)),
+    );
+    const startedAt = performance.now();
+    const found = (wanted.length === 0 ? [] : await this.#options.match(wanted)).values();
+    this.#delayMs = Math.max(DELAY_MS, restAfter(performance.now() - startedAt, BUSY_SHARE));
+    for (const { id, file, revision, present } of due) {
+      if (this.#isStopped) return;
+      const songs = file.entries.map((_, i) => (present[i] ? undefined : found.next().value));
+      await following.update(id, { ...file, songs });
+      const lacksSongs = songs.some((song, i) => !song && !present[i]);
+      compared.set(id, { revision, content: file.source.content, lacksSongs });
+    }
+    this.#compared = compared;
+  }
+}

@@ -1,0 +1,111 @@
+// Decides which of a person's playlists follows a file: one that follows it already, an earlier import of it, or a new
+// one.
+import type { ImportedJson } from '../../lib/api/imports.ts';
+import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import type { NamedProfile } from '../user-data/base/profile.ts';
+import { followingId } from '../user-data/playlists/derived-ids.ts';
+import { calledBy, describedSong } from '../user-data/playlists/files/entries.ts';
+import { calledItem, calledSongOf, playlistName } from '../user-data/playlists/playlist-records.ts';
+import type { Playlist } from '../user-data/playlists/playlist.ts';
+import type { People } from '../user-data/user-data.ts';
+import { SameNamePlaylists } from './same-playlist.ts';
+import type { FollowableFiles, ReadFile } from './following/files.ts';
+
+export interface FollowRequest {
+  readonly who: NamedProfile;
+  /** Default: the name in the file. */
+  readonly name?: string | undefined;
+  /** Applies to a new playlist only. */
+  readonly isPrivate: boolean;
+}
+
+export interface Followed extends ImportedJson {
+  readonly id: PlaylistId;
+  /** What the playlist was before. */
+  readonly was: 'new' | 'ordinary' | 'following';
+}
+
+interface Start extends FollowRequest {
+  readonly people: People;
+  readonly files: FollowableFiles;
+  readonly file: ReadFile;
+  readonly songs: readonly (SongId | undefined)[];
+  /** The playlists that imports have made from a list with the file's name, whatever they are called now. */
+  readonly imported: ReadonlySet<PlaylistId>;
+}
+
+function followerOf({ people, files, file, songs, who }: Start): Playlist | undefined {
+  const { following } = people.playlists;
+  const { reader, place, content } = file.source;
+  const idOf = (song: SongId): SongId => people.recordings().idOf(song);
+  const own = people.playlists.all(who.profile).filter(({ id }) => following.isOn(id));
+  const isSameFile = ({ id }: Playlist): boolean =>
+    following.sourcesOf(id).some((source) => source.reader === reader || (place !== null && source.place === place));
+  // Many albums have a playlist.m3u that lists 01.flac, 02.flac and so on, so equal bytes are not enough.
+  const isSameElsewhere = ({ id }: Playlist): boolean =>
+    following.sourcesOf(id).some((source) => source.content === content) &&
+    following.sourcesOf(id).every((source) => files.pathOf(source.reader) === undefined) &&
+    following.songsOf(id, file.entries).every((song, i) => !song || !songs[i] || idOf(song) === idOf(songs[i]));
+  return own.find(isSameFile) ?? own.find(isSameElsewhere);
+}
+
+/** An import doesn't record its file, so it is recognised as for a repeated import: by its name and its songs. */
+function earlierImport({ people, file, songs, who, name, imported }: Start): Playlist | undefined {
+  const { playlists } = people;
+  const idOf = (song: SongId): SongId => people.recordings().idOf(song);
+  const isCandidate = (playlist: Playlist): boolean =>
+    comparable(playlist.name) === comparable(name ?? file.name) ||
+    (name === undefined && imported.has(playlist.id)) ||
+    (name === undefined && playlists.following.sourcesOf(playlist.id).some((one) => one.reader === file.source.reader));
+  const candidates = new SameNamePlaylists();
+  for (const playlist of playlists.all(who.profile)) {
+    if (playlist.rules !== null || playlist.isFollowing || !isCandidate(playlist)) continue;
+    const entries = playlists.storedSongs(playlist.id).map((song) => [idOf(song)]);
+    candidates.add(playlist.id, entries);
+  }
+  const wanted = file.entries.map((entry, i) => [
+    calledItem(calledBy(entry)).song,
+    ...(songs[i] ? [idOf(songs[i])] : []),
+  ]);
+  const id = candidates.find(wanted, () => true);
+  return id && playlists.find(id);
+}
+
+/** Computers that are out of each other's reach choose the same id for the same file. */
+function freeId({ people: { playlists }, file, who }: Start): PlaylistId {
+  const version = `${file.source.content} ${Math.floor(file.mtimeMs / 1_000)}`;
+  for (let index = 0; ; index += 1) {
+    const id = followingId(who.profile, version, index);
+    if (playlists.currentId(id) === id && !playlists.find(id)) return id;
+  }
+}
+
+export const missingIn = ({ playlists }: People, id: PlaylistId): string[] =>
+  playlists
+    .items(id)
+    .flatMap((item) => calledSongOf(item) ?? [])
+    .map(describedSong);
+
+/** @throws PeerError BAD_USAGE */
+export async function startFollowing(start: Start): Promise<Followed> {
+  const { people, file, songs, who, isPrivate } = start;
+  const name = playlistName(start.name ?? file.name);
+  const existing = followerOf(start) ?? earlierImport(start);
+  const id = existing?.id ?? freeId(start);
+  const visibility = isPrivate ? 'private' : 'collaborative';
+  const createdAt = Math.round(people.imports.writer.wall());
+  const record = { profile: who.profile, name, createdAt, rest: [], visibility, comment: '', cover: '' } as const;
+  const created = existing ? undefined : record;
+  const acknowledged = await people.playlists.following.start(id, { ...file, songs, owner: who, created });
+  await people.settled();
+  return {
+    id,
+    name: people.playlists.playlist(id).shownName,
+    songs: songs.length,
+    missing: missingIn(people, id),
+    streams: file.streams,
+    acknowledged,
+    was: existing === undefined ? 'new' : existing.isFollowing ? 'following' : 'ordinary',
+  };
+}

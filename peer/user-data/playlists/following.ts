@@ -1,0 +1,229 @@
+// Makes a playlist's items the same as the entries of its file. Item ids derive from the entries and not from the songs
+// that they match, so computers that read the same file write the same items.
+import { command } from '../../../lib/command.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { contentId, EPOCH_BYTES, type ItemId, type PlaylistId, shortId, type SongId } from '../../../lib/ids.ts';
+import { FOLLOWED_SOURCES_MAX } from '../../../lib/limits.ts';
+import type { PlaylistEntry } from '../../../lib/music/playlist-entry.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
+import type { NamedProfile } from '../base/profile.ts';
+import type { Writer } from '../base/writer.ts';
+import type { Details } from './playlist-details.ts';
+import {
+  type CalledSong,
+  calledSongOf,
+  encodeItem,
+  goneKey,
+  itemKey,
+  type ItemRecord,
+  playlistKey,
+  type PlaylistRecord,
+} from './playlist-records.ts';
+import { arrange } from './reorder.ts';
+import {
+  choiceChange,
+  type FileSource,
+  type FollowRecords,
+  hasFileMark,
+  type SavedFollow,
+  sourceChange,
+  type StoredSource,
+  UNLISTED,
+  withFileMark,
+} from './follow-records.ts';
+
+type Item = ItemRecord & { readonly id: ItemId };
+type NewRecord = Omit<PlaylistRecord, 'born'> & Details;
+
+export interface FollowingOptions {
+  readonly writer: Writer;
+  readonly data: () => FollowRecords & { readonly playlists: ReadonlyMap<PlaylistId, PlaylistRecord> };
+  /** In the order of the list. */
+  readonly items: (id: PlaylistId) => readonly Item[];
+  readonly isRemoved: (id: PlaylistId, item: ItemId) => boolean;
+  readonly newItem: (song: SongId | CalledSong, by: NamedProfile) => Pick<ItemRecord, 'song' | 'rest'>;
+  readonly creation: (id: PlaylistId, playlist: NewRecord) => readonly Change[];
+}
+
+/** A file that has been read. */
+export interface Reading {
+  readonly source: FileSource;
+  readonly entries: readonly PlaylistEntry[];
+  /** Names an entry whose song is missing. */
+  readonly describe: (entry: PlaylistEntry) => CalledSong;
+  /** The song of each entry. Where there is none, an item keeps the song that it has. */
+  readonly songs: readonly (SongId | undefined)[];
+}
+
+export interface Start extends Reading {
+  readonly owner: NamedProfile;
+  /** The playlist to create, if it doesn't exist yet. */
+  readonly created: NewRecord | undefined;
+}
+
+export class Following {
+  readonly #options: FollowingOptions;
+
+  constructor(options: FollowingOptions) {
+    this.#options = options;
+  }
+
+  isOn(id: PlaylistId): boolean {
+    const { follows, playlists } = this.#options.data();
+    return follows.get(id)?.isOn === true && playlists.has(id);
+  }
+
+  all(): PlaylistId[] {
+    return [...this.#options.data().follows.keys()].filter((id) => this.isOn(id));
+  }
+
+  /** The latest is first. They outlast a detachment. */
+  sourcesOf(id: PlaylistId): StoredSource[] {
+    return [...(this.#options.data().sources.get(id)?.values() ?? [])]
+      .sort((a, b) => b.lamport - a.lamport || (a.record.reader < b.record.reader ? -1 : 1))
+      .map(({ record }) => record);
+  }
+
+  /** Undefined unless the playlist follows a file and has no edits that would end this. */
+  saved(id: PlaylistId): SavedFollow | undefined {
+    if (!this.isOn(id) || !this.#options.items(id).every(hasFileMark)) return undefined;
+    const sources = this.sourcesOf(id).slice(0, FOLLOWED_SOURCES_MAX);
+    return { round: this.#roundOf(id), sources: sources.map(({ isRestored: _, ...source }) => source) };
+  }
+
+  /** The song that the playlist has for each entry; undefined if it has none, or only its names. */
+  songsOf(id: PlaylistId, entries: readonly PlaylistEntry[]): (SongId | undefined)[] {
+    const songs = new Map(this.#options.items(id).map((item) => [item.id, calledSongOf(item) ? undefined : item.song]));
+    return this.#itemIds(id, entries, this.#roundOf(id)).ids.map((item) => songs.get(item));
+  }
+
+  /** @throws PeerError BAD_USAGE if the playlist follows a file */
+  refuseEdit({ id, shownName }: { readonly id: PlaylistId; readonly shownName: string }): void {
+    if (!this.isOn(id)) return;
+    const problem = `${shownName} follows a playlist file, so songs cannot be added, moved or removed`;
+    const advice = `edit the file, or detach it in the web app or with: ${command()} playlist detach ${shortId(id)}`;
+    throw new PeerError('BAD_USAGE', `${problem}; ${advice}`);
+  }
+
+  /** Replaces the playlist's songs with those of a file, and keeps them so. */
+  start(id: PlaylistId, { owner, created, ...reading }: Start): Promise<Acknowledgement> {
+    const { writer, creation } = this.#options;
+    return writer.inTurn(playlistKey(id), async () => {
+      await writer.settledRecordings();
+      const round = this.#roundOf(id) + Number(!this.isOn(id));
+      const { ids } = this.#itemIds(id, reading.entries, round);
+      // The choice is written last, so that no computer takes the earlier songs for an edit.
+      return writer.write([
+        ...(created ? [...creation(id, created), ...writer.introduce(owner)] : []),
+        sourceChange(id, reading.source),
+        ...this.#itemChanges(id, { ...reading, ids, owner }),
+        ...(this.isOn(id) ? [] : [choiceChange(id, { isOn: true, round })]),
+      ]);
+    });
+  }
+
+  /** Whether a computer has yet to report this version of its file. */
+  isNews(id: PlaylistId, { reader, content }: FileSource): boolean {
+    const known = this.#options.data().sources.get(id)?.get(reader)?.record;
+    return known?.content !== content || known.isRestored;
+  }
+
+  /** Writes what differs from the file. A computer that still sees an older version than another one writes nothing.
+   *  An edit on an older release, or on a computer that was out of reach, detaches the playlist instead. */
+  update(id: PlaylistId, reading: Reading): Promise<void> {
+    const { writer, data, items } = this.#options;
+    return writer.inTurn(playlistKey(id), async () => {
+      await writer.settledRecordings();
+      const profile = data().playlists.get(id)?.profile;
+      const isNews = this.isNews(id, reading.source);
+      if (profile === undefined || !this.isOn(id)) return;
+      if (!isNews && this.sourcesOf(id)[0]?.content !== reading.source.content) return;
+      const { ids, isAnyRemovedByHand } = this.#itemIds(id, reading.entries, this.#roundOf(id));
+      if (isAnyRemovedByHand || !items(id).every(hasFileMark)) return void (await this.#turnOff(id));
+      const owner = { profile, name: writer.nameOf(profile) };
+      // The source is written first, so that no computer puts its own version back while the items arrive.
+      const changes = [
+        ...(isNews ? [sourceChange(id, reading.source)] : []),
+        ...this.#itemChanges(id, { ...reading, ids, owner }),
+      ];
+      if (changes.length > 0) await writer.write(changes);
+    });
+  }
+
+  /** Makes it an ordinary playlist with the songs that it has. @throws PeerError BAD_USAGE */
+  detach(id: PlaylistId): Promise<Acknowledgement> {
+    return this.#options.writer.inTurn(playlistKey(id), async () => {
+      if (!this.isOn(id)) throw new PeerError('BAD_USAGE', 'this playlist does not follow a file');
+      return this.#turnOff(id);
+    });
+  }
+
+  #turnOff(id: PlaylistId): Promise<Acknowledgement> {
+    return this.#options.writer.write([choiceChange(id, { isOn: false, round: this.#roundOf(id) })]);
+  }
+
+  #roundOf(id: PlaylistId): number {
+    return this.#options.data().follows.get(id)?.round ?? 0;
+  }
+
+  /** A removal is final, so an entry that returns takes the next id of a sequence. */
+  #itemIds(
+    playlist: PlaylistId,
+    entries: readonly PlaylistEntry[],
+    round: number,
+  ): { readonly ids: readonly ItemId[]; readonly isAnyRemovedByHand: boolean } {
+    const { isRemoved, data } = this.#options;
+    const next = new Map<string, number>();
+    let isAnyRemovedByHand = false;
+    const ids = entries.map(({ path, artist, title, album }) => {
+      const key = JSON.stringify([round, path ?? [artist, title, album]]);
+      for (let index = next.get(key) ?? 0; ; index += 1) {
+        const id = contentId('follow', `${index} ${key}`).slice(0, 2 * EPOCH_BYTES) as ItemId;
+        next.set(key, index + 1);
+        if (!isRemoved(playlist, id)) return id;
+        isAnyRemovedByHand ||= !data().unlisted.has(`${playlist}/${id}`);
+      }
+    });
+    return { ids, isAnyRemovedByHand };
+  }
+
+  #itemChanges(
+    playlist: PlaylistId,
+    {
+      entries,
+      describe,
+      songs,
+      ids,
+      owner,
+    }: Reading & { readonly ids: readonly ItemId[]; readonly owner: NamedProfile },
+  ): Change[] {
+    const { writer, items, newItem } = this.#options;
+    const { recordings } = writer;
+    const present = items(playlist);
+    const byId = new Map(present.map((item) => [item.id, item]));
+    const addedAt = new Map(present.map((item) => [recordings.idOf(item.song), item.addedAt]));
+    // `arrange` pairs items by their songs, but here their ids must decide.
+    const asSong = (id: string): SongId => id as SongId;
+    const { moved, added, removed } = arrange(
+      present.map((item) => ({ ...item, song: asSong(item.id) })),
+      ids.map(asSong),
+    );
+    const positions = new Map<string, Item['position']>(moved);
+    for (const { song, position } of added) positions.set(song, position);
+    const written = ids.flatMap((id, i) => {
+      const [item, found] = [byId.get(id), songs[i]];
+      const isSameSong = item && (!found || recordings.idOf(found) === recordings.idOf(item.song));
+      if (isSameSong && !positions.has(id) && hasFileMark(item)) return [];
+      const { song, rest } = isSameSong ? item : newItem(found ?? describe(entries[i] ?? {}), owner);
+      const position = (positions.get(id) ?? item?.position) as Item['position'];
+      const at = item?.addedAt ?? addedAt.get(recordings.idOf(song)) ?? writer.wall();
+      return { key: itemKey(playlist, id), value: encodeItem(withFileMark({ song, position, addedAt: at, rest })) };
+    });
+    const removals = removed.flatMap((item) => [
+      { key: goneKey(playlist, item), value: UNLISTED },
+      { key: itemKey(playlist, item), value: null },
+    ]);
+    return [...written, ...removals];
+  }
+}

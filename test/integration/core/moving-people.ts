@@ -554,6 +554,24 @@ t.test('restoring a backup and then moving in gives one person, despite renames'
   t.strictSame(await everyoneOn(ours), [['Anna', [1], 1, [1]]], 'nor does the way back');
 });
 
+t.test('a move keeps the songs of a playlist and of its restored copy, if either was once deleted', async (t) => {
+  const { ours, theirs, id, file, code } = await withBackup(t, { hasAccounts: false });
+  await theirs.peer.core.backups.merge(file, { profile: 'Annie' });
+  const putBack = (one: Computer, name: string, playlist: typeof id) =>
+    one.as(name, async ({ playlists }, who) => {
+      await playlists.delete(playlist, who);
+      return (await playlists.restore(playlist)).id;
+    });
+  const copy = await putBack(theirs, 'Annie', await theirs.playlistOf('Annie'));
+  await theirs.as('Annie', ({ playlists }, who) => playlists.add(copy, { songs: [song('Two')], by: who }));
+  const original = await putBack(ours, 'Anna', await putBack(ours, 'Anna', id));
+  await ours.as('Anna', ({ playlists }, who) => playlists.add(original, { songs: [song('Three')], by: who }));
+  await ours.network.join(code, { bring: true });
+  await theirs.syncsWith(ours);
+  t.strictSame((await everyoneOn(theirs))[1], ['Annie', [3], 1, [1]]);
+  t.strictSame(await theirs.peer.core.people(({ playlists }) => playlists.recentlyDeleted()), []);
+});
+
 t.test('a restored profile with an account must be named, and needs its password', async (t) => {
   const { ours, theirs, file, code } = await withBackup(t, { hasAccounts: true });
   await theirs.addAccount('Annie');

@@ -12,21 +12,39 @@ export interface PlaylistIdOptions {
   readonly newProfile: (profile: Profile) => Profile;
 }
 
-/** The playlists whose ids change. */
-export function newPlaylistIds({ source, target, newProfile }: PlaylistIdOptions): Map<PlaylistId, PlaylistId> {
-  const records = source.playlists.records();
-  const twinOf = twinFinder(target.playlists.records());
-  const copyOf = copyFinder(records, target.playlists.records());
+/** The playlists whose ids change, and null for those that stay behind. */
+export type NewIds = ReadonlyMap<PlaylistId, PlaylistId | null>;
+
+/** A playlist's id, and the one that it got each time it was deleted and put back. */
+function idsFrom(first: PlaylistId, records: ReadonlyMap<PlaylistId, unknown>): PlaylistId[] {
+  const ids: PlaylistId[] = [];
+  for (let id = first; records.has(id); id = restoredId(id)) ids.push(id);
+  return ids;
+}
+
+export function newPlaylistIds({ source, target, newProfile }: PlaylistIdOptions): NewIds {
+  const [records, theirs] = [source.playlists.records(), target.playlists.records()];
+  const twinOf = twinFinder(theirs);
+  const copyOf = copyFinder(records, theirs);
   const restored = new Set([...records.keys()].map(restoredId));
-  const ids = new Map<PlaylistId, PlaylistId>();
+  const ids = new Map<PlaylistId, PlaylistId | null>();
   for (const [id, record] of records) {
     const owner = newProfile(record.profile);
     if (restored.has(id) || [id, source.playlists.currentId(id)].some((one) => ownerOf(target, one) === owner))
       continue;
-    const moved = copyOf(id, owner) ?? twinOf({ ...record, profile: owner }) ?? movedId(id, [record.profile, owner]);
-    if (moved === id) continue;
-    for (let [from, to] = [id, moved]; records.has(from); [from, to] = [restoredId(from), restoredId(to)])
+    const ours = idsFrom(id, records);
+    const copy = copyOf(id, owner);
+    if (copy) {
+      // Only the latest versions merge. An earlier deletion would take the copy's own songs with it.
+      for (const from of ours) ids.set(from, from === ours.at(-1) ? (idsFrom(copy, theirs).at(-1) ?? copy) : null);
+      continue;
+    }
+    let to = twinOf({ ...record, profile: owner }) ?? movedId(id, [record.profile, owner]);
+    if (to === id) continue;
+    for (const from of ours) {
       ids.set(from, to);
+      to = restoredId(to);
+    }
   }
   return ids;
 }

@@ -13,7 +13,7 @@ import { despiteClearing } from '../../../user-data/play.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
 import type { Arrival } from './arrivals.ts';
-import { newPlaylistIds } from './playlist-ids.ts';
+import { type NewIds, newPlaylistIds } from './playlist-ids.ts';
 import { ownerOf, type PrivateData, privateDataOf } from '../../../user-data/private-data.ts';
 import type { NetworkData } from './stored-people.ts';
 import { isPrivacySetting, type PrivacySettings, privacySettingsIn } from './strictest.ts';
@@ -47,7 +47,7 @@ export class Transfer {
   readonly #private: PrivateData;
   readonly #settings: PrivacySettings;
   readonly #arrivals: ReadonlyMap<Profile | undefined, Arrival>;
-  readonly #newIds: ReadonlyMap<PlaylistId, PlaylistId> | undefined;
+  readonly #newIds: NewIds | undefined;
   readonly #destination: Destination;
   readonly #clearedPlays = new Set<string>();
   readonly #pictures = new Set<unknown>();
@@ -211,6 +211,7 @@ export class Transfer {
     const id = subjectOf(operation) as PlaylistId;
     if (!this.takesPlaylist(id)) return undefined;
     if (!this.#options.household) return operation;
+    if (this.#newIds?.get(id) === null) return undefined;
     const moved = this.#moved(operation);
     return moved && withSubject(moved, this.#newIds?.get(id) ?? id);
   }
@@ -236,7 +237,7 @@ export class Transfer {
         if (typeof by !== 'string') return by;
         return this.takesPerson(by as Profile) ? this.#newProfile(by as Profile) : null;
       },
-      newPlaylistId: (id) => this.#newIds?.get(playlists.currentId(id)),
+      newPlaylistId: (id) => this.#newIds?.get(playlists.currentId(id)) ?? undefined,
       arrivingPlaylist: (stored) => {
         const latest = playlists.currentId(stored);
         const id = playlists.find(latest) ? latest : stored;

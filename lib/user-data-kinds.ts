@@ -90,7 +90,7 @@ export const USER_DATA_KINDS = {
     event: 'userData',
     logged: ['hidden'],
     keepsNetworksApart: true,
-    backup: { counts: { hidden: ['hidden song or artist', 'hidden songs or artists'] } },
+    backup: { counts: { hidden: ['hidden item', 'hidden items'] } },
   }),
   stations: declareKind({
     registers: ['station'],

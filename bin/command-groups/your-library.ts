@@ -62,21 +62,26 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('hide')
-    .description('Hide a song or artist from your playback, or list what you have hidden')
-    .argument('[words-or-id...]', 'Search terms or ID (omit to list hidden songs and artists)')
+    .description('Hide a song, artist, album or genre, or list what you have hidden')
+    .argument('[words-or-id...]', 'Search terms or ID (omit to list what you have hidden)')
     .option('--artist', 'Hide an artist instead of a song')
+    .option('--album', 'Keep an album out of shuffle, radio and mixes')
+    .option('--genre', 'Keep a genre out of shuffle, radio and mixes')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('hide please hold', 'hide --artist paper lanterns'))
+    .addHelpText('after', examples('hide please hold', 'hide --artist paper lanterns', 'hide --genre christmas'))
     .action(async (words, options) => (await import('../commands/hide.ts')).hide(words, all(options)));
 
   program
     .command('unhide')
-    .description('Unhide a song or artist')
+    .description('Unhide a song, artist, album or genre')
     .argument('<words-or-id...>', 'Search terms or ID')
+    .option('--artist', 'Only match artists')
+    .option('--album', 'Only match albums')
+    .option('--genre', 'Only match genres')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('unhide please hold'))
+    .addHelpText('after', examples('unhide please hold', 'unhide --genre christmas'))
     .action(async (words, options) => (await import('../commands/hide.ts')).unhide(words, all(options)));
 
   program

@@ -1,4 +1,4 @@
-// Hides and unhides songs and artists for one person.
+// Hides and unhides songs, artists, albums and genres for one person.
 import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { Input } from '../../lib/api/request.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -15,18 +15,27 @@ import { findOne } from '../resolve/albums.ts';
 import { chooseSongs } from '../resolve/songs.ts';
 
 type Hidden = HiddenJson['hidden'][number];
-type Ids = Pick<Input<'POST /api/hidden'>['body'], 'artists' | 'songs'>;
+type Ids = Pick<Input<'POST /api/hidden'>['body'], `${Hidden['what']}s`>;
 
-export async function hide(
-  words: readonly string[],
-  { artist = false, ...options }: ProfileOptions & { readonly artist?: boolean },
-): Promise<void> {
+const KINDS = ['artist', 'album', 'genre'] as const;
+type Kind = (typeof KINDS)[number];
+type HideOptions = ProfileOptions & Partial<Readonly<Record<Kind, boolean>>>;
+
+/** @throws PeerError BAD_USAGE */
+function kindIn(options: HideOptions): Kind | undefined {
+  const [kind, other] = KINDS.filter((one) => options[one]);
+  if (other) throw new PeerError('BAD_USAGE', `--${kind} can't be combined with --${other}`);
+  return kind;
+}
+
+export async function hide(words: readonly string[], options: HideOptions): Promise<void> {
+  const kind = kindIn(options);
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  if (words.length === 0) return list(client, profile, options);
-  const found: { readonly ids: Ids; readonly name: string } = artist
-    ? await findOne(client, 'artists', words.join(' ')).then(({ id, name }) => ({
-        ids: { artists: [id] },
+  if (words.length === 0) return list(await hiddenBy(client, profile), profile, options);
+  const found: { readonly ids: Ids; readonly name: string } = kind
+    ? await findOne(client, `${kind}s`, words.join(' ')).then(({ id, name }) => ({
+        ids: { [`${kind}s`]: [id] },
         name: printable(name),
       }))
     : await chooseSongs(client, words, { all: false }).then((songs) => ({
@@ -38,23 +47,24 @@ export async function hide(
   tellWritten(options, { ...hidden, ...found.ids }, `Hid ${found.name} for ${profile}`);
 }
 
-export async function unhide(words: readonly string[], options: ProfileOptions): Promise<void> {
+export async function unhide(words: readonly string[], options: HideOptions): Promise<void> {
+  const kind = kindIn(options);
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const asked = words.join(' ');
-  const things = matchHidden(await hiddenBy(client, profile), asked);
+  const things = matchHidden(await hiddenBy(client, profile, kind), asked);
   const [one, ...others] = things;
   if (!one)
     throw new PeerError(
       'NOT_FOUND',
-      printable(`${profile} has no hidden song or artist matching '${asked}'; see: ${program} hide`),
+      printable(`${profile} has no hidden ${kind ?? 'music'} matching '${asked}'; see: ${program} hide`),
     );
   if (others.length > 0)
     throw new PeerError(
       'BAD_USAGE',
       printable(`'${asked}' matches ${things.map(nameOf).join(', ')}; use more search terms or an ID`),
     );
-  const ids: Ids = one.what === 'song' ? { songs: [one.id] } : { artists: [one.id] };
+  const ids: Ids = { [`${one.what}s`]: [one.id] };
   const shown = await client.api('POST /api/hidden', { body: { profile, ...ids, hidden: false } });
   tellWritten(options, { ...shown, ...ids }, `Unhid ${nameOf(one)} for ${profile}`);
 }
@@ -74,14 +84,13 @@ function matchHidden(hidden: readonly Hidden[], asked: string): readonly Hidden[
   return [];
 }
 
-const hiddenBy = async (client: Client, profile: string): Promise<readonly Hidden[]> =>
-  (await client.api('GET /api/hidden', { query: { profile } })).hidden;
+const hiddenBy = async (client: Client, profile: string, kind?: Kind): Promise<readonly Hidden[]> =>
+  (await client.api('GET /api/hidden', { query: { profile } })).hidden.filter(({ what }) => what === (kind ?? what));
 
 const nameOf = ({ what, id, name, song }: Hidden): string =>
   song ? titleOf(song) : printable(name) || `${what} ${shortId(id)}`;
 
-async function list(client: Client, profile: string, { json }: ProfileOptions): Promise<void> {
-  const hidden = await hiddenBy(client, profile);
+function list(hidden: readonly Hidden[], profile: string, { json }: ProfileOptions): void {
   if (json) return void process.stdout.write(`${JSON.stringify(hidden)}\n`);
   if (hidden.length === 0)
     return void process.stdout.write(`${profile} hasn't hidden anything. To hide a song, run: ${program} hide SONG\n`);

@@ -3,6 +3,7 @@ import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { allowedVersions } from '../../lib/playback/allowed-versions.ts';
+import { songsToShuffle } from '../../lib/playback/hidden-in-shuffle.ts';
 import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
@@ -13,6 +14,8 @@ import { PlayRecorder } from './record-plays.ts';
 export interface ListenOptions {
   readonly profile: string;
   readonly shuffle: boolean;
+  /** The page that the songs are from. */
+  readonly source?: { readonly href: string } | undefined;
   /** Name of the player. */
   readonly player?: string | undefined;
   /** One file of a single song. */
@@ -21,7 +24,8 @@ export interface ListenOptions {
 
 export async function listen(client: Client, songs: readonly SongJson[], options: ListenOptions): Promise<void> {
   const { profile, player } = options;
-  const wanted = await heardSongs(client, songs, options);
+  const heard = await heardSongs(client, songs, options);
+  const wanted = options.shuffle ? shuffled(heard) : heard;
   // The chosen file doesn't belong to a clean version that plays instead.
   const file = wanted[0]?.id === songs[0]?.id ? options.file : undefined;
   const recorder = new PlayRecorder(client, profile);
@@ -32,16 +36,17 @@ export async function listen(client: Client, songs: readonly SongJson[], options
   }
 }
 
-/** The songs that a person does not hide, in the order in which they play.
+/** The songs that a person does not hide. The caller shuffles them.
  *  @throws PeerError NOT_FOUND when nothing is left to play */
 export async function heardSongs(
   client: Client,
   songs: readonly SongJson[],
-  { profile, shuffle }: Pick<ListenOptions, 'profile' | 'shuffle'>,
+  { profile, shuffle, source }: Pick<ListenOptions, 'profile' | 'shuffle' | 'source'>,
 ): Promise<readonly SongJson[]> {
-  const { songs: ids, explicitOff } = await hiddenSongs(client, profile);
-  const hidden = new Set(ids);
-  const wanted = songs.filter(({ id }) => !hidden.has(id));
+  const { songs: ids, notShuffled, explicitOff } = await hiddenSongs(client, profile);
+  const [hidden, leftOut] = [new Set(ids), new Set(shuffle ? notShuffled : [])];
+  const playable = songs.filter(({ id }) => !hidden.has(id));
+  const wanted = songsToShuffle(playable, ({ id }) => leftOut.has(id), source?.href);
   const left = songs.length - wanted.length;
   const [only] = songs;
   if (!only) throw new PeerError('NOT_FOUND', 'no songs to play');
@@ -53,8 +58,7 @@ export async function heardSongs(
     );
   }
   if (left > 0) process.stderr.write(printable(`Skipping ${plural(left, 'song')} hidden by ${profile}`).concat('\n'));
-  const allowed = explicitOff ? await withoutExplicit(client, wanted, profile) : wanted;
-  return shuffle ? shuffled(allowed) : allowed;
+  return explicitOff ? withoutExplicit(client, wanted, profile) : wanted;
 }
 
 /** @throws PeerError NOT_FOUND when nothing is left to play */

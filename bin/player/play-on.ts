@@ -61,7 +61,7 @@ export async function playOn(
 ): Promise<void> {
   const { profile } = destination;
   // The peer shuffles, so that it knows the original order when someone turns shuffle off.
-  const wanted = await heardSongs(client, songs, { profile, shuffle: false });
+  const wanted = await heardSongs(client, songs, { profile, shuffle, source });
   const device = await claimDevice(client, destination);
   const ids = wanted.map(({ id }) => id);
   try {

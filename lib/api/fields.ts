@@ -24,10 +24,12 @@ export const peerId = idOf<PeerId>();
 export const deviceId = idOf<DeviceId>();
 export const albumId = string({ pattern: '^al-[0-9a-f]{32}$' });
 export const artistId = string({ pattern: '^ar-[0-9a-f]{32}$' });
+export const genreId = string({ pattern: '^ge-[0-9a-f]{32}$' });
 
 export const songIds = array(songId, { maxItems: HTTP_SONGS_MAX });
 export const albumIds = array(albumId, { maxItems: HTTP_SONGS_MAX });
 export const artistIds = array(artistId, { maxItems: HTTP_SONGS_MAX });
+export const genreIds = array(genreId, { maxItems: HTTP_SONGS_MAX });
 
 /** The limit leaves room for names that get shorter when they are tidied. */
 export const personName = string({ minLength: 1, maxLength: 4 * PROFILE_CHARACTERS_MAX });

@@ -1,11 +1,10 @@
 // Albums, artists and genres.
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { albumId, artistId, count, id, text } from './fields.ts';
+import { albumId, artistId, count, genreId, id, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
 
-const genreId = string({ pattern: '^ge-[0-9a-f]{32}$' });
 const coverId = { ...nullable(id), description: 'Cover ID, for /api/covers/{id}; null if there is no cover' };
 const sortName = { ...text, description: 'Sort name as tagged, such as "Abel, Zora"' };
 const date = { ...text, description: 'YYYY, YYYY-MM or YYYY-MM-DD' };

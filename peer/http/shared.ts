@@ -25,21 +25,25 @@ export function found<T>(value: T | null, what: string): T {
   return value;
 }
 
-/** Tags the ids in a request as songs, albums or artists. */
+/** Tags the ids in a request as songs, albums, artists or genres. */
 export const thingsOf = <What extends Thing['what']>(
   what: What,
   ids: readonly string[] = [],
 ): readonly { readonly what: What; readonly id: string }[] => ids.map((id) => ({ what, id }));
 
-/** Adds the names that marks of albums and artists keep. A song gets none, because its title comes from the library.
- *  @throws PeerError NOT_FOUND for albums and artists of which nobody has songs */
+/** Adds the names that marks keep. A song gets none, because its title comes from the library.
+ *  @throws PeerError NOT_FOUND for albums, artists and genres of which nobody has songs */
 export async function withNames<T extends Thing>(core: Core, things: readonly T[]): Promise<readonly T[]> {
-  const { library } = await core.session();
+  const { library, catalog } = await core.session();
   return Promise.all(
     things.map(async (thing) => {
       if (thing.what === 'song') return thing;
       const known =
-        thing.what === 'album' ? (await library.album(thing.id))?.album : (await library.artist(thing.id))?.artist;
+        thing.what === 'genre'
+          ? (await catalog.soFar()).genre(thing.id)
+          : thing.what === 'album'
+            ? (await library.album(thing.id))?.album
+            : (await library.artist(thing.id))?.artist;
       if (known) return { ...thing, id: known.id, name: known.name };
       throw new PeerError('NOT_FOUND', `no songs found for ${thing.what} ${thing.id}`);
     }),

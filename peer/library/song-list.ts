@@ -139,7 +139,7 @@ export class SongList {
       profile === undefined
         ? ''
         : people.hidden
-            .of(profile)
+            .songsAndArtistsOf(profile)
             .map(({ id }) => id)
             .join();
     // Another encoding can bring a like or a play to a song without changing the orders.
@@ -212,7 +212,7 @@ export class SongList {
     { orders, isLone }: Sources,
   ): Promise<SongSelection | undefined> {
     const { catalog, people } = this.#options;
-    const hidden = profile === undefined ? [] : people.hidden.of(profile);
+    const hidden = profile === undefined ? [] : people.hidden.songsAndArtistsOf(profile);
     if (words === '' && only === undefined && hidden.length === 0) return undefined;
     const library = await catalog.soFar();
     const onAllAlbums = (ids: Iterable<SongId>): SongId[] => [...ids].flatMap((id) => library.recordings.tracksOf(id));

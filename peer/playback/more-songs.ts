@@ -6,7 +6,7 @@ import { inserted, newEntryId, removed } from '../../lib/music/queue-edits.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { RadioQuery, Suggestions } from '../recommendations/suggestions.ts';
-import { unwantedRecordings } from '../user-data/hidden.ts';
+import { Unwanted } from '../user-data/unwanted.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { LibraryShuffle, QueueEntry, Radio } from '../user-data/queues/queue.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -125,14 +125,14 @@ export class MoreSongs {
   /** Every song plays once before any plays again. Then the shuffle starts over in a new order. */
   async #library(profile: Profile, shuffle: LibraryShuffle): Promise<Extension> {
     const [library, isAvailable] = await Promise.all([this.#options.library(), this.#options.availability()]);
-    const unwanted = await this.#options.people((people) => unwantedRecordings(people, profile, library));
+    const unwanted = await this.#options.people((people) => new Unwanted(people, profile, library));
     const nextOf = ({ seed, last }: LibraryShuffle): SongId[] => {
       const after = last === undefined ? -1 : rankOf(last, seed);
       const next: { readonly song: SongId; readonly rank: number }[] = [];
       for (const { id } of library.songs) {
         const rank = rankOf(id, seed);
         if (rank <= after || rank > (next[LIBRARY_AHEAD - 1]?.rank ?? Infinity)) continue;
-        if (unwanted.has(library.recordings.idOf(id)) || !isAvailable(id) || isAudiobook(library.song(id))) continue;
+        if (unwanted.has(id) || !isAvailable(id) || isAudiobook(library.song(id))) continue;
         next.splice(next.findLastIndex((one) => one.rank < rank) + 1, 0, { song: id, rank });
         next.length = Math.min(next.length, LIBRARY_AHEAD);
       }

@@ -10,7 +10,7 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { allowedVersionsOf } from '../user-data/queues/explicit.ts';
-import { unwantedRecordings } from '../user-data/hidden.ts';
+import { refusedRecordings, Unwanted } from '../user-data/unwanted.ts';
 import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -253,8 +253,12 @@ export class Party {
       found.map(({ song }) => song.id as SongId),
       waiting.map(({ song }) => song),
     );
-    const songs = await this.#welcome(ids, there);
-    await this.#options.people(({ party }) => party.fill('', songs.slice(0, ADDED_AT_ONCE)));
+    const library = await this.#options.library();
+    await this.#options.people((people) => {
+      const unwanted = there.map((profile) => new Unwanted(people, profile, library));
+      const songs = ids.filter((song) => !unwanted.some((one) => one.has(song)));
+      return people.party.fill('', songs.slice(0, ADDED_AT_ONCE));
+    });
   }
 
   /** @throws PeerError BAD_USAGE while there is no party */
@@ -275,11 +279,11 @@ export class Party {
     return allowed;
   }
 
-  /** Leaves out what somebody there has hidden or turned off. */
+  /** Leaves out the songs and artists that somebody there has hidden or turned off. */
   async #welcome(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
     const library = await this.#options.library();
     return this.#options.people((people) => {
-      const unwanted = new Set(there.flatMap((profile) => [...unwantedRecordings(people, profile, library)]));
+      const unwanted = new Set(there.flatMap((profile) => [...refusedRecordings(people, profile, library)]));
       return songs.filter((song) => !unwanted.has(library.recordings.idOf(song)));
     });
   }

@@ -1,38 +1,17 @@
-// Hidden songs and artists: those that a person never wants to hear.
+// Hidden songs and artists never play for a person. Hidden albums and genres play only when chosen (see unwanted.ts).
 //
-// `hidden/<profile>/song/<song>`     -> [hidden-at wall ms, '', …]
-// `hidden/<profile>/artist/<artist>` -> [hidden-at wall ms, name of the artist, …]
+// `hidden/<profile>/song/<song>`                    -> [hidden-at wall ms, '', …]
+// `hidden/<profile>/<artist, album or genre>/<id>`  -> [hidden-at wall ms, name, …]
+//
+// Releases up to 0.4 ignore hidden albums and genres. Sharing the register makes them guard and move those like songs.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineMarks, type Thing } from './marks.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
-import type { ActionsOf } from './base/kind.ts';
-import { explicitRecordings } from './queues/explicit.ts';
-import type { privacy } from './privacy.ts';
 
-export interface HideableThing extends Thing {
-  readonly what: 'song' | 'artist';
-}
-
-/** The recordings that some hidden songs and artists exclude. */
-function hiddenRecordings(things: readonly HideableThing[], library: Library): Set<SongId> {
-  const songs = things.flatMap(({ what, id }) =>
-    what === 'song' ? [id as SongId] : Array.from(library.artist(id)?.songs ?? [], (song) => song.id),
-  );
-  return new Set(songs.map((song) => library.recordings.idOf(song)));
-}
-
-/** The recordings that are never chosen for a person: hidden ones, and explicit ones if those are turned off. */
-export function unwantedRecordings(
-  people: { readonly hidden: ActionsOf<typeof hidden>; readonly privacy: ActionsOf<typeof privacy> },
-  profile: Profile,
-  library: Library,
-): Set<SongId> {
-  const unwanted = hiddenRecordings(people.hidden.of(profile), library);
-  if (people.privacy.avoidsExplicit(profile)) for (const song of explicitRecordings(library)) unwanted.add(song);
-  return unwanted;
+export interface HiddenThing extends Required<Thing> {
+  readonly at: WallClock;
 }
 
 export const hidden = defineMarks({
@@ -40,21 +19,31 @@ export const hidden = defineMarks({
   restOfSongs: [''],
   facts: (at) => ({ at }),
   words: (profile, thing, { deleted }) => `${profile} ${deleted ? `unhid ${thing}` : `hid ${thing}`}`,
-  actions: (marks) => ({
-    /** Hidden songs and artists of a person, the latest first. */
-    of: (profile: Profile): readonly (Required<HideableThing> & { readonly at: WallClock })[] =>
-      marks
-        .of(profile)
-        .flatMap(({ what, id, name, number }) => (what === 'album' ? [] : [{ what, id, name, at: number }])),
+  actions: (marks) => {
+    const of = (profile: Profile, only?: Thing['what']): readonly HiddenThing[] =>
+      marks.of(profile, only).map(({ what, id, name, number }) => ({ what, id, name, at: number }));
+    return {
+      /** Everything that a person has hidden, the latest first. */
+      of: (profile: Profile): readonly HiddenThing[] => of(profile),
 
-    /** The recordings that a person has hidden one by one, without those of hidden artists. */
-    songsOf: (profile: Profile): readonly SongId[] => marks.of(profile, 'song').map(({ id }) => id as SongId),
+      songsAndArtistsOf: (profile: Profile): readonly HiddenThing[] => [
+        ...of(profile, 'song'),
+        ...of(profile, 'artist'),
+      ],
 
-    /** @throws PeerError NOT_FOUND for songs that nobody has */
-    hide: (who: NamedProfile, things: readonly HideableThing[]): Promise<Acknowledgement> =>
-      marks.put(who, things, (now) => now),
+      albumsAndGenresOf: (profile: Profile): readonly HiddenThing[] => [
+        ...of(profile, 'album'),
+        ...of(profile, 'genre'),
+      ],
 
-    unhide: (who: NamedProfile, things: readonly HideableThing[]): Promise<Acknowledgement> =>
-      marks.remove(who, things),
-  }),
+      /** The recordings that a person has hidden one by one, without those of hidden artists. */
+      songsOf: (profile: Profile): readonly SongId[] => marks.of(profile, 'song').map(({ id }) => id as SongId),
+
+      /** @throws PeerError NOT_FOUND for songs that nobody has */
+      hide: (who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> =>
+        marks.put(who, things, (now) => now),
+
+      unhide: (who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> => marks.remove(who, things),
+    };
+  },
 });

@@ -11,7 +11,8 @@ import { checkRating, type ratings } from './rating.ts';
 import type { stars } from './star.ts';
 
 export interface MarkRecord extends Required<Thing> {
-  readonly type: 'like' | 'rating' | 'hidden';
+  /** A genre has its own type, because releases up to 0.4 skip unknown types but refuse an unknown `what`. */
+  readonly type: 'like' | 'rating' | 'hidden' | 'hiddenGenre';
   readonly profile: Profile;
   /** The rating, or the time at which it was liked or hidden. */
   readonly value: number;
@@ -31,7 +32,7 @@ interface MarkBackupOptions {
   readonly existing: (target: MergeTarget<People>) => (mark: MarkRecord) => boolean;
 }
 
-function parseMark(type: MarkRecord['type'], line: Fields): MarkRecord {
+function parseMark(type: MarkRecord['type'], register: string, line: Fields): MarkRecord {
   const mark = {
     type,
     profile: checkProfile(line['profile']),
@@ -41,16 +42,18 @@ function parseMark(type: MarkRecord['type'], line: Fields): MarkRecord {
     value: type === 'rating' ? checkRating(line['value']) : parse.count(line['value']),
   };
   // This refuses an ID that doesn't fit its kind.
-  markKey(type, mark);
+  markKey(register, mark);
   return mark;
 }
 
 function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
   const { type, register, countedAs, existing } = options;
+  const types = type === 'hidden' ? ([type, 'hiddenGenre'] as const) : [type];
+  const parsers = types.map((one) => [one, (line: Fields) => parseMark(one, register, line)]);
   return {
-    parsers: { [type]: (line: Fields) => parseMark(type, line) } as Backup<People, MarkRecord>['parsers'],
+    parsers: Object.fromEntries(parsers) as Backup<People, MarkRecord>['parsers'],
     // The oldest first, because likes with the same date are listed in the order in which they were written.
-    async *export({ people, store }) {
+    async *export({ people, store, library }) {
       const all: { readonly record: MarkRecord; readonly lamport: number }[] = [];
       for await (const [key, winners] of winnersByKey(store, register)) {
         const [marked, mark] = [parseMarkKey(register, key), newest(winners, decodeMark)];
@@ -61,8 +64,16 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
         } = mark.record;
         // A recording may have outdated ratings under its other IDs.
         if (type === 'rating' && people.ratings.ratingOf(marked.profile, marked.id) !== value) continue;
+        // A library that is rebuilt from retagged files doesn't know an album's former ids.
+        const album = type === 'hidden' && marked.what === 'album' ? library.album(marked.id) : undefined;
         all.push({
-          record: { type, ...marked, name: typeof name === 'string' ? name : '', value },
+          record: {
+            type: marked.what === 'genre' ? 'hiddenGenre' : type,
+            ...marked,
+            id: album?.id ?? marked.id,
+            name: album?.name ?? (typeof name === 'string' ? name : ''),
+            value,
+          },
           lamport: mark.lamport,
         });
       }
@@ -75,7 +86,6 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
         const id = what === 'song' ? context.idOf(record.id as SongId) : record.id;
         if (exists({ ...record, id })) {
           if (type === 'rating' && context.people.ratings.ratingOf(profile, id) !== value) context.skip('changedSince');
-          if (type === 'hidden' && what === 'album') context.skip('unsupported');
           return [];
         }
         const key = markKey(register, { profile, what, id });
@@ -118,10 +128,8 @@ export const hiddenBackup = markBackup({
     return ({ profile, what, id }) => {
       const ids = idsByProfile.get(profile) ?? new Set(people.hidden.of(profile).map((thing) => thing.id));
       idsByProfile.set(profile, ids);
-      return (
-        what === 'album' ||
-        ids.has(what === 'song' ? library.recordings.idOf(id as SongId) : (library.artist(id)?.id ?? id))
-      );
+      if (what === 'song') return ids.has(library.recordings.idOf(id as SongId));
+      return ids.has(what === 'genre' ? id : (library[what](id)?.id ?? id));
     };
   },
 });

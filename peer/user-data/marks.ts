@@ -4,7 +4,7 @@
 // A recording may have marks under several of its ids, and the newest one counts. A tombstone ends only the mark under
 // its own id: in older versions, unliking the MP3 of a song after liking its FLAC meant tidying up a duplicate.
 //
-// `<kind>/<profile>/<song, album or artist>/<id>` -> [number, …]
+// `<kind>/<profile>/<song, album, artist or genre>/<id>` -> [number, …]
 import { setImmediate } from 'node:timers/promises';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
@@ -23,9 +23,9 @@ import { allIdsOf } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
 
 export interface Thing {
-  readonly what: 'song' | 'album' | 'artist';
+  readonly what: 'song' | 'album' | 'artist' | 'genre';
   readonly id: string;
-  /** Name of an album or artist, for display when nobody has songs of it any more. Songs keep none. */
+  /** Name of an album, artist or genre, for display when nobody has songs of it any more. Songs keep none. */
   readonly name?: string;
 }
 
@@ -58,14 +58,18 @@ export interface MarkKind<Actions> {
 const check = checker('BAD_OPERATION');
 /** Things marked before the event loop gets its turn. */
 const THINGS_PER_TURN = 1_000;
-const PREFIXES = { song: '', album: 'al-', artist: 'ar-' } as const;
+const PREFIXES = { song: '', album: 'al-', artist: 'ar-', genre: 'ge-' } as const;
 
-const isThing = ({ what, id }: Thing): boolean =>
-  Object.hasOwn(PREFIXES, what) && id.startsWith(PREFIXES[what]) && isId(id.slice(PREFIXES[what].length));
+/** A genre can be hidden, but not liked or rated. */
+const isThing = (kind: string, { what, id }: Thing): boolean =>
+  (what !== 'genre' || kind === 'hidden') &&
+  Object.hasOwn(PREFIXES, what) &&
+  id.startsWith(PREFIXES[what]) &&
+  isId(id.slice(PREFIXES[what].length));
 
 /** @throws PeerError BAD_ID for an id of another kind of thing */
 export function markKey(kind: string, { profile, what, id }: Marked): string {
-  if (!isThing({ what, id })) throw new PeerError('BAD_ID', `invalid ${what} ID`);
+  if (!isThing(kind, { what, id })) throw new PeerError('BAD_ID', `invalid ${what} ID`);
   return `${kind}/${profilePart(profile)}/${what}/${id}`;
 }
 
@@ -73,7 +77,7 @@ export function markKey(kind: string, { profile, what, id }: Marked): string {
 export function parseMarkKey(kind: string, key: string): Marked | undefined {
   const [first, part, what, id = '', more] = key.split('/');
   const thing = { what, id } as Thing;
-  if (first !== kind || more !== undefined || !isThing(thing)) return undefined;
+  if (first !== kind || more !== undefined || !isThing(kind, thing)) return undefined;
   const profile = parseProfilePart(part);
   return profile && { profile, ...thing };
 }
@@ -159,6 +163,7 @@ export class Marks {
       const id = this.#writer.recordings.idOf(thing.id as SongId);
       return id === thing.id ? thing : { ...thing, id };
     }
+    if (thing.what === 'genre') return thing;
     const { id, name } = this.#writer.albumOrArtist(thing.id) ?? thing;
     // Albums that were merged may each have a mark, and the list must agree with `get` about which one counts.
     return { ...(this.get(profile, id) ?? thing), id, name };
@@ -166,6 +171,7 @@ export class Marks {
 
   /** All ids of an album or artist, starting with the current one. A client may still use a former id. */
   #albumOrArtistIds(id: string): readonly string[] {
+    if (id.startsWith(PREFIXES.genre)) return [id];
     const current = this.#writer.albumOrArtist(id)?.id ?? id;
     return [current, ...this.#writer.formerAlbums(current)];
   }

@@ -67,7 +67,7 @@ function albumAndArtistIds({ profiles, stars, hidden }: People): readonly string
     .flatMap(({ profile }) => [
       ...stars.albumsOf(profile),
       ...stars.artistsOf(profile),
-      ...hidden.of(profile).filter(({ what }) => what === 'artist'),
+      ...hidden.of(profile).filter(({ what }) => what !== 'song'),
     ]);
   return albumsAndArtists.map(({ id }) => id);
 }

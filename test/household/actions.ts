@@ -15,6 +15,7 @@ import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { ALARM_ACTIONS } from './people/actions/alarms.ts';
 import { APART_ACTIONS } from './people/actions/apart.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
+import { HIDDEN_ACTIONS } from './people/actions/hidden.ts';
 import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
 import { IMPORT_ACTIONS } from './people/actions/imports.ts';
 import { MOVE_ACTIONS } from './people/actions/moves.ts';
@@ -67,6 +68,7 @@ export const PEOPLE_ACTIONS: Actions = {
   ...MOVE_ACTIONS,
   ...OWN_DATA_ACTIONS,
   ...ALARM_ACTIONS,
+  ...HIDDEN_ACTIONS,
 };
 
 export const PRIVACY_ACTIONS: Actions = {

@@ -133,6 +133,8 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'rename',
       'restoreAlarm',
       'returnWithPhone',
+      'hideMusic',
+      'unhideMusic',
     ],
     rules: ['privacy'],
   },

@@ -10,6 +10,7 @@ export interface Track {
   readonly title: string;
   readonly artist: string;
   readonly album: string;
+  readonly genre?: string;
 }
 
 const SAMPLE_RATE = 22_050;
@@ -38,8 +39,8 @@ export function wavOf(track: Track, sound: Buffer, samplesPerSecond: number): Bu
   format.writeUInt32LE(samplesPerSecond * SAMPLE_BYTES, 8);
   format.writeUInt16LE(SAMPLE_BYTES, 12);
   format.writeUInt16LE(SAMPLE_BYTES * 8, 14);
-  const info = [['INAM', track.title], ['IART', track.artist], ['IPRD', track.album]] as const;
-  const tags = info.map(([id, text]) => chunk(id, Buffer.from(`${text}\0`, 'latin1')));
+  const info = [['INAM', track.title], ['IART', track.artist], ['IPRD', track.album], ['IGNR', track.genre]] as const;
+  const tags = info.flatMap(([id, text]) => (text === undefined ? [] : chunk(id, Buffer.from(`${text}\0`, 'latin1'))));
   const list = chunk('LIST', Buffer.concat([Buffer.from('INFO'), ...tags]));
   return chunk('RIFF', Buffer.concat([Buffer.from('WAVE'), chunk('fmt ', format), list, chunk('data', sound)]));
 }

@@ -45,7 +45,7 @@ export async function play(
   if (output === undefined) await hintAtNewProfile(client, options);
   if (device !== undefined) return playOn(client, songs, { on: device, profile, yes, shuffle, source });
   if (output !== undefined) return write(client, first, output, options.file);
-  return listen(client, songs, { profile, shuffle, player: options.player, file: options.file });
+  return listen(client, songs, { profile, shuffle, source, player: options.player, file: options.file });
 }
 
 /** Writes the original file.

@@ -1,4 +1,4 @@
-// Routes for what a person never wants to hear: hidden songs and artists, and explicit songs.
+// Routes for what a person doesn't want to hear: hidden music, and explicit songs.
 import type { HiddenJson, hiddenRoutes } from '../../../lib/api/hidden.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { parseId, type SongId } from '../../../lib/ids.ts';
@@ -6,6 +6,7 @@ import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import { allowedVersionOf } from '../../user-data/queues/explicit.ts';
+import { albumsWithOnly, hiddenTracks } from '../../user-data/unwanted.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
@@ -13,12 +14,22 @@ import { songData, thingsOf, withNames, written } from '../shared.ts';
 
 /** Songs that a person never wants to hear: hidden ones under all their ids, and all of hidden artists. */
 export async function songsHiddenBy(core: Core, who: Profile): Promise<ReadonlySet<string>> {
-  const things = await songData(core, ({ hidden }) => hidden.of(who));
+  const things = await songData(core, ({ hidden }) => hidden.songsAndArtistsOf(who));
   const { library, catalog } = await core.session();
   const ids = things.map(({ what, id: thing }) =>
     what === 'song' ? allIdsOf(thing as SongId, catalog.recordings) : library.songIdsOfArtist(thing),
   );
   return new Set((await Promise.all(ids)).flat());
+}
+
+/** The songs and albums that clients leave out of their own shuffles and suggestions. */
+async function leftOutFor(core: Core, who: Profile): Promise<Pick<HiddenJson, 'notShuffled' | 'notSuggested'>> {
+  const library = await (await core.session()).catalog.soFar();
+  const tracks = await core.people((people) => hiddenTracks(people, who, library));
+  if (tracks.size === 0) return {};
+  // Playlists and downloads may name a track by another of its encodings.
+  const ids = [...tracks].flatMap((id) => [id, ...library.recordings.idsOfTrack(id)]);
+  return { notShuffled: [...new Set(ids)], notSuggested: [...albumsWithOnly(tracks, library)] };
 }
 
 /** After a move, the person may have no account or be an owner. The songs stay off until they turn them on. */
@@ -39,12 +50,18 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
       shown.push({ what, id: thing, name: title ?? name, hiddenAtMs: at, song: found });
     }
     const explicitOff = await core.people(({ privacy }) => privacy.avoidsExplicit(who));
-    return { hidden: shown, songs: [...(await songsHiddenBy(core, who))], ...(explicitOff && { explicitOff }) };
+    const songs = [...(await songsHiddenBy(core, who))];
+    return { hidden: shown, songs, ...(await leftOutFor(core, who)), ...(explicitOff && { explicitOff }) };
   },
 
   'POST /api/hidden': async ({ body, who, core }) => {
-    const things = [...thingsOf('song', body.songs), ...thingsOf('artist', body.artists)];
-    if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song or an artist');
+    const things = [
+      ...thingsOf('song', body.songs),
+      ...thingsOf('artist', body.artists),
+      ...thingsOf('album', body.albums),
+      ...thingsOf('genre', body.genres),
+    ];
+    if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song, artist, album or genre');
     if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, things)));
     const named = await withNames(core, things);
     return written(core.people(({ hidden }) => hidden.hide(who, named)));

@@ -4,7 +4,8 @@ import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
 import type { AlbumQuery, FoundAlbums, Page } from '../../library/browse.ts';
-import { unwantedRecordings } from '../../user-data/hidden.ts';
+import { songsOfGenre } from '../../library/selections.ts';
+import { albumsWithOnly, hiddenTracks, Unwanted } from '../../user-data/unwanted.ts';
 import { songData } from '../shared.ts';
 import { albumEntries, type AlbumForm } from './album-entries.ts';
 import { type Content, Refusal } from './response.ts';
@@ -66,6 +67,12 @@ async function albumsIn(call: Call): Promise<FoundAlbums> {
   const query = { words: '', order, seed: Math.floor(Math.random() * SEEDS), otherSongs: true, ...page };
   if (type === 'byGenre')
     return (await peer.session()).library.findAlbums({ ...query, genre: genreIdOf(parameters.text('genre')) });
+  if (type === 'random') {
+    const { library, catalog } = await peer.session();
+    const all = await catalog.soFar();
+    const hidden = await peer.people((people) => hiddenTracks(people, who.profile, all));
+    return library.findAlbums({ ...query, without: albumsWithOnly(hidden, all) });
+  }
   if (type !== 'byYear') return (await peer.session()).library.findAlbums(query);
   return (await peer.session()).library.findAlbums({
     ...query,
@@ -141,14 +148,17 @@ export const lists: Endpoints = {
   getRandomSongs: async (call) => {
     const { parameters, peer, who } = call;
     const [from, to] = [parameters.maybeWhole('fromYear', YEARS), parameters.maybeWhole('toYear', YEARS)];
-    const genre = parameters.maybeText('genre');
+    const genreName = parameters.maybeText('genre');
+    const genre = genreName ? genreIdOf(genreName) : undefined;
     const { library, catalog } = await peer.session();
     const all = await catalog.library();
+    const chosen = (): SongId[] =>
+      genre ? songsOfGenre(all, genre, { offset: 0, limit: Infinity }).map(({ id }) => id) : [];
     const ids = await library.randomSongs({
       count: pageIn(call).limit,
-      genre: genre ? genreIdOf(genre) : undefined,
+      genre,
       years: { from, to },
-      without: await peer.people((people) => unwantedRecordings(people, who.profile, all)),
+      without: await peer.people((people) => new Unwanted(people, who.profile, all, chosen)),
     });
     return { randomSongs: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
   },

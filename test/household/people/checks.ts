@@ -22,7 +22,9 @@ async function listeningOf(visitor: Visitor, names: readonly [string, ...string[
   const recent = await unlessRefused(visitor.api('GET /api/history/recent', { query }), 'FORBIDDEN');
   const placed = await unlessRefused(visitor.api('GET /api/playlists/placements', { query }), 'FORBIDDEN');
   const alarms = await unlessRefused(visitor.api('GET /api/alarms', { query }), 'FORBIDDEN');
+  const hidden = await unlessRefused(visitor.api('GET /api/hidden', { query }), 'FORBIDDEN');
   return [
+    ...(hidden?.hidden ?? []).map(({ what, name }) => sighting(`hidden ${what}` as Item['kind'], name, names)),
     ...(alarms ?? []).map(({ time }) => sighting('alarm', time, names)),
     ...(recent?.sources ?? []).map(({ name }) => sighting('playlist', name)),
     ...(placed ?? []).flatMap(({ folder }) => (folder ? sighting('playlist', folder) : [])),
@@ -39,7 +41,7 @@ async function sightingsOf(visitor: Visitor, skipped: readonly string[]): Promis
     visitor.api('GET /api/profiles'),
     visitor.api('GET /api/playlists'),
     unlessRefused(visitor.api('GET /api/playlists/deleted'), 'FORBIDDEN'),
-    visitor.api('GET /api/log', { query: { last: LOG_EVENTS, names: true, kinds: 'playlist,star,play' } }),
+    visitor.api('GET /api/log', { query: { last: LOG_EVENTS, names: true, kinds: 'playlist,star,play,hidden' } }),
   ]);
   const allNames = profiles.map(({ name, formerNames = [] }) => [name, ...formerNames] as const);
   const namesOf = (owner: string) => allNames.find(([name]) => name === owner);
@@ -49,7 +51,9 @@ async function sightingsOf(visitor: Visitor, skipped: readonly string[]): Promis
       await Promise.all(allNames.flatMap((names) => (skipped.includes(names[0]) ? [] : listeningOf(visitor, names))))
     ).flat(),
     ...deleted.map(({ name }) => sighting('playlist', name)),
-    ...events.flatMap(({ kind, names = {} }) => {
+    ...events.flatMap(({ kind, names = {}, what, album, genre }) => {
+      const name = album ?? genre;
+      if (kind === 'hidden') return name ? sighting(`hidden ${String(what)}` as Item['kind'], String(name)) : [];
       const shown = names[kind === 'playlist' ? 'playlist' : 'song'];
       return shown ? sighting(kind === 'star' ? 'like' : (kind as Item['kind']), shown) : [];
     }),

@@ -6,12 +6,15 @@ import { wav } from '../../lab/music.ts';
 import type { World } from '../action.ts';
 
 export const SONGS = 'Alder Beech Elm Fir Hazel Larch Maple Oak Pine Rowan Spruce Teak Willow Yew'.split(' ');
-export const TAGS = { artist: 'The Foresters', album: 'Trees' };
+export const ARTIST = 'The Foresters';
 const SOUND_BYTES = 2_000;
 
 export function writeShelf(music: string): void {
   mkdirSync(music, { recursive: true });
-  for (const title of SONGS) writeFileSync(join(music, `${title}.wav`), wav({ ...TAGS, title }, title, SOUND_BYTES));
+  for (const title of SONGS) {
+    const tags = { title, artist: ARTIST, album: title, genre: title };
+    writeFileSync(join(music, `${title}.wav`), wav(tags, title, SOUND_BYTES));
+  }
 }
 
 export const songIdOf = async ({ house }: World, computer: string, title: string): Promise<SongId> =>

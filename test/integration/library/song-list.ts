@@ -47,7 +47,7 @@ class House {
         timesOf: (song: SongId, profile?: string) => (isAnna(profile) ? (this.plays.get(song) ?? 0) : 0),
       },
       stars: { of: () => [...this.loved].map((song) => ({ song, at: 0 })) },
-      hidden: { of: (profile: string) => (isAnna(profile) ? this.hidden : []) },
+      hidden: { songsAndArtistsOf: (profile: string) => (isAnna(profile) ? this.hidden : []) },
     };
     const options = { catalog, people, isOnline: (peer: PeerId) => this.online.has(peer) };
     this.list = new SongList(options as unknown as ConstructorParameters<typeof SongList>[0]);

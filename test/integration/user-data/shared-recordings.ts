@@ -36,6 +36,17 @@ t.test('three albums on two computers', async (t) => {
   const command = async (...args: string[]): Promise<string> =>
     (await quickly(...args, '--data', one.data, '--profile', 'Anna')).stdout;
 
+  await t.test('hiding a compilation leaves its songs on their other albums', async (t) => {
+    const albums = [(await anna.get(`songs/${best['String']}`)).albumId];
+    await anna.act('hidden', { albums, hidden: true });
+    const radio = (await anna.act('radio', { from: [standard['String']], limit: 50 })).map(({ song }: any) => song);
+    for (const songs of [radio, (await app.ask('getRandomSongs', { size: 50 })).randomSongs.song]) {
+      t.strictSame(songs.map(({ title }: any) => title).sort(), allBut('New One'));
+      t.notOk(songs.some(({ album }: any) => album === BEST_OF.album));
+    }
+    await anna.act('hidden', { albums, hidden: false });
+  });
+
   await t.test('a like, a rating and plays show on every album and are listed once', async (t) => {
     await anna.act('stars', { songs: [deluxe['String']], starred: true });
     await anna.act('ratings', { song: best['String'], rating: 5 });

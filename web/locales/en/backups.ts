@@ -41,7 +41,7 @@ export const backups = {
     playlistSongs: 'Songs in playlists',
     likes: 'Likes',
     ratings: 'Ratings',
-    hidden: 'Hidden songs and artists',
+    hidden: 'Hidden music',
     plays: 'Plays',
     skips: 'Skips',
     stations: 'Radio stations',

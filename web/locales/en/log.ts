@@ -34,6 +34,9 @@ export const log = {
   artists: (count: number): string => `${number(count)} artists`,
   ofAlbum: '{songs} from {album}',
   theAlbum: 'the album {album}',
+  aGenre: 'a genre',
+  genres: (count: number): string => `${number(count)} genres`,
+  theGenre: 'the genre {genre}',
   theArtist: '{artist}',
 
   heard: '{who} listened to {what}',

@@ -4,6 +4,10 @@ import { plural } from './intl.ts';
 
 export const marks = {
   hidden: (songs: number): string => plural(songs, { one: 'Song hidden', other: `${common.songs(songs)} hidden` }),
+  hide: { album: 'Hide album', genre: 'Hide genre' },
+  unhide: { album: 'Unhide album', genre: 'Unhide genre' },
+  leftOut: 'Hidden from your shuffle, radio and mixes',
+  includedAgain: 'No longer hidden',
   explicitOff: 'Explicit songs are turned off',
   heardAgain: (songs: number): string =>
     plural(songs, { one: 'Song no longer hidden', other: `${common.songs(songs)} no longer hidden` }),

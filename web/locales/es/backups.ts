@@ -40,7 +40,7 @@ export const backups: Texts['backups'] = {
     playlistSongs: 'Canciones en listas',
     likes: 'Me gusta',
     ratings: 'Valoraciones',
-    hidden: 'Canciones y artistas ocultos',
+    hidden: 'Música oculta',
     plays: 'Reproducciones',
     skips: 'Canciones saltadas',
     stations: 'Emisoras de radio',

@@ -33,6 +33,9 @@ export const log: Texts['log'] = {
   artists: (count) => `${number(count)} artistas`,
   ofAlbum: '{songs} de {album}',
   theAlbum: 'el álbum {album}',
+  aGenre: 'un género',
+  genres: (count) => `${number(count)} géneros`,
+  theGenre: 'el género {genre}',
   theArtist: 'la música de {artist}',
 
   heard: '{who} escuchó {what}',

@@ -4,6 +4,10 @@ import { plural } from './intl.ts';
 
 export const marks: Texts['marks'] = {
   hidden: (songs: number): string => plural(songs, { one: 'Canción oculta', other: `${common.songs(songs)} ocultas` }),
+  hide: { album: 'Ocultar álbum', genre: 'Ocultar género' },
+  unhide: { album: 'Dejar de ocultar el álbum', genre: 'Dejar de ocultar el género' },
+  leftOut: 'No sonará en tu modo aleatorio, tu radio ni tus mixes',
+  includedAgain: 'Ya no está oculto',
   explicitOff: 'Las canciones explícitas están desactivadas',
   heardAgain: (songs: number): string =>
     plural(songs, { one: 'La canción ya no está oculta', other: `${common.songs(songs)} ya no están ocultas` }),

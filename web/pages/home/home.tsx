@@ -14,6 +14,7 @@ import { SkeletonTile } from '../../components/lists/tile.tsx';
 import { common, home as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { JoinBanner } from './join-banner.tsx';
+import { notSuggested } from '../../state/library/marks.ts';
 import { isFirstRun } from '../../state/first-run.ts';
 import { ContinueListening } from './continue-listening.tsx';
 import './home.css';
@@ -55,9 +56,10 @@ const AlbumShelf = ({ albums }: { readonly albums: readonly AlbumJson[] | undefi
 type Albums = readonly AlbumJson[] | undefined;
 
 /** A shelf's albums, without those that the shelves above it show. Undefined until all of them have loaded. */
-function useShelf(query: QueryOf<'GET /api/albums'>, above: Albums): Albums {
+function useShelf(query: QueryOf<'GET /api/albums'>, above: Albums, hidden?: ReadonlySet<string>): Albums {
   const { value } = useQuery('GET /api/albums', { query }).value;
-  return above && value?.albums.filter(({ id }) => !above.some((one) => one.id === id)).slice(0, ALBUMS);
+  const wanted = value?.albums.filter(({ id }) => !hidden?.has(id));
+  return above && wanted?.filter(({ id }) => !above.some((one) => one.id === id)).slice(0, ALBUMS);
 }
 
 function RecentlyPlayed({ sources }: { readonly sources: readonly RecentSourceJson[] }) {
@@ -94,8 +96,9 @@ export function Home() {
   const playedAlbums = (recent ?? history.error) && played.flatMap(({ album }) => album ?? []);
   const newest = useShelf({ order: 'newest', limit: 2 * ALBUMS }, playedAlbums);
   const random = useShelf(
-    { order: 'random', seed: seedOfDay(), limit: 3 * ALBUMS },
+    { order: 'random', seed: seedOfDay(), limit: (notSuggested.value.size > 0 ? 12 : 3) * ALBUMS },
     newest && playedAlbums?.concat(newest),
+    notSuggested.value,
   );
   const openedAt = useRef(performance.now());
   /** Music that begins later must not push the page down under a finger, so it shows further below. */

@@ -17,6 +17,7 @@ import { common, songMenu } from '../../locales/texts.ts';
 import { AlbumFacts } from './album-facts.tsx';
 import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { hideItem } from '../../widgets/library/hide-item.ts';
 import './album.css';
 import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
@@ -32,7 +33,11 @@ import { needsComputer } from '../../components/needs-computer.tsx';
 
 export function albumMenu({ album, tracks }: AlbumPageJson, pinItems: readonly MenuItem[]): MenuItem[] {
   const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
-  return [...albumMenuOf(album, tracks), ...(isGuest.value ? [] : [versions]), ...pinItems];
+  return [
+    ...albumMenuOf(album, tracks),
+    ...(isGuest.value ? [] : [versions, hideItem('album', album.id)]),
+    ...pinItems,
+  ];
 }
 
 function Actions({ album, tracks }: AlbumPageJson) {

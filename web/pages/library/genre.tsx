@@ -4,6 +4,10 @@ import { useRoute } from 'preact-iso';
 import type { AlbumJson, GenreJson } from '../../../lib/api/library.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, isNotFound } from '../../api/client.ts';
+import { isGuest } from '../../api/session.ts';
+import { IconButton } from '../../components/controls.tsx';
+import { openMenu } from '../../components/menu.tsx';
+import { hideItem } from '../../widgets/library/hide-item.ts';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
 import { hueOf } from '../../components/hue.ts';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
@@ -11,7 +15,7 @@ import { NotFound } from '../../components/empty-state.tsx';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words } from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
+import { common, songMenu } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
@@ -177,6 +181,14 @@ export function Genre() {
         <div class="line wrap actions">
           <PlayButton source={source} play={() => play(genre, source)} />
           <RadioButton from={[id]} name={genre.name} />
+          {!isGuest.value && (
+            <IconButton
+              icon="more"
+              label={songMenu.moreAbout(genre.name)}
+              aria-haspopup="menu"
+              onClick={(event) => openMenu(event, genre.name, [hideItem('genre', id)])}
+            />
+          )}
           <span class="soft">{words.has(genre.songs, total)}</span>
         </div>
       </section>

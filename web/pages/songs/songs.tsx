@@ -2,6 +2,8 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
+import { shuffle } from '../../../lib/music/queue-edits.ts';
+import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { hiddenCount } from '../../state/library/marks.ts';
 import { RoundButton } from '../../components/controls.tsx';
@@ -12,6 +14,7 @@ import { Panes } from '../../components/panes.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { hasMusic, shuffleLibrary } from '../../state/player/any-music.ts';
+import { isLeftOutOfShuffle } from '../../state/player/hidden-songs.ts';
 import { playSongs, playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import { common, songs as words } from '../../locales/texts.ts';
 import { day, number } from '../../locales/format.ts';
@@ -70,13 +73,21 @@ function playFrom(index: number): void {
   if (song) playSongs([song], { at: 0, source: SOURCE, rest: () => queuedFrom(index + 1) });
 }
 
+/** Draws the song that starts a shuffle, and draws again if its album or genre is hidden. */
+async function firstOfShuffle(): Promise<readonly SongJson[]> {
+  const drawn = await pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1);
+  if (!drawn.some(({ id }) => isLeftOutOfShuffle(id))) return drawn;
+  const id = shuffle((await idsFrom(0)).songs).find((one) => !isLeftOutOfShuffle(one));
+  return id === undefined ? drawn : [await api('GET /api/songs/:id', { params: { id } })];
+}
+
 async function shuffleAll(): Promise<void> {
   if (only.value === null && filter.value.trim() === '') return shuffleLibrary();
   const start = async (songs: readonly SongJson[]): Promise<PlayRequest> => {
     const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
     return { songs, source: SOURCE, isShuffled: true, rest };
   };
-  await playWhenLoaded(pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1).then(start));
+  await playWhenLoaded(firstOfShuffle().then(start));
 }
 
 const ROWS: Omit<List<ListedSong>, 'items'> = {

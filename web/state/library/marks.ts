@@ -9,14 +9,22 @@ import { hasAccess, profile } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { marks as words } from '../../locales/texts.ts';
 import { isExplicitOff } from '../player/explicit.ts';
-import { hidden, isAmong } from '../player/hidden-songs.ts';
+import { hidden, isAmong, notShuffled } from '../player/hidden-songs.ts';
 import { likedIdsFromPages } from './compat/liked-ids.ts';
 import { offline, ownerChanges } from '../../api/offline.ts';
 
 export { isAmong, recordingOf, withoutHidden } from '../player/hidden-songs.ts';
 
 const loved = signal<ReadonlySet<string>>(new Set());
-ownerChanges.subscribe(() => (loved.value = hidden.value = new Set()));
+const hiddenIds = signal<ReadonlySet<string>>(new Set());
+/** The albums that are hidden, or that have only songs of hidden genres. */
+export const notSuggested = signal<ReadonlySet<string>>(new Set());
+ownerChanges.subscribe(() => {
+  for (const ids of [loved, hidden, hiddenIds, notShuffled, notSuggested]) ids.value = new Set();
+});
+
+/** Whether this person has hidden an album or a genre. */
+export const hasHidden = (id: string): boolean => hiddenIds.value.has(id);
 
 /** Changes when songs are hidden, or shown again. */
 export const hiddenCount = computed(() => hidden.value.size);
@@ -37,13 +45,16 @@ async function lovedBy(name: string): Promise<ReadonlySet<string>> {
   }
 }
 
-let hidesArtists = false;
+let dependsOnCatalog = false;
 
 const readHidden = oneAtATime(async () => {
   const query = { profile: profile.peek() };
-  const { songs, hidden: things, explicitOff = false } = await api('GET /api/hidden', { query });
+  const { songs, hidden: things, explicitOff = false, ...leftOut } = await api('GET /api/hidden', { query });
   if (query.profile === profile.peek()) isExplicitOff.value = explicitOff;
-  hidesArtists = things.some(({ what }) => what === 'artist');
+  dependsOnCatalog = things.some(({ what }) => what !== 'song');
+  hiddenIds.value = new Set(things.map(({ id }) => id));
+  notShuffled.value = new Set(leftOut.notShuffled);
+  notSuggested.value = new Set(leftOut.notSuggested);
   hidden.value = new Set(songs);
 });
 
@@ -71,10 +82,10 @@ effect(() => {
   if (hasAccess.value) readHidden();
 });
 
-// New music may include songs by a hidden artist.
+// New music may include songs of a hidden artist, album or genre.
 effect(() => {
   void changes.catalog.value;
-  if (hidesArtists && hasAccess.peek()) readHidden();
+  if (dependsOnCatalog && hasAccess.peek()) readHidden();
 });
 
 effect(() => {

@@ -4,6 +4,11 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 
 export const hidden = signal<ReadonlySet<string>>(new Set());
 
+/** The songs of hidden albums and genres, which play only when chosen. */
+export const notShuffled = signal<ReadonlySet<string>>(new Set());
+
+export const isLeftOutOfShuffle = (id: string): boolean => notShuffled.peek().has(id);
+
 /** The id that a song's marks are listed under, on whichever album it is. Older computers know no recordings. */
 export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
 

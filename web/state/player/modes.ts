@@ -1,4 +1,7 @@
 // Switches shuffle and repeat, for the player's buttons and the keyboard.
+import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
+import { removeEntries } from './edit-queue.ts';
+import { isLeftOutOfShuffle } from './hidden-songs.ts';
 import { current, queue, repeat } from './now.ts';
 import { isAtParty } from './party.ts';
 import { setRepeat, setShuffled } from './player.ts';
@@ -11,8 +14,19 @@ export function canShuffle(): boolean {
   return current.value !== undefined && !isLibrary && radio === null && !isAtParty.value;
 }
 
+/** Removes the songs of hidden albums and genres, unless the listener is playing one of them. */
+function removeLeftOut(): void {
+  const { entries, source } = queue.peek();
+  if (isLeftOutOfShuffle(current.peek()?.id ?? '')) return;
+  const wanted = new Set(songsToShuffle(entries, ({ song }) => isLeftOutOfShuffle(song.id), source.href));
+  removeEntries(entries.flatMap((entry) => (entry.isAdded || wanted.has(entry) ? [] : entry.id)));
+}
+
 export function toggleShuffle(): void {
-  if (canShuffle()) setShuffled(!queue.value.source.isShuffled);
+  if (!canShuffle()) return;
+  const isShuffled = !queue.value.source.isShuffled;
+  if (isShuffled) removeLeftOut();
+  setShuffled(isShuffled);
 }
 
 export function cycleRepeat(): void {

@@ -11,6 +11,7 @@ import {
   shuffled,
   started,
 } from '../../../lib/music/queue-edits.ts';
+import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
 import { isConnected } from '../../api/connection.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError, showToast } from '../../components/toast.tsx';
@@ -18,6 +19,7 @@ import { common } from '../../locales/texts.ts';
 import { isAbandoned } from './abandoned.ts';
 import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
 import { withAllowed } from './explicit.ts';
+import { isLeftOutOfShuffle } from './hidden-songs.ts';
 import { resumeSeconds } from './bookmarks.ts';
 import {
   begin,
@@ -85,9 +87,25 @@ export const fitted = (source: SourceUpdate): SourceUpdate => ({
   href: source.href.length > QUEUE_SOURCE_HREF_CHARACTERS_MAX ? source.href.replace(/\?.*/, '') : source.href,
 });
 
+/** A shuffled list loses the songs of hidden albums and genres, apart from the one that the listener picked. */
+function withoutLeftOut(songs: readonly SongJson[], start: Start): [readonly SongJson[], Start] {
+  const { at, rest, source, isShuffled = isMine(shown.peek()) && queue.peek().source.isShuffled } = start;
+  if (!isShuffled) return [songs, start];
+  const wanted = new Set(songsToShuffle(songs, ({ id }) => isLeftOutOfShuffle(id), source?.href));
+  const kept = [...songs.entries()].filter(([i, song]) => i === at || wanted.has(song));
+  const wantedRest = async (): Promise<readonly string[]> => {
+    const ids = (await rest?.()) ?? [];
+    const all = new Set(songsToShuffle([...songs.map(({ id }) => id), ...ids], isLeftOutOfShuffle, source?.href));
+    return ids.filter((id) => all.has(id));
+  };
+  const keptAt = at === undefined ? undefined : kept.findIndex(([i]) => i === at);
+  return [kept.map(([, song]) => song), { ...start, at: keptAt, ...(rest && { rest: wantedRest }) }];
+}
+
 /** Plays a list from one of its songs on. */
-export function playSongs(songs: readonly SongJson[], start: Start = {}): void {
-  if (songs.length === 0) return;
+export function playSongs(list: readonly SongJson[], requested: Start = {}): void {
+  if (list.length === 0) return;
+  const [songs, start] = withoutLeftOut(list, requested);
   const choice = (choices += 1);
   withAllowed(songs, start.at, (allowed, at) => {
     if (choice === choices) playAllowed(allowed, { ...start, at }, choice);

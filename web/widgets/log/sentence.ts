@@ -67,10 +67,19 @@ export function songsIn(group: Group): Part {
   return isAlbum ? say(words.ofAlbum, { songs, album: { name: album, href } }) : songs;
 }
 
-/** Songs, albums or artists that somebody marked. */
+function genresIn(group: Group): Part {
+  if (group.length > 1) return say(words.genres(group.length));
+  const [{ event }] = group;
+  const name = textIn(event, 'genre');
+  if (name === undefined) return say(words.aGenre);
+  return say(words.theGenre, { genre: { name, href: `/genres/${String(event['id'])}` } });
+}
+
+/** Songs, albums, artists or genres that somebody marked. */
 export function thingsIn(group: Group): Part {
   const [{ event }] = group;
   if (event['what'] === 'song') return songsIn(group);
+  if (event['what'] === 'genre') return genresIn(group);
   const isAlbum = event['what'] === 'album';
   if (group.length > 1) return say(isAlbum ? common.albums(group.length) : words.artists(group.length));
   const name = textIn(event, isAlbum ? 'album' : 'artist');

@@ -3,14 +3,14 @@ import { action, withEach } from '../../action.ts';
 import { stuck } from '../../checks.ts';
 import { actAs, peopleWho, profileOf, subject } from '../actors.ts';
 import { hasAccounts } from '../model.ts';
-import { SONGS, TAGS } from '../shelf.ts';
+import { ARTIST, SONGS } from '../shelf.ts';
 import { PLAYLISTS } from './own-data.ts';
 
 function exportOf({ playlist, song }: { readonly playlist: string; readonly song: string }): Record<string, unknown> {
-  const track = { trackName: song, artistName: TAGS.artist, albumName: TAGS.album };
+  const track = { trackName: song, artistName: ARTIST, albumName: song };
   return {
     'Playlist1.json': { playlists: [{ name: playlist, items: [{ track }] }] },
-    'YourLibrary.json': { tracks: [{ ...TAGS, track: song }], bannedTracks: [] },
+    'YourLibrary.json': { tracks: [{ artist: ARTIST, album: song, track: song }], bannedTracks: [] },
     'StreamingHistory0.json': [{ endTime: '2020-03-01 12:00', ...track, msPlayed: 60_000 }],
   };
 }

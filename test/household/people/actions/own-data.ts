@@ -7,6 +7,7 @@ import type { Model } from '../../model.ts';
 import { accountHolders, actAs, type Actor, peopleWho, profileOf, subject } from '../actors.ts';
 import { type Item, labelOf } from '../model.ts';
 import { songIdOf, SONGS } from '../shelf.ts';
+import { hideMusic } from './hidden.ts';
 
 export const PLAYLISTS =
   'Autumn Ballads Commute Dancing Diary Focus Gym Holiday Lullabies Morning Night Rain Sleep Summer Walks Winter'.split(
@@ -84,6 +85,7 @@ export async function listen(world: World, choice: Actor & { readonly song: stri
   await visitor.api('POST /api/stars', { body: { profile: choice.name, songs: [song], starred: true } });
   for (const kind of ['play', 'like'] as const)
     world.model.people.addItem(profileOf(world.model, choice), { kind, name: choice.song });
+  await hideMusic(world, choice);
 }
 
 export const OWN_DATA_ACTIONS = {
@@ -168,7 +170,7 @@ export const OWN_DATA_ACTIONS = {
     weight: 2,
     followUps: ['switchListening', 'undoImport', 'goBack'],
     choices: (model) => withEach(peopleWho(model), 'song', () => model.people.unused('play', SONGS)),
-    tell: (choice) => `${subject(choice)} plays and likes "${choice.song}".`,
+    tell: (choice) => `${subject(choice)} plays and likes "${choice.song}", and hides its album and genre.`,
     run: listen,
   }),
 

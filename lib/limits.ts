@@ -452,6 +452,8 @@ export const CUE_SHEETS_PER_FOLDER_MAX = 2_000;
 export const LYRICS_REPEATS_MAX = 32;
 /** Songs whose tags are compared to tell an album's folder from a folder of unrelated songs. */
 export const COVER_SAMPLE_FILES = 8;
+/** An artist's folder may be this far above a song's, as in "Artist/Live/Album/CD1". */
+export const ARTIST_FOLDER_LEVELS_MAX = 3;
 /** A smart playlist of Navidrome, which reads no more of one itself. */
 export const NSP_BYTES_MAX = 100 * KiB;
 /** Nested objects and arrays in such a file. SMART_DEPTH_MAX groups need 19 levels; thousands would overflow the stack. */

@@ -49,6 +49,7 @@ export const ArtistSchema = object(
     cover: coverId,
   },
   {
+    picture: { ...id, description: "ID of the artist's own picture, which is then also the cover" },
     otherSongs: { ...count, description: 'Number of songs by this artist that are not on an album' },
     sort: { ...text, description: 'Sort name: lower case, without a leading article' },
     sortName,

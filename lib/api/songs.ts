@@ -72,6 +72,10 @@ export const SongSchema = object(
     albumId: nullable(text),
     artists: { ...artists, description: "The song's individual artists" },
     albumArtists: artists,
+    artistPictures: {
+      ...array(object({ artist: text, picture: id })),
+      description: "Pictures of the song's artists and album artists, for /api/covers/{id}",
+    },
     cover: {
       ...maybeId,
       description: "ID of the song's or album's cover, for /api/covers/{id}; null if there is no cover",

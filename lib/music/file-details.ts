@@ -25,6 +25,15 @@ export interface Cover {
   readonly place: 'tags' | 'folder';
 }
 
+/** Best first. The position in this list is what a register stores. */
+export const ARTIST_PICTURE_PLACES = ['artist folder', 'album folder', 'tags'] as const;
+
+/** A picture of one of a song's artists. `picturedArtist` says which. */
+export interface ArtistPicture {
+  readonly id: string;
+  readonly place: (typeof ARTIST_PICTURE_PLACES)[number];
+}
+
 /** Each id has 32 hexadecimal digits, like all our ids, and is empty when unknown. */
 export interface MusicBrainzIds {
   readonly recording: string;
@@ -53,6 +62,7 @@ export interface FileDetails extends ExtendedTags {
   readonly trackLoudness: Loudness | null;
   readonly albumLoudness: Loudness | null;
   readonly cover: Cover | null;
+  readonly artistPicture: ArtistPicture | null;
   readonly hasLyrics: boolean;
   /** The id of the sidecar lyrics file; empty when there is none. */
   readonly lyricsFile: string;
@@ -91,6 +101,7 @@ export const NO_DETAILS: FileDetails = {
   trackLoudness: null,
   albumLoudness: null,
   cover: null,
+  artistPicture: null,
   hasLyrics: false,
   lyricsFile: '',
   artists: [],
@@ -119,7 +130,7 @@ const encodeId = (id: string): unknown => (id === '' ? null : idToBytes(id));
  * @returns an empty tuple for NO_DETAILS
  */
 export function encodeDetails(details: FileDetails): unknown[] {
-  const { guessed, cover, musicBrainz: ids, sort } = details;
+  const { guessed, cover, artistPicture, musicBrainz: ids, sort } = details;
   const groups: unknown[][] = [
     [
       GUESSABLE.reduce((bits, field, i) => bits + (guessed.includes(field) ? 2 ** i : 0), 0),
@@ -129,12 +140,13 @@ export function encodeDetails(details: FileDetails): unknown[] {
     [details.compilation ? 1 : 0, details.tracks, details.discs],
     [details.samplesPerSecond, details.channels, details.bitsPerSample, details.encoderDelay, details.encoderPadding],
     [encodeLoudness(details.trackLoudness), encodeLoudness(details.albumLoudness)],
-    // A file without sidecar lyrics is encoded as it was before lyrics had ids, so its register doesn't change.
+    // A file without sidecar lyrics or an artist picture is encoded as it always was, so its register doesn't change.
     [
       cover && idToBytes(cover.id),
       cover?.place === 'folder' ? 1 : 0,
       details.hasLyrics ? 1 : 0,
-      ...(details.lyricsFile === '' ? [] : [idToBytes(details.lyricsFile)]),
+      ...(details.lyricsFile === '' && !artistPicture ? [] : [encodeId(details.lyricsFile)]),
+      ...(artistPicture ? [idToBytes(artistPicture.id), ARTIST_PICTURE_PLACES.indexOf(artistPicture.place)] : []),
     ],
     [...details.artists],
     [...details.albumArtists],
@@ -192,7 +204,8 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
   const [compilation, tracks, discs] = group(1).map(count);
   const [samplesPerSecond, channels, bitsPerSample, encoderDelay, encoderPadding] = group(2).map(count);
   const [trackLoudness, albumLoudness] = group(3);
-  const [cover, isBeside, hasLyrics, lyricsFile] = group(4);
+  const [cover, isBeside, hasLyrics, lyricsFile, artistPicture, artistPlace] = group(4);
+  const place = ARTIST_PICTURE_PLACES[count(artistPlace)];
   const [recording, track, release, releaseGroup, artists, albumArtists] = group(7);
   const [title, artist, album, albumArtist] = group(8).map(text);
   const [folder, ...formerAlbums] = ids(groups[10]);
@@ -211,6 +224,7 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
     trackLoudness: loudness(trackLoudness),
     albumLoudness: loudness(albumLoudness),
     cover: cover === undefined || cover === null ? null : { id: id(cover), place: isBeside === 1 ? 'folder' : 'tags' },
+    artistPicture: id(artistPicture) === '' || !place ? null : { id: id(artistPicture), place },
     hasLyrics: hasLyrics === 1,
     lyricsFile: id(lyricsFile),
     artists: texts(group(5)),

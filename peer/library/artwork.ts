@@ -1,15 +1,16 @@
-// Covers and lyrics of songs, for whoever shows them. Each lies in the tags of a file or beside it, and that file may
-// be on any machine.
-import { coverId } from '../../lib/music/sidecars.ts';
+// Covers, artist pictures and lyrics, for whoever shows them. Each lies in the tags of a file or beside it, and that
+// file may be on any machine. An artist's picture is served like a cover.
+import { isCompanion } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { LimitedQueue } from '../../lib/limited-queue.ts';
 import { COVERS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
+import type { ArtistPicture, Cover } from '../../lib/music/file-details.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { collectYoungGarbage } from '../../lib/young-garbage.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Song, SongFile } from '../../storage/library/song-view.ts';
-import { pictureIn } from '../../storage/scanner/tags/details.ts';
+import { picturesIn } from '../../storage/scanner/tags/details.ts';
 import { type Lyrics, parseLyrics } from '../../storage/scanner/tags/lyrics.ts';
 import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
 import { bestLyrics, lyricsInTags } from '../../storage/scanner/tags/tag-lyrics.ts';
@@ -24,6 +25,9 @@ import type { ChunkLink } from '../transport/paths.ts';
 const SONGS_MAX = 64;
 /** Files that are read for one cover before it counts as missing. */
 const TRIES_MAX = 3;
+
+const pictureWithId = ({ details }: FileDescription, id: string): ArtistPicture | Cover | undefined =>
+  [details.cover, details.artistPicture].find((picture) => picture?.id === id) ?? undefined;
 
 export interface PicturesOptions {
   readonly self: PeerId;
@@ -70,7 +74,7 @@ export class Pictures {
   async holds(id: string, song: SongId): Promise<boolean> {
     const { self, catalog } = this.#options;
     const files = (await catalog.song(song))?.files ?? [];
-    return files.some(({ description, providers }) => description.details.cover?.id === id && providers.includes(self));
+    return files.some(({ description, providers }) => pictureWithId(description, id) && providers.includes(self));
   }
 
   /** The online computers that have a cover, nearby ones first. There are none if this computer has it too. */
@@ -78,7 +82,7 @@ export class Pictures {
     const { self, linkTo } = this.#options;
     const songs = new Map<PeerId, SongId>();
     for (const { song } of await this.#filesWithCover(id))
-      for (const { providers } of this.#reachable(song, ({ details }) => details.cover?.id === id))
+      for (const { providers } of this.#reachable(song, (each) => pictureWithId(each, id) !== undefined))
         for (const peer of providers) songs.set(peer, song.id);
     if (songs.has(self)) return [];
     const holders = [...songs].flatMap(([peer, song]) => {
@@ -102,7 +106,7 @@ export class Pictures {
     let looked = 0;
     for (const songId of (await catalog.soFar()).songsWithCover(id)) {
       const song = await catalog.song(songId);
-      const file = this.#reachable(song, ({ details }) => details.cover?.id === id)[0];
+      const file = this.#reachable(song, (each) => pictureWithId(each, id) !== undefined)[0];
       if (song && file?.providers.includes(self)) return [{ song, file: file.description }, ...found];
       if (song && file) found.push({ song, file: file.description });
       if (found.length >= TRIES_MAX || (looked += 1) >= SONGS_MAX) break;
@@ -112,9 +116,8 @@ export class Pictures {
 
   async #picture(id: string, file: FileDescription, signal: AbortSignal): Promise<Uint8Array | undefined> {
     const { companions, tags } = this.#options;
-    if (file.details.cover?.place === 'folder') return companions.readOnce(id, file, signal);
-    const picture = pictureIn((await tags.read(file, signal)).parsed);
-    return picture !== undefined && coverId(picture) === id ? picture : undefined;
+    if (pictureWithId(file, id)?.place !== 'tags') return companions.readOnce(id, file, signal);
+    return picturesIn((await tags.read(file, signal)).parsed).find(({ data }) => isCompanion(id, data))?.data;
   }
 
   /** @returns null when there is no such song, or nobody here can give its lyrics */

@@ -24,10 +24,11 @@ export interface NamedSong extends SidecarFacts {
 function withFolder(name: FileName): FileName {
   if (name.folder === '') return name;
   const moved = <T extends FileName | SidecarName>(each: T): T => ({ ...each, path: `${name.folder}/${each.path}` });
-  const { cover, lyrics, sheet } = name;
+  const { cover, artistPicture, lyrics, sheet } = name;
   return {
     ...moved(name),
     ...(cover && { cover: moved(cover) }),
+    ...(artistPicture && { artistPicture: moved(artistPicture) }),
     ...(lyrics && { lyrics: moved(lyrics) }),
     ...(sheet && { sheet: moved(sheet) }),
   };

@@ -1,7 +1,9 @@
-// Restores the files that lay beside a song: its cover, its lyrics and its cue sheet. Existing ones are kept.
+// Restores the files that lay beside a song: its cover, its artist's picture, its lyrics and its cue sheet. Existing
+// ones are kept.
 import { basename, extname } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { KeyedQueue } from '../../lib/keyed-queue.ts';
+import type { ArtistPicture } from '../../lib/music/file-details.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { parseLyrics } from '../../storage/scanner/tags/lyrics.ts';
 import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
@@ -24,6 +26,7 @@ export interface SidecarFacts extends Pick<Source, 'cueTracks'> {
   /** Empty if there is none. */
   readonly coverId: string;
   readonly lyricsId: string;
+  readonly artistPicture?: ArtistPicture | null;
   readonly name?: FileName | undefined;
 }
 
@@ -35,8 +38,8 @@ interface Target {
 type ReadCompanion = (id: string) => Promise<Uint8Array>;
 
 export function sidecarFactsOf({ planned, cueTracks }: Pick<Source, 'planned' | 'cueTracks'>): SidecarFacts {
-  const { cover, lyricsFile } = planned.details;
-  return { coverId: cover?.place === 'folder' ? cover.id : '', lyricsId: lyricsFile, cueTracks };
+  const { cover, artistPicture, lyricsFile } = planned.details;
+  return { coverId: cover?.place === 'folder' ? cover.id : '', lyricsId: lyricsFile, artistPicture, cueTracks };
 }
 
 const stemOf = (path: string): string => path.slice(0, -extname(path).length);
@@ -46,6 +49,29 @@ const exactly = (path: string, read: Sidecar['read']): Sidecar => ({
   extensions: [extname(path).slice(1)],
   read,
 });
+
+const folderOf = (path: string): string => path.slice(0, -basename(path).length);
+
+const picture = (stem: string, read: Sidecar['read']): Sidecar => ({
+  stem,
+  extensions: PICTURE_EXTENSIONS,
+  read,
+  extensionOf: (bytes) => PICTURE_EXTENSIONS.find((each) => pictureTypeOf(bytes) === `image/${each}`),
+});
+
+function* artistPictureOf(
+  path: string,
+  { artistPicture, name }: SidecarFacts,
+  read: ReadCompanion,
+): Generator<Sidecar> {
+  const stored = name?.artistPicture;
+  if (stored) yield exactly(stored.path, () => read(stored.content));
+  if (stored !== undefined || !artistPicture || artistPicture.place === 'tags') return;
+  // A path from tags is "Artist/Album/Song", whereas the folders above a stored path could be anyone's.
+  const isAbove = !name && artistPicture.place === 'artist folder';
+  const folder = isAbove ? folderOf(folderOf(path).slice(0, -1)) : folderOf(path);
+  yield picture(`${folder}artist`, () => read(artistPicture.id));
+}
 
 function* sidecarsOf(
   path: string,
@@ -57,13 +83,7 @@ function* sidecarsOf(
   const stem = stemOf(path);
   const [first, ...others] = cueTracks;
   if (cover) yield exactly(cover.path, () => read(cover.content));
-  if (cover === undefined && coverId !== '')
-    yield {
-      stem: `${path.slice(0, -basename(path).length)}cover`,
-      extensions: PICTURE_EXTENSIONS,
-      read: () => read(coverId),
-      extensionOf: (bytes) => PICTURE_EXTENSIONS.find((each) => pictureTypeOf(bytes) === `image/${each}`),
-    };
+  if (cover === undefined && coverId !== '') yield picture(`${folderOf(path)}cover`, () => read(coverId));
   if (lyrics) yield exactly(lyrics.path, () => read(lyrics.content));
   if (lyrics === undefined && lyricsId !== '')
     yield {
@@ -90,7 +110,7 @@ export class Sidecars {
 
   /** @param path of the song @param read fetches a cover or lyrics by id */
   async restore(path: string, facts: SidecarFacts, read: ReadCompanion): Promise<void> {
-    for (const sidecar of sidecarsOf(path, facts, read)) {
+    for (const sidecar of [...sidecarsOf(path, facts, read), ...artistPictureOf(path, facts, read)]) {
       const key = `${sidecar.stem}.${sidecar.extensions[0]}`;
       await this.#turns.run(key, () => this.#write(key, sidecar));
     }

@@ -1,7 +1,7 @@
 // Works out what a label would have said from the copy itself. Releases before 0.5 wrote no labels.
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
-import { coverId } from '../../lib/music/sidecars.ts';
+import { artistPictureId, coverId } from '../../lib/music/sidecars.ts';
 import { EDGES_AT, edgesFromHeader } from '../../storage/cache/edges.ts';
 import { readEntry } from '../../storage/cache/entry.ts';
 import { chunksName, edgesName } from '../../storage/cache/folder.ts';
@@ -59,14 +59,16 @@ export async function pathFromTags(cache: string, ids: CopiedFile): Promise<stri
   return found ? pathText(songPathOf(found, [])) : `${untitled}.audio`;
 }
 
-/** @param companions the ids of the covers and lyrics that are stored for the copy */
+/** @param companions the ids of the pictures and lyrics that are stored for the copy */
 export async function sidecarsAmong(cache: string, companions: readonly string[]): Promise<SidecarFacts> {
   const found = { coverId: '', lyricsId: '', cueTracks: [] };
+  let artistPicture: SidecarFacts['artistPicture'] = null;
   for (const id of companions) {
     const bytes = await readStoredCompanion(cache, id).catch(ignoreUnlessAway);
     // A damaged one is most likely a cover, and is reported as such.
     if (!bytes) found.coverId ||= id;
+    else if (artistPictureId(bytes) === id) artistPicture = { id, place: 'artist folder' };
     else found[coverId(bytes) === id ? 'coverId' : 'lyricsId'] = id;
   }
-  return found;
+  return { ...found, artistPicture };
 }

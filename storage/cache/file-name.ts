@@ -8,7 +8,7 @@ import { isAudioExtension } from '../scanner/formats/formats.ts';
 
 export interface SidecarName {
   readonly path: string;
-  /** The id of a cover or lyrics, or a cue sheet itself in Base64. */
+  /** The id of a picture or lyrics, or a cue sheet itself in Base64. */
   readonly content: string;
 }
 
@@ -22,6 +22,7 @@ export interface FileName {
   readonly folder: string;
   readonly changedMs: number;
   readonly cover?: SidecarName | null;
+  readonly artistPicture?: SidecarName | null;
   readonly lyrics?: SidecarName | null;
   readonly sheet?: SidecarName | null;
 }
@@ -33,7 +34,11 @@ const isPath = (path: unknown): path is string =>
 
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => Object(value);
 
-function parseSidecar(kind: 'cover' | 'lyrics' | 'sheet', value: unknown, pattern: RegExp): Partial<FileName> {
+function parseSidecar(
+  kind: 'artistPicture' | 'cover' | 'lyrics' | 'sheet',
+  value: unknown,
+  pattern: RegExp,
+): Partial<FileName> {
   if (value === null) return { [kind]: null };
   const { path, content } = fieldsOf(value);
   const hasContent = typeof content === 'string' && (kind === 'sheet' || isId(content));
@@ -41,7 +46,7 @@ function parseSidecar(kind: 'cover' | 'lyrics' | 'sheet', value: unknown, patter
 }
 
 function parseFileName(value: unknown): FileName | undefined {
-  const { path, computer, folderId, folder, changedMs, cover, lyrics, sheet } = fieldsOf(value);
+  const { path, computer, folderId, folder, changedMs, cover, artistPicture, lyrics, sheet } = fieldsOf(value);
   if (!isPath(path) || !isAudioExtension(posix.extname(path).slice(1))) return undefined;
   if (!isId(computer) || !isId(folderId) || !(folder === '' || (isPath(folder) && isPart(folder)))) return undefined;
   return {
@@ -51,6 +56,7 @@ function parseFileName(value: unknown): FileName | undefined {
     folder,
     changedMs: Number.isSafeInteger(changedMs) ? Number(changedMs) : 0,
     ...parseSidecar('cover', cover, PICTURE),
+    ...parseSidecar('artistPicture', artistPicture, PICTURE),
     ...parseSidecar('lyrics', lyrics, LYRICS),
     ...parseSidecar('sheet', sheet, /\.cue$/i),
   };

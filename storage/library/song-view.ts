@@ -5,6 +5,7 @@
 // forgotten is shown as long as a copy is there.
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { bestPictured } from './artist-picture-rank.ts';
 import { compareCompleteness } from './completeness.ts';
 import type { UnreadableTable } from './table/unreadable-table.ts';
 
@@ -76,7 +77,19 @@ export function withEarlierFiles(holdings: readonly Holding[]): readonly Holding
 /** @param copies of each payload of the song
  *  @returns undefined when nobody holds a file of it: without a description there is nothing to show */
 export const mergeSong = (id: SongId, holdings: readonly Holding[], context: MergeContext): Song | undefined =>
-  mergeFiles(id, holdings, context, compareCompleteness);
+  mergeFiles(id, withSharedPictures(holdings), context, compareCompleteness);
+
+/** Several computers may have one file, while only one of them has its artist's picture next to it. */
+function withSharedPictures(holdings: readonly Holding[]): readonly Holding[] {
+  const pictured = holdings.length > 1 ? holdings.filter(({ description }) => description.details.artistPicture) : [];
+  if (pictured.length === 0) return holdings;
+  return holdings.map((holding) => {
+    const { description } = holding;
+    const best = bestPictured(pictured.map((each) => each.description).filter(({ file }) => file === description.file));
+    const details = best && { ...description.details, artistPicture: best.details.artistPicture };
+    return details ? { ...holding, description: { ...description, details } } : holding;
+  });
+}
 
 interface MergeContext {
   readonly self: PeerId;

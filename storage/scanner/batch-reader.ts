@@ -7,6 +7,8 @@ import { stat } from '../gate/fs.ts';
 import { gateOf } from '../gate/gates.ts';
 import { isPresent } from '../gate/presence.ts';
 import { NO_SHEETS } from './cue/sheet-stamp.ts';
+import { artistFilesNear } from './folders/artist-files-near.ts';
+import type { ArtistFile } from './folders/artist-files.ts';
 import { isAlike, isUnchanged } from './folders/file-index.ts';
 import { isBelow } from './folders/folder-look.ts';
 import type { SeenFile } from './folders/folder.ts';
@@ -89,7 +91,8 @@ export class BatchReader {
     const { size: sizeBytes, mtimeMs, ctimeMs, ino: inode, dev: device } = await stat(pathOnDisk(path));
     const stamp = { path, sizeBytes, mtimeMs, ctimeMs, inode, device, disk, companionStamp, isPlaceholder: false };
     const file = sheetStamp === undefined ? stamp : { ...stamp, sheetStamp };
-    const result = (await this.#run([this.#requestFor(file)])).results[0] as ScanResult;
+    const request = { ...this.#requestFor(file), artistFiles: await this.#artistFilesOf(path) };
+    const result = (await this.#run([request])).results[0] as ScanResult;
     if (this.#closing.signal.aborted) throw new PeerError('CLOSED', 'spotify-peer is stopping');
     if (!('error' in result)) this.#known.learn(file, result, how);
     else if (isLasting(result.error)) this.#known.refuse(file, messageOf(result.error), how);
@@ -123,11 +126,19 @@ export class BatchReader {
     return this.#options.roots().find((root) => isBelow(path, root));
   }
 
+  async #artistFilesOf(path: string): Promise<ArtistFile[]> {
+    const root = this.#rootOf(path) ?? dirname(path);
+    const isShared = (folder: string): boolean => folder === root || isBelow(folder, root);
+    const files: ArtistFile[] = [];
+    for await (const file of artistFilesNear(path, isShared)) files.push(file);
+    return files;
+  }
+
   #requestFor(file: SeenFile, known?: FileDescription): ScanRequest {
-    const { path, sheetStamp = NO_SHEETS } = file;
+    const { path, sheetStamp = NO_SHEETS, artistFiles } = file;
     const isUntouched = isUnchanged(this.#known.index.get(path), file);
     const name = displayPath(relative(this.#rootOf(path) ?? dirname(path), path));
-    return { path, name, tagEncoding: this.#options.tagEncoding, known, isUntouched, sheetStamp };
+    return { path, name, tagEncoding: this.#options.tagEncoding, known, isUntouched, sheetStamp, artistFiles };
   }
 
   /** @returns whether the file's result still counts */

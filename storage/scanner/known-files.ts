@@ -251,7 +251,9 @@ export class KnownFiles {
     const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
     const song = description !== null;
     const usesCompanions = song && companionsOf(description.details).length > 0;
-    const companionStamp = usesCompanions ? (file.companionStamp ?? UNKNOWN_COMPANIONS) : undefined;
+    const companionStamp = song
+      ? (file.companionStamp ?? (usesCompanions ? UNKNOWN_COMPANIONS : NO_COMPANIONS))
+      : undefined;
     this.index.set(path, { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, song });
     if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);
     else this.#cueProblems.delete(path);

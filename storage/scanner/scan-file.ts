@@ -13,7 +13,8 @@ import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';
 import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
 import type { CodePage } from './tags/code-page.ts';
-import { detailsOf } from './tags/details.ts';
+import type { ArtistFile } from './folders/artist-files.ts';
+import { artistPictureIn, detailsOf } from './tags/details.ts';
 import { FolderFacts, FolderFactsCache } from './tags/folder-facts.ts';
 import { readId3v2 } from './tags/id3v2.ts';
 import { formatOf } from './formats/formats.ts';
@@ -82,6 +83,7 @@ export interface ScanOptions {
   readonly sheets?: SheetReader;
   /** The state of the folder's cue sheets, from `stampSheets`. */
   readonly sheetStamp?: number;
+  readonly artistFiles?: readonly ArtistFile[] | undefined;
   readonly between?: Between;
 }
 
@@ -161,7 +163,17 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
       () => (layout.container === 'flac' ? sheetInFlacBlock(source, flac) : undefined),
     ],
   });
-  return { ...scanned, ...(cue && { cue }), ...(!sheets.isComplete && { hasUnreadSheets: true }) };
+  const [first = scanned.description, ...rest] = cue?.tracks ?? [];
+  const pictures = { artistFiles: options.artistFiles ?? [], embedded: artistPictureIn(parsed) };
+  const artistPicture = await facts.artistPictures.of({ path, name, songs: [first, ...rest], ...pictures });
+  const pictured = (song: FileDescription): FileDescription =>
+    artistPicture ? { ...song, details: { ...song.details, artistPicture } } : song;
+  return {
+    ...scanned,
+    description: pictured(scanned.description),
+    ...(cue && { cue: { ...cue, tracks: cue.tracks.map(pictured) } }),
+    ...(!sheets.isComplete && { hasUnreadSheets: true }),
+  };
 }
 
 export type NamingTags = Pick<FileDescription, 'tags' | 'suffix'> & {

@@ -59,9 +59,9 @@ export class ScanLanes {
     };
   }
 
-  isQueued({ path, mtimeMs, sheetStamp }: SeenFile): boolean {
+  isQueued({ path, mtimeMs, sheetStamp, companionStamp }: SeenFile): boolean {
     const queued = this.#queue.get(path);
-    return queued?.mtimeMs === mtimeMs && queued.sheetStamp === sheetStamp;
+    return queued?.mtimeMs === mtimeMs && queued.sheetStamp === sheetStamp && queued.companionStamp === companionStamp;
   }
 
   add(files: readonly SeenFile[]): void {

@@ -6,5 +6,6 @@ import './app-parts/audiobooks.ts';
 import './app-parts/next.ts';
 import './app-parts/explicit.ts';
 import './app-parts/hidden-genres.ts';
+import './app-parts/artist-pictures.ts';
 import './app-parts/downloads.ts';
 import './app-parts/offline-pages.ts';

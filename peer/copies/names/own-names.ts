@@ -5,8 +5,10 @@ import { contentId, type FileId, type PeerId } from '../../../lib/ids.ts';
 import { STORED_SHEET_BYTES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { type FileName, parseFileNames } from '../../../storage/cache/file-name.ts';
+import { artistFilesOf } from '../../../storage/companion-files.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { stat } from '../../../storage/gate/fs.ts';
+import { ArtistPictureIds } from '../../../storage/scanner/covers/artist-pictures.ts';
 import { FolderCovers } from '../../../storage/scanner/covers/folder-covers.ts';
 import { SheetReader } from '../../../storage/scanner/cue/folder-sheets.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
@@ -18,6 +20,8 @@ const LISTINGS_KEPT = 64;
 interface Listing {
   readonly covers: FolderCovers;
   readonly lyrics: ReadonlyMap<string, string>;
+  /** The paths that were found so far, by the picture's id. */
+  readonly artistPictures: Map<string, string>;
 }
 
 export interface MusicFolders {
@@ -44,6 +48,7 @@ export class OwnFileNames {
   readonly #self: PeerId;
   readonly #music: MusicFolders;
   readonly #listings = new LRUCache<string, Listing>({ max: LISTINGS_KEPT });
+  readonly #pictureIds = new ArtistPictureIds();
   readonly #sheets = new SheetReader();
 
   constructor(self: PeerId, music: MusicFolders) {
@@ -72,14 +77,24 @@ export class OwnFileNames {
   /** A sidecar that isn't found gets no path, and so counts as unknown. @throws if the folder is missing */
   async #sidecarsOf(known: KnownFile, root: string): Promise<object> {
     const { path, description, cue } = known;
-    const { cover, lyricsFile } = description?.details ?? {};
+    const { cover, artistPicture, lyricsFile } = description?.details ?? {};
     const listing = (): Promise<Listing> => this.#listingOf(dirname(path));
     const named = (found: string | undefined, content: string): object => ({ path: below(root, found), content });
+    const pictureId = artistPicture?.place === 'tags' ? undefined : artistPicture?.id;
     return {
       cover: cover?.place === 'folder' ? named(await (await listing()).covers.pathOf(path), cover.id) : null,
+      artistPicture: pictureId ? named(await this.#artistPictureOf(path, pictureId), pictureId) : null,
       lyrics: lyricsFile ? named(lyricsPath(path, (await listing()).lyrics), lyricsFile) : null,
       sheet: cue?.tracks.length ? await this.#sheetOf(known, root) : null,
     };
+  }
+
+  async #artistPictureOf(song: string, id: string): Promise<string | undefined> {
+    const { artistPictures } = await this.#listingOf(dirname(song));
+    if (artistPictures.has(id)) return artistPictures.get(id);
+    for await (const file of artistFilesOf(song))
+      if ((await this.#pictureIds.of(file)) === id) return artistPictures.set(id, file.path).get(id);
+    return undefined;
   }
 
   async #sheetOf({ path, sheetStamp }: KnownFile, root: string): Promise<object | null> {
@@ -96,7 +111,7 @@ export class OwnFileNames {
     const known = this.#listings.get(key);
     if (known) return known;
     const names = await namesIn(folder);
-    const listing = { covers: new FolderCovers(folder, names), lyrics: lyricsAmong(names) };
+    const listing = { covers: new FolderCovers(folder, names), lyrics: lyricsAmong(names), artistPictures: new Map() };
     // A folder with a song in it only lists as empty when its disk is away.
     if (names.length > 0) this.#listings.set(key, listing);
     return listing;

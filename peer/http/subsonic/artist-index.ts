@@ -33,8 +33,12 @@ export function unknownArtistIn(library: Library): ArtistJson {
 const letterOf = ({ sort = '' }: ArtistJson): string => headingOf(sort);
 
 /** The cells of an entry. Pages count from 1, so that 0 means "not written". */
-const CELL = { page: 0, start: 1, end: 2, letter: 3 } as const;
-const CELLS = 4;
+const CELL = { page: 0, start: 1, end: 2, letter: 3, imageAt: 4 } as const;
+const CELLS = 5;
+
+/** Kept entries lack the start of their picture's address, which differs from app to app and is inserted after this.
+ *  A name can't contain it, because its quotes are escaped. */
+const BEFORE_IMAGE = /"artistImageUrl":"| artistImageUrl="/;
 
 /** Adjacent entries, which are copied together. */
 interface Run {
@@ -74,7 +78,12 @@ class Entries {
     this.#end += (this.#pages.at(-1) as Buffer).write(text, start);
     if (this.#letters.lastIndexOf(letter) < 0) this.#letters.push(letter);
     this.#cells = grown(this.#cells, (row + 1) * CELLS);
-    this.#cells.set([this.#pages.length - 1, start, this.#end, this.#letters.lastIndexOf(letter)], row * CELLS);
+    const image = BEFORE_IMAGE.exec(text);
+    const imageAt = image ? start + Buffer.byteLength(text.slice(0, image.index) + image[0]) : 0;
+    this.#cells.set(
+      [this.#pages.length - 1, start, this.#end, this.#letters.lastIndexOf(letter), imageAt],
+      row * CELLS,
+    );
   }
 
   delete(row: number): void {
@@ -83,15 +92,17 @@ class Entries {
   }
 
   /** Appends an entry to the runs of its letter, unless it is empty. */
-  appendTo(runsOf: (letter: string) => Run[], row: number): void {
+  appendTo(runsOf: (letter: string) => Run[], row: number, imageBase: Run): void {
     const start = this.#cell(row, CELL.start);
     const end = this.#cell(row, CELL.end);
     if (start === end) return;
     const page = this.#pages[this.#cell(row, CELL.page)] as Buffer;
     const runs = runsOf(this.#letters[this.#cell(row, CELL.letter)] as string);
     const last = runs[runs.length - 1];
-    if (last?.page === page && last.end === start) last.end = end;
-    else runs.push({ page, start, end });
+    const imageAt = this.#cell(row, CELL.imageAt);
+    if (last?.page === page && last.end === start) last.end = imageAt || end;
+    else runs.push({ page, start, end: imageAt || end });
+    if (imageAt !== 0) runs.push(imageBase, { page, start: imageAt, end });
   }
 
   #cell(row: number, cell: number): number {
@@ -114,6 +125,7 @@ const SYNTAXES = {
     entriesOf: keptEntries(),
     entry: (artist: Content) => `,${JSON.stringify(artist)}`,
     separator: ',',
+    ampersand: '&',
     aroundLetter: (letter: string) => [`{"name":"${letter}","artist":[`, ']}'] as const,
     aroundAll: ['[', ']'],
   },
@@ -121,14 +133,20 @@ const SYNTAXES = {
     entriesOf: keptEntries(),
     entry: (artist: Content) => xmlElementOf('artist', artist),
     separator: '',
+    ampersand: '&amp;',
     aroundLetter: (letter: string) => [`<index name="${letter}">`, '</index>'] as const,
     aroundAll: ['', ''],
   },
 } as const;
 
-/** The bytes of the field `index`: artists under their first letters. */
-export async function artistIndex({ peer, who }: Call, kind: keyof typeof SYNTAXES): Promise<Buffer[]> {
-  const { entriesOf, entry, separator, aroundLetter, aroundAll } = SYNTAXES[kind];
+/** The bytes of the field `index`: artists under their first letters. @param imageBase see `artistImageBase` */
+export async function artistIndex(
+  { peer, who }: Call,
+  kind: keyof typeof SYNTAXES,
+  imageBase: string,
+): Promise<Buffer[]> {
+  const { entriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
+  const imageRun = runOf(imageBase.replaceAll('&', ampersand));
   const { catalog, people } = await peer.session();
   await people.settled();
   const library = await catalog.library();
@@ -136,7 +154,8 @@ export async function artistIndex({ peer, who }: Call, kind: keyof typeof SYNTAX
   const letters = new Map<string, Run[]>();
   const runsOf = (letter: string): Run[] => letters.get(letter) ?? (letters.set(letter, []).get(letter) as Run[]);
   const addPersonal = (artist: ArtistJson): void => {
-    if (hasAlbums(artist)) runsOf(letterOf(artist)).push(runOf(entry(artistShown({ people, profile }, artist))));
+    if (hasAlbums(artist))
+      runsOf(letterOf(artist)).push(runOf(entry(artistShown({ people, profile }, artist, imageBase))));
   };
 
   function* addAll(artists: readonly Artist[]): Steps<void> {
@@ -156,10 +175,10 @@ export async function artistIndex({ peer, who }: Call, kind: keyof typeof SYNTAX
         }
         if (!entries.has(artist.row)) {
           const json = toArtistJson(artist, library);
-          entries.set(artist.row, letterOf(json), hasAlbums(json) ? entry(artistShown(undefined, json)) : '');
+          entries.set(artist.row, letterOf(json), hasAlbums(json) ? entry(artistShown(undefined, json, '')) : '');
           written += 1;
         }
-        entries.appendTo(runsOf, artist.row);
+        entries.appendTo(runsOf, artist.row, imageRun);
       }
       return at;
     };

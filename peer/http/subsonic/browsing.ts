@@ -4,6 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
+import { artistImageBase } from './artist-images.ts';
 import { artistIndex, hasAlbums, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
@@ -30,11 +31,12 @@ async function artistsOfAlbums(call: Call): Promise<ArtistJson[]> {
 }
 
 const indexFor = async (call: Call): Promise<Written> =>
-  new Written(await artistIndex(call, call.format.kind === 'xml' ? 'xml' : 'json'));
+  new Written(await artistIndex(call, call.format.kind === 'xml' ? 'xml' : 'json', await artistImageBase(call)));
 
 /** Leaves out the artists if the app already has them. */
 async function indexes(call: Call): Promise<Content> {
-  const json = await artistIndex(call, 'json');
+  // The addresses of pictures differ from app to app, and must not count as a change.
+  const json = await artistIndex(call, 'json', '');
   const { changeTimes } = await call.peer.session();
   // Each person has their own index, because it includes their likes and ratings.
   const lastModified = await changeTimes.of(`artists/${call.who.profile}`, json);
@@ -73,7 +75,7 @@ async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbum
 async function directory(call: Call, id: string): Promise<Content> {
   if (id === String(FOLDER.id)) {
     const artists = await toSubsonicArtists(call, await artistsOfAlbums(call));
-    const child = artists.map(({ name, albumCount: _, roles: _roles, ...artist }) => ({
+    const child = artists.map(({ name, albumCount: _, roles: _roles, artistImageUrl: _url, ...artist }) => ({
       ...artist,
       title: name,
       artist: name,

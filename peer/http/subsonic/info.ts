@@ -4,6 +4,7 @@ import type { ArtistJson } from '../../../lib/api/library.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import { toArtistJson } from '../../library/album-json.ts';
+import { artistImageBase, artistImageUrl } from './artist-images.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { parseSubsonicId } from './ids.ts';
@@ -13,6 +14,9 @@ import { toSubsonicArtists } from './to-subsonic.ts';
 const SIMILAR_ARTISTS = 20;
 /** Several of the similar songs are usually by the same artist. */
 const SONGS_PER_ARTIST = 3;
+
+/** In pixels. The web app uses the same sizes, so they share their thumbnails. */
+const IMAGE_SIDES = { small: 96, medium: 320, large: 800 } as const;
 
 /** The protocol also accepts the id of one of the artist's songs or albums. */
 async function artistIdIn({ peer, parameters }: Call): Promise<string | undefined> {
@@ -42,7 +46,14 @@ async function artistInfo(call: Call): Promise<Content> {
   const page = id === undefined ? null : await (await call.peer.session()).library.artist(id);
   if (page === null) return { similarArtist: [] };
   const similar = await similarArtists(call, page.artist.id, count);
-  return { musicBrainzId: page.artist.musicBrainzId, similarArtist: await toSubsonicArtists(call, similar) };
+  const url = artistImageUrl(await artistImageBase(call), page.artist);
+  return {
+    musicBrainzId: page.artist.musicBrainzId,
+    smallImageUrl: url && `${url}&size=${IMAGE_SIDES.small}`,
+    mediumImageUrl: url && `${url}&size=${IMAGE_SIDES.medium}`,
+    largeImageUrl: url && `${url}&size=${IMAGE_SIDES.large}`,
+    similarArtist: await toSubsonicArtists(call, similar),
+  };
 }
 
 /** The protocol also accepts the id of one of the album's songs. */

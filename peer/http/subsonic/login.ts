@@ -39,9 +39,9 @@ type LoginPeer = Pick<Core, 'appPasswords' | 'logins' | 'open' | 'people'>;
 
 /** Throws a refusal, for a wrong password a second late. */
 export async function logIn(parameters: URLSearchParams, peer: LoginPeer, call: string): Promise<Listener> {
-  const login = call === STREAM_STATION && parameters.has('key') ? stationLogin(parameters) : loginIn(parameters);
   const passwords = await peer.appPasswords();
   const ofNetwork = passwords.length > 0;
+  const login = loginFor(call, parameters, ofNetwork);
   const listener = ofNetwork
     ? await anybodyOf(login.name === undefined ? keyLogin(parameters.get('apiKey') ?? '') : login, passwords, peer)
     : await personOf(login, peer);
@@ -88,6 +88,25 @@ export const STREAM_STATION = 'streamStation';
  *  that only plays this station. Like the password that it comes from, it outlasts restarts and can be revoked. */
 export const stationKeyOf = (station: string, { password }: { readonly password: string }): string =>
   createHmac('sha256', password).update(`${STREAM_STATION} ${station}`).digest('hex').slice(0, 32);
+
+/** The one call that the key in the address of an artist's picture is good for. It is not part of the protocol. */
+export const GET_ARTIST_IMAGE = 'getArtistImage';
+
+/** Like a station's key, it ends with the password that it comes from. */
+export const artistImageKeyOf = (password: string): string =>
+  createHmac('sha256', password).update(GET_ARTIST_IMAGE).digest('hex').slice(0, 32);
+
+/** The address names nobody, so a private network finds the app by the key alone. */
+const artistImageLogin = (key: string, isOpen: boolean): Login => ({
+  name: isOpen ? 'nobody' : undefined,
+  fits: (password) => same(key, artistImageKeyOf(password)),
+});
+
+function loginFor(call: string, parameters: URLSearchParams, isOpen: boolean): Login {
+  const key = parameters.get('key');
+  if (key !== null && call === GET_ARTIST_IMAGE) return artistImageLogin(key, isOpen);
+  return key !== null && call === STREAM_STATION ? stationLogin(parameters) : loginIn(parameters);
+}
 
 function stationLogin(parameters: URLSearchParams): Login {
   const [name = '', station = '', key = ''] = ['u', 'id', 'key'].map((one) => parameters.get(one) ?? '');

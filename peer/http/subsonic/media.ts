@@ -9,7 +9,8 @@ import type { Content } from './response.ts';
 import { sendArchive } from './archive.ts';
 import { found } from './browsing.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { playlistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
+import { playlistIdOf, songIdOf, parseSubsonicId, toSubsonicCoverId } from './ids.ts';
+import { GET_ARTIST_IMAGE } from './login.ts';
 import { cueLinesOf } from './lyrics-cues.ts';
 import { NO_COVER, placeholder } from './placeholder.ts';
 import { contentsOfPlaylist, coverOfPlaylist } from './playlists.ts';
@@ -78,9 +79,8 @@ async function resolveCoverId(call: Call, shown: string): Promise<string | null>
   }
 }
 
-async function sendCover(call: Call): Promise<null> {
+async function sendCover(call: Call, shown: string): Promise<null> {
   const { peer, parameters, reply } = call;
-  const shown = parameters.text('id');
   const size = parameters.maybeWhole('size') || undefined;
   const id = shown === NO_COVER ? null : await resolveCoverId(call, shown);
   const { pictures, thumbnails } = (await peer.session()).sharing;
@@ -94,6 +94,12 @@ async function sendCover(call: Call): Promise<null> {
   if (isMeant) reply.type(type).send(picture);
   else reply.type('image/png').send(placeholder());
   return null;
+}
+
+async function sendArtistImage(call: Call): Promise<null> {
+  const id = call.parameters.text('id');
+  const library = await (await call.peer.session()).catalog.soFar();
+  return sendCover(call, library.isArtistPicture(id) ? toSubsonicCoverId(id) : NO_COVER);
 }
 
 // --- lyrics
@@ -136,7 +142,8 @@ async function structuredLyrics(call: Call): Promise<Content[]> {
 
 export const media: Endpoints = {
   download,
-  getCoverArt: sendCover,
+  getCoverArt: (call) => sendCover(call, call.parameters.text('id')),
+  [GET_ARTIST_IMAGE]: sendArtistImage,
   getLyrics: async (call) => ({ lyrics: await lyricsByNames(call) }),
   getLyricsBySongId: async (call) => ({ lyricsList: { structuredLyrics: await structuredLyrics(call) } }),
 };

@@ -12,6 +12,7 @@ import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import { type Count, UNDATED_BEFORE } from '../../user-data/play.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
+import { artistImageBase, artistImageUrl } from './artist-images.ts';
 import type { Content } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
 import type { Call } from './endpoint.ts';
@@ -179,13 +180,14 @@ function rolesOf({ albums, otherSongs, songs }: ArtistJson): string[] {
   return roles;
 }
 
-/** @param asker undefined leaves out the person's like and rating */
-export function artistShown(asker: Person | undefined, artist: ArtistJson): Content {
+/** @param asker undefined leaves out the person's like and rating @param imageBase see `artistImageBase` */
+export function artistShown(asker: Person | undefined, artist: ArtistJson, imageBase: string): Content {
   return {
     id: artist.id,
     name: artist.name || UNKNOWN_ARTIST,
     albumCount: artist.albums + (artist.otherSongs ? 1 : 0),
     coverArt: toSubsonicCover(artist.cover),
+    artistImageUrl: artistImageUrl(imageBase, artist),
     starred: asker && starredShown(asker, artist.id),
     userRating: asker && ratingShown(asker, artist.id),
     sortName: artist.sortName,
@@ -235,5 +237,9 @@ const showing =
 
 export const toSubsonicSongs = showing(songShown);
 export const toSubsonicAlbums = showing(albumShown);
-export const toSubsonicArtists = showing(artistShown);
 export const toSubsonicFolders = showing<AlbumJson>((asker, album) => folderOf(albumShown(asker, album)));
+
+export async function toSubsonicArtists(call: Call, artists: readonly ArtistJson[]): Promise<Content[]> {
+  const imageBase = await artistImageBase(call);
+  return showing<ArtistJson>((asker, artist) => artistShown(asker, artist, imageBase))(call, artists);
+}

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { encode } from '../../../lib/codec.ts';
 import { encodeDetails, type FileDetails, NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
+import { pictureTextsOf } from '../artist-picture-rank.ts';
 import type { Entry } from '../entries.ts';
 import { titleWithoutGuests } from '../grouping/guests.ts';
 import { plainName, splitDisc } from '../../../lib/music/names.ts';
@@ -113,6 +114,9 @@ export function describeRow(
   cells[COLUMN.genres] = columns.genres.numberOf(tags.genre);
   const cover = details.cover ?? others.find((other) => other.details.cover)?.details.cover;
   cells[COLUMN.cover] = columns.covers.numberOf(cover?.id ?? '');
+  const [artistPicture, picturedArtist] = pictureTextsOf([shown, ...others]);
+  cells[COLUMN.artistPicture] = columns.covers.numberOf(artistPicture);
+  cells[COLUMN.picturedArtist] = columns.texts.numberOf(picturedArtist);
   cells[COLUMN.keywords] = columns.texts.numberOf(keywordsOf(shown, others));
   cells[COLUMN.successor] = columns.successors.numberOf(entry.successor ?? '');
   cells[COLUMN.fileAlbum] = entry.album;

@@ -2,6 +2,7 @@
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { leadArtist } from '../../library/names.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';
 import { leadingTags } from '../formats/layout-tags.ts';
@@ -12,10 +13,12 @@ import { parseTags } from '../tags/parse-tags.ts';
 import { readPlainText } from '../tags/plain-text.ts';
 import { wordsOf } from './picture-names.ts';
 
-/** Both as `wordsOf` returns them, and empty where there is no tag. */
+/** Album and artist are as `wordsOf` returns them. All are empty where there is no tag. */
 export interface AlbumOfFile {
   readonly album: string;
   readonly artist: string;
+  /** As `leadArtist` returns it. */
+  readonly lead: string;
 }
 
 async function albumIn(source: ByteSource): Promise<AlbumOfFile | undefined> {
@@ -25,7 +28,8 @@ async function albumIn(source: ByteSource): Promise<AlbumOfFile | undefined> {
   const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
   const options = { start, id3v2: readId3v2(source), decode: readPlainText };
   const { common } = await parseTags({ source, layout, stream }, options);
-  return { album: wordsOf(common.album ?? ''), artist: wordsOf(common.albumartist ?? common.artist ?? '') };
+  const artist = common.albumartist ?? common.artist ?? '';
+  return { album: wordsOf(common.album ?? ''), artist: wordsOf(artist), lead: leadArtist(artist) };
 }
 
 /** @returns undefined if the file is not a readable song. Its own scan reports why. */

@@ -13,6 +13,7 @@ import { namesIn, readUpTo } from '../tags/beside-music.ts';
 import { DISC, keyBeforeBrackets, GENERIC_FOLDERS } from '../tags/path-words.ts';
 import { type AlbumOfFile, albumOfFile } from './album-of-file.ts';
 import {
+  ARTIST_PICTURE,
   ARTWORK_FOLDER,
   isNamedAfter,
   type PictureName,
@@ -49,7 +50,8 @@ class Pictures {
   }
 
   where(isWanted: (picture: PictureName) => boolean): string[] {
-    return this.#all.filter(isWanted).map(({ name }) => join(this.#folder, name));
+    const covers = this.#all.filter((picture) => !ARTIST_PICTURE.test(picture.name) && isWanted(picture));
+    return covers.map(({ name }) => join(this.#folder, name));
   }
 
   standard(): string[] {
@@ -87,7 +89,7 @@ class Pictures {
 
   /** Every picture that a release before 0.3 may have chosen without regard to the song. */
   formerChoices(): string[] {
-    return this.#all.length === 1 ? this.where(() => true) : this.standard();
+    return this.#all.length === 1 ? this.#all.map(({ name }) => join(this.#folder, name)) : this.standard();
   }
 
   #labelledFronts(): string[] {
@@ -160,7 +162,7 @@ export class FolderCovers {
     const stemOfSong = stemOf(song);
     yield* own.where(({ stem }) => stem === stemOfSong);
 
-    const album = (await albumOfFile(song)) ?? { album: '', artist: '' };
+    const album = (await albumOfFile(song)) ?? { album: '', artist: '', lead: '' };
     if (box) yield* box.namedAfter(album);
     yield* own.namedAfter(album);
     if (box && isBoxSet) yield* await box.fronts(album);

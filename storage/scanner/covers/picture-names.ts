@@ -5,6 +5,8 @@ import { fold } from '../../../lib/music/fold.ts';
 /** Folders in which people keep an album's scans. */
 export const ARTWORK_FOLDER = /^(scans?|art|(album|cover)[ _-]?art|art[ _-]?works?|covers?|images|booklet)$/i;
 
+export const ARTIST_PICTURE = /^artist\.(jpe?g|png|webp|gif)$/i;
+
 /** The names that programs give to an album's cover, best first. */
 export const STANDARD_NAMES = ['cover', 'folder', 'front', 'album', 'albumart'];
 

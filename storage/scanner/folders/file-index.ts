@@ -13,7 +13,7 @@ export interface Stamp {
   /** As `KnownFile.disk`. The index keeps one string for all files of a disk. */
   readonly disk: string;
   readonly sheetStamp?: number | undefined;
-  /** Only set for a song whose cover or lyrics are in a file beside it. */
+  /** Only set for a song. */
   readonly companionStamp?: number | undefined;
 }
 
@@ -48,7 +48,7 @@ export const isOnNewDisk = (known: Pick<Stamp, 'disk'> | undefined, seen: Pick<S
 export const hasOtherSheets = (known: Stamp | undefined, seen: Pick<SeenFile, 'sheetStamp'>): boolean =>
   known?.song === true && known.sheetStamp !== seen.sheetStamp;
 
-/** Whether a song's cover or lyrics file may be gone. Unlike a new ctime, this causes none of the song to be hashed. */
+/** Whether a song's companions may have changed. Unlike a new ctime, this causes none of the song to be hashed. */
 export const hasOtherCompanions = (known: Stamp | undefined, seen: Pick<SeenFile, 'companionStamp'>): boolean =>
   known?.companionStamp !== undefined && known.companionStamp !== (seen.companionStamp ?? NO_COMPANIONS);
 

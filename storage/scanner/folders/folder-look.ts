@@ -1,10 +1,12 @@
 // One look at the music folders: what is there now against what is known. It decides nothing by events, so a look is right
 // whatever was missed before it. Songs on a disk that is away, and in folders that cannot be read, are kept.
 import { dirname, join, relative, resolve, sep } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
 import { gateOf } from '../../gate/gates.ts';
 import { isDeadMount, isDiskFault, probe } from '../../gate/presence.ts';
+import { withArtistFiles, withInherited } from './artist-files.ts';
 import { hiddenMusicIn } from './dot-folders.ts';
 import { type FileIndex, hasOtherCompanions, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
 import { deviceOf, DISK_AWAY, identityOf, isSkippedName, isUnresponsive, reasonOf } from './folder.ts';
@@ -90,7 +92,8 @@ const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): b
 /** The listing of a folder that is left out. One without audio or subfolders is not worth a mention. */
 function withoutContent(path: string, listing: Listing, exclusion: string | undefined): Listing {
   const leftOut: LeftOut[] = exclusion === undefined || isEmpty(listing) ? [] : [{ kind: 'folder', path, reason: exclusion }];
-  return { ...listing, files: [], folders: [], loneSheets: [], deadLinks: [], unreadable: [], leftOut };
+  const nothing = { files: [], folders: [], artistFiles: [], loneSheets: [], deadLinks: [], unreadable: [] };
+  return { ...listing, ...nothing, leftOut };
 }
 
 const ROOT_AWAY = 'is empty; its songs are kept in case its disk is not mounted';
@@ -221,11 +224,13 @@ export class FolderLook {
     const { isExcluded, rules, listing: sifted } = await this.#sift(path, contents);
     const hasSwitched = isExcluded !== this.#folders.isExcluded(path) || !areSameRules(rules, this.#folders.rulesIn(path));
     const listing = await this.#withWaysToNested(path, sifted);
-    this.#folders.add(place, { isExcluded, rules, leftOut: listing.leftOut });
+    const artistFiles = withInherited(listing.artistFiles, this.#folders.artistFilesOf(dirname(path)));
+    const hasOtherPictures = !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
+    this.#folders.add(place, { isExcluded, rules, leftOut: listing.leftOut, artistFiles });
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
-    this.#takeIn(path, listing);
+    this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
     this.#problems.push(...listing.loneSheets);
-    const below = { depth: depth + 1, isParentNew: isNew || hasSwitched, isAsked: this.#isFull };
+    const below = { depth: depth + 1, isParentNew: isNew || hasSwitched, isAsked: this.#isFull || hasOtherPictures };
     for (const folder of listing.folders) {
       if (await this.#isElsewhere(folder)) continue;
       const disk = diskOf(folder, place);

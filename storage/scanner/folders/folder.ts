@@ -6,11 +6,12 @@ import { basename, dirname, extname, join, relative } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { mayBeLossy, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
 import { open, readdir, realpath, stat } from '../../gate/fs.ts';
-import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
+import { ARTIST_PICTURE, ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { isSheetName, stampSheets } from '../cue/sheet-stamp.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { SIGNATURE_BYTES, unsupportedFormatOf } from '../formats/unsupported.ts';
 import { DISC } from '../tags/path-words.ts';
+import { type ArtistFile, artistFilesIn } from './artist-files.ts';
 import { exclusionOf, filesLeftOut, type LeftOut, stubbedNameOf } from './left-out.ts';
 
 /**
@@ -57,6 +58,8 @@ export interface SeenFile {
   /** Identifies the names of the pictures and lyrics beside it, since a deleted one leaves no time. Missing if there
    *  are none. */
   readonly companionStamp?: number | undefined;
+  /** The artist pictures in its folder and above it. They count towards `companionStamp`. */
+  readonly artistFiles?: readonly ArtistFile[];
 }
 
 /** A folder that is looked at, or was. */
@@ -84,6 +87,7 @@ export interface Problem {
 export interface Listing {
   readonly files: readonly SeenFile[];
   readonly folders: readonly SeenFolder[];
+  readonly artistFiles: readonly ArtistFile[];
   /** Cue sheets in a folder without audio files. */
   readonly loneSheets: readonly Problem[];
   /** Links that dangle or loop. */
@@ -264,13 +268,15 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
   const hidden = dotted
     .filter((entry) => !entry.isFile() || isAudioName(entry.name))
     .map((entry) => ({ name: entry.name, isFile: entry.isFile(), isLink: entry.isSymbolicLink() }));
-  return { files: shared, folders, loneSheets, deadLinks, unreadable, leftOut, exclusion: exclusionOf(folder, entries), ignoreFiles, hidden };
+  const artistFiles = await artistFilesIn(folder, entries.map(({ name }) => name), statOf);
+  const rules = { exclusion: exclusionOf(folder, entries), ignoreFiles };
+  return { files: shared, folders, artistFiles, loneSheets, deadLinks, unreadable, leftOut, ...rules, hidden };
 }
 
 /** The lyrics and pictures that a folder's songs may use: also those in a folder of scans, and those of a box set. */
 async function companionsOf(folder: string, entries: readonly Entry[]): Promise<string[]> {
   const pathsIn = (place: string, all: readonly Entry[], pattern: RegExp): string[] =>
-    all.filter(({ name }) => pattern.test(name)).map(({ name }) => join(place, name));
+    all.filter(({ name }) => pattern.test(name) && !ARTIST_PICTURE.test(name)).map(({ name }) => join(place, name));
   const paths = pathsIn(folder, entries, LYRICS);
   for (const album of DISC.test(basename(folder)) ? [folder, dirname(folder)] : [folder]) {
     const listed = album === folder ? entries : await entriesOf(album).catch(() => []);

@@ -1,5 +1,6 @@
 // The folders found by previous scans. A folder that is reachable by several paths belongs to the first of them.
 import { dirname } from 'node:path';
+import type { ArtistFile } from './artist-files.ts';
 import { identityOf, type Place, type StatOf } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
 import type { IgnoreRules } from './ignore-rules.ts';
@@ -9,6 +10,7 @@ interface Findings {
   readonly isExcluded: boolean;
   readonly leftOut: readonly LeftOut[];
   readonly rules: IgnoreRules;
+  readonly artistFiles: readonly ArtistFile[];
 }
 
 export class KnownFolders {
@@ -22,6 +24,7 @@ export class KnownFolders {
   /** What was left out, by the folder whose listing showed it. */
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
   readonly #rules = new Map<string, IgnoreRules>();
+  readonly #artistFiles = new Map<string, readonly ArtistFile[]>();
   readonly #stat: StatOf;
 
   constructor(stat: StatOf) {
@@ -32,11 +35,12 @@ export class KnownFolders {
     return this.#places.get(path);
   }
 
-  add(place: Place, { isExcluded, leftOut, rules }: Findings): void {
+  add(place: Place, { isExcluded, leftOut, rules, artistFiles }: Findings): void {
     this.#disown(place.path);
     this.#places.set(place.path, place);
     if (leftOut.length > 0) this.#leftOut.set(place.path, leftOut);
     if (rules.length > 0) this.#rules.set(place.path, rules);
+    if (artistFiles.length > 0) this.#artistFiles.set(place.path, artistFiles);
     // Another path to an excluded folder may be shared.
     if (isExcluded) this.#excluded.add(place.path);
     else this.#owners.set(place.identity, place.path);
@@ -48,6 +52,11 @@ export class KnownFolders {
 
   rulesIn(folder: string): IgnoreRules {
     return this.#rules.get(folder) ?? [];
+  }
+
+  /** Includes those of the folders above. */
+  artistFilesOf(folder: string): readonly ArtistFile[] {
+    return this.#artistFiles.get(folder) ?? [];
   }
 
   leftOut(): LeftOut[] {
@@ -63,6 +72,7 @@ export class KnownFolders {
     this.#excluded.delete(path);
     this.#leftOut.delete(path);
     this.#rules.delete(path);
+    this.#artistFiles.delete(path);
     const identity = this.#places.get(path)?.identity;
     if (identity !== undefined && this.#owners.get(identity) === path) this.#owners.delete(identity);
   }

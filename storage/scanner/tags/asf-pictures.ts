@@ -15,7 +15,13 @@ const OBJECT_HEADER_BYTES = 24;
 const HEADER_BYTES = 30;
 const EXTENSION_BYTES = 46;
 const NAME = 'WM/Picture';
-const FRONT = 3;
+/** The picture types that matter here, under the names that music-metadata gives them in other formats. */
+const TYPES: ReadonlyMap<number, string> = new Map([
+  [3, 'Cover (front)'],
+  [7, 'Lead artist/lead performer/soloist'],
+  [8, 'Artist/performer'],
+  [10, 'Band/Orchestra'],
+]);
 
 interface Attribute {
   readonly name: string;
@@ -86,7 +92,8 @@ function pictureOf(value: Buffer): IPicture | undefined {
   };
   const format = value.toString('utf16le', 5, afterText(5) - 2);
   const data = value.subarray(afterText(afterText(5)));
-  return { format, data, ...(value[0] === FRONT && { type: 'Cover (front)' }) };
+  const type = TYPES.get(value.readUInt8(0));
+  return { format, data, ...(type && { type }) };
 }
 
 /** @param start of the file behind other tags @returns none of a header that is damaged from there on */

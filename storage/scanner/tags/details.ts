@@ -1,4 +1,5 @@
 // Extracts a file's metadata beyond title, artist and album. It is read in the same pass, for all features that use it.
+import type { IPicture } from 'music-metadata';
 import { coverId } from '../../../lib/music/sidecars.ts';
 import type { Cover, FileDetails, MusicBrainzIds } from '../../../lib/music/file-details.ts';
 import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
@@ -57,10 +58,21 @@ function musicBrainzIds({ common }: ParsedTags): MusicBrainzIds {
   };
 }
 
-/** The front cover, or else the first picture. */
-export function pictureIn({ common }: ParsedTags): Uint8Array | undefined {
-  const pictures = (common.picture ?? []).filter(({ data }) => data.byteLength > 0);
+/** The parser's names for the picture types 7, 8 and 10 of ID3 and FLAC, best first. */
+const ARTIST_TYPES = ['Lead artist/lead performer/soloist', 'Artist/performer', 'Band/Orchestra'];
+
+export const picturesIn = ({ common }: ParsedTags): IPicture[] =>
+  (common.picture ?? []).filter(({ data }) => data.byteLength > 0);
+
+/** The front cover, or else the first picture that doesn't show the artist. */
+export function pictureIn(parsed: ParsedTags): Uint8Array | undefined {
+  const pictures = picturesIn(parsed).filter(({ type = '' }) => !ARTIST_TYPES.includes(type));
   return (pictures.find(({ type }) => type === 'Cover (front)') ?? pictures[0])?.data;
+}
+
+export function artistPictureIn(parsed: ParsedTags): Uint8Array | undefined {
+  const pictures = picturesIn(parsed);
+  return ARTIST_TYPES.flatMap((wanted) => pictures.filter(({ type }) => type === wanted))[0]?.data;
 }
 
 function coverIn(parsed: ParsedTags): Cover | null {
@@ -121,6 +133,7 @@ export function detailsOf(
     ...silence,
     ...gainsOf(native, format),
     cover: coverIn(parsed) ?? beside.cover,
+    artistPicture: null,
     hasLyrics: hasLyrics || beside.lyricsFile !== '',
     lyricsFile: beside.lyricsFile,
     artists: artists.names,

@@ -6,6 +6,7 @@ import { lyricsId } from '../../../lib/music/sidecars.ts';
 import { CODE_PAGE_FILES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
+import { ArtistPictureIds, ArtistPictures } from '../covers/artist-pictures.ts';
 import { FolderCovers } from '../covers/folder-covers.ts';
 import { lyricsFor, namesIn } from './beside-music.ts';
 import { type CodePage, codePageOf, decodeText } from './code-page.ts';
@@ -23,6 +24,7 @@ export interface TaggedFile {
 
 export class FolderFacts {
   readonly covers: FolderCovers;
+  readonly artistPictures: ArtistPictures;
   readonly #folder: string;
   readonly #names: readonly string[];
   /** Lyrics files, keyed by the name of their song. */
@@ -31,10 +33,11 @@ export class FolderFacts {
   #songNames: FolderNames | undefined;
   readonly #pages = new Map<string, CodePage>();
 
-  constructor(folder: string, names: readonly string[]) {
+  constructor(folder: string, names: readonly string[], pictureIds = new ArtistPictureIds()) {
     this.#folder = folder;
     this.#names = names;
     this.covers = new FolderCovers(folder, names);
+    this.artistPictures = new ArtistPictures(pictureIds);
     this.#lyrics = lyricsAmong(names);
   }
 
@@ -108,12 +111,13 @@ const changedAt = (path: string): number => statSync(pathOnDisk(path), { throwIf
 
 /** Caches the facts of the most recent folder, until a file is added to it or removed. */
 export class FolderFactsCache {
+  readonly #pictureIds = new ArtistPictureIds();
   #last: { readonly folder: string; readonly stamp: number; readonly facts: FolderFacts } | undefined;
 
   async of(path: string): Promise<FolderFacts> {
     const folder = dirname(path);
     if (this.#last?.folder === folder && this.#last.stamp === changedAt(folder)) return this.#last.facts;
-    const facts = new FolderFacts(folder, await namesIn(folder));
+    const facts = new FolderFacts(folder, await namesIn(folder), this.#pictureIds);
     this.#last = { folder, stamp: changedAt(folder), facts };
     return facts;
   }

@@ -116,7 +116,8 @@ function picturesIn({ metadata }: Segment): IPicture[] {
       const format = file.text(ID.fileMediaType);
       const data = /^image\b/i.test(format) ? file.bytes(ID.fileData) : undefined;
       const isFront = /^(cover|front|folder)\.\w+$/i.test(file.text(ID.fileName));
-      return data === undefined ? [] : [{ format, data, type: isFront ? 'Cover (front)' : 'Other' }];
+      const otherType = /^artist\.\w+$/i.test(file.text(ID.fileName)) ? 'Artist/performer' : 'Other';
+      return data === undefined ? [] : [{ format, data, type: isFront ? 'Cover (front)' : otherType }];
     });
 }
 

@@ -329,7 +329,10 @@ const REST: Readonly<Record<string, Method>> = {
   ...each<Method>(['guest', { id }], 'getSong stream download getLyricsBySongId getSonicSimilarTracks scrobble'),
   ...each<Method>(['guest', { type: 'frequent' }], 'getAlbumList getAlbumList2'),
   ...each<Method>(['guest', { query: 'surprise', any: 'surprise' }], 'search search2 search3'),
-  ...each<Method>(['guest', { id: playlist }], 'getPlaylist getCoverArt getSimilarSongs getSimilarSongs2'),
+  ...each<Method>(
+    ['guest', { id: playlist }],
+    'getPlaylist getCoverArt getArtistImage getSimilarSongs getSimilarSongs2',
+  ),
   ...each<Method>(
     ['guest', { mediaId: id, mediaType: 'song' }],
     'getTranscodeDecision getTranscodeStream reportPlayback',

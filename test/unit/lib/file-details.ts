@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { decode } from '../../../lib/codec.ts';
-import { type FileDetails, GUESSABLE, NO_DETAILS } from '../../../lib/music/file-details.ts';
+import { type FileDetails, ARTIST_PICTURE_PLACES, GUESSABLE, NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { GENRE_CHARACTERS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { decodeHolding, encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
 import { describeFile } from '../../fixtures/description.ts';
@@ -37,6 +37,7 @@ const details: fc.Arbitrary<FileDetails> = record({
   trackLoudness: loudness,
   albumLoudness: loudness,
   cover: fc.option(record({ id, place: fc.constantFrom('tags' as const, 'folder' as const) })),
+  artistPicture: fc.option(record({ id, place: fc.constantFrom(...ARTIST_PICTURE_PLACES) })),
   hasLyrics: fc.boolean(),
   lyricsFile: fc.oneof(fc.constant(''), id),
   artists: texts,

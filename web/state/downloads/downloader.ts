@@ -10,7 +10,7 @@ import { isConnectionLost, isQuotaError } from '../../storage/reopening.ts';
 import { BITRATES } from '../engine/quality.ts';
 import { current, isPlaying } from '../player/now.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
-import { storeSong, type Wanted } from './fetch-song.ts';
+import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
 import { currentList, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 
@@ -231,7 +231,7 @@ export class Downloader {
     for (const kind of ['audio', 'lyrics', 'covers'] as const) {
       const ids = await store.ids(kind);
       const songs = [current.peek(), ...Array.from(this.#wanted().values(), ({ song }) => song)];
-      const kept = new Set(songs.flatMap((song) => [song?.id, song?.cover]));
+      const kept = new Set(songs.flatMap((song) => (song ? [song.id, ...picturesOf(song)] : [])));
       if (kind === 'audio') this.#keepAudio(kept);
       await store.delete(
         kind,

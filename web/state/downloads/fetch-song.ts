@@ -1,4 +1,4 @@
-// Stores one song in a format that this browser can play, with its cover and lyrics.
+// Stores one song in a format that this browser can play, with its pictures and lyrics.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { ApiError, fetchFromComputer, readApiError, urlOf } from '../../api/client.ts';
 import type { DownloadStore, StoredAudio } from '../../storage/downloads.ts';
@@ -55,7 +55,13 @@ async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredA
   }
 }
 
-async function storeExtras({ id, cover }: SongJson, store: DownloadStore, signal: AbortSignal): Promise<void> {
+/** The ids of a song's cover and of its artists' pictures. */
+export const picturesOf = ({ cover, artistPictures = [] }: SongJson): string[] => [
+  ...(cover ? [cover] : []),
+  ...artistPictures.map(({ picture }) => picture),
+];
+
+async function storeExtras(song: SongJson, store: DownloadStore, signal: AbortSignal): Promise<void> {
   const keep = async (kind: 'covers' | 'lyrics', key: string, path: string): Promise<void> => {
     if (await store.get(kind, key)) return;
     const response = await fetchFromComputer(path, { signal }).catch(async (error: unknown) => {
@@ -65,8 +71,9 @@ async function storeExtras({ id, cover }: SongJson, store: DownloadStore, signal
     const blob = response?.ok && (await response.blob());
     if (blob && !signal.aborted) await store.set(kind, key, blob);
   };
-  await keep('lyrics', id, urlOf('GET /api/songs/:id/lyrics', { params: { id } }));
-  if (cover) await keep('covers', cover, urlOf('GET /api/covers/:id', { params: { id: cover }, query: { size: 320 } }));
+  await keep('lyrics', song.id, urlOf('GET /api/songs/:id/lyrics', { params: { id: song.id } }));
+  for (const id of picturesOf(song))
+    await keep('covers', id, urlOf('GET /api/covers/:id', { params: { id }, query: { size: 320 } }));
 }
 
 /** @returns the audio as it was read back from the store */

@@ -8,6 +8,9 @@ const NAMESPACE = 'http://subsonic.org/restapi';
  *  also those inside a song's contributors. */
 const JSON_ONLY = new Set(['contributors']);
 
+/** Single values that the schema makes elements. Apps that read XML don't find them as attributes. */
+const ELEMENTS = new Set(['smallImageUrl', 'mediumImageUrl', 'largeImageUrl']);
+
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
@@ -47,13 +50,14 @@ function addElement(parts: Part[], name: string, content: unknown): void {
   const textField = name === 'cueLine' ? undefined : 'value';
   parts.push(`<${name}`);
   for (const [field, value] of fields)
-    if (typeof value !== 'object' && field !== textField) parts.push(` ${field}="${escaped(value)}"`);
+    if (typeof value !== 'object' && field !== textField && !ELEMENTS.has(field))
+      parts.push(` ${field}="${escaped(value)}"`);
   parts.push('>');
   for (const [field, value] of fields) {
     if (field === textField) parts.push(escaped(value));
     else if (value instanceof Written) for (const part of value.parts) parts.push(part);
     else if (Array.isArray(value)) for (const item of value) addElement(parts, field, item);
-    else if (typeof value === 'object') addElement(parts, field, value);
+    else if (typeof value === 'object' || ELEMENTS.has(field)) addElement(parts, field, value);
   }
   parts.push(`</${name}>`);
 }

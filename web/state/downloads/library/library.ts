@@ -82,6 +82,12 @@ export class StoredLibrary implements Downloaded {
   readonly #byArtist = once(() => grouped(this.songs.values(), ({ artists = [] }) => artists.map(({ id }) => id)));
   readonly #byGenre = once(() => grouped(this.songs.values(), ({ genre }) => genre.map(plainName)));
   readonly #credits = once(() => grouped([...this.songs.values()].flatMap(creditsOf), ({ id }) => [id]));
+  readonly #pictures = once(() =>
+    grouped(
+      [...this.songs.values()].flatMap(({ artistPictures = [] }) => artistPictures),
+      ({ artist }) => [artist],
+    ),
+  );
   readonly #albumsByArtist = once(() => grouped(byYear(this.albums()), ({ artists }) => artists.map(({ id }) => id)));
 
   /** An album that is still downloading lists all its songs. */
@@ -121,13 +127,15 @@ export class StoredLibrary implements Downloaded {
     if (!credits) return undefined;
     const name = commonest(credits.map((credit) => credit.name));
     const [albums, songs = []] = [this.albumsBy(id), this.#byArtist().get(id)];
+    const pictures = this.#pictures().get(id) ?? [];
     return {
       id,
       name,
       albums: albums.length,
       songs: songs.length,
       otherSongs: songs.filter(({ albumId, artists }) => !albumId && artists?.[0]?.id === id).length,
-      cover: albums.findLast(({ cover }) => cover)?.cover ?? null,
+      cover:
+        commonest(pictures.map(({ picture }) => picture)) || (albums.findLast(({ cover }) => cover)?.cover ?? null),
       sort: sortText(name),
     };
   }

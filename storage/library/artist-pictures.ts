@@ -1,0 +1,24 @@
+// Chooses an artist's picture among those that their songs name. The choice depends on the catalog alone, so every
+// computer makes the same one.
+import { ARTIST_PICTURE_PLACES } from '../../lib/music/file-details.ts';
+import { mostUsed, tally } from '../../lib/music/most-used.ts';
+import type { Artist, LibrarySong } from './album-artist-genre.ts';
+import { pictureKeyOf } from './artist-picture-rank.ts';
+import { COLUMN } from './table/columns.ts';
+import type { SongTable } from './table/song-table.ts';
+
+/** The picture that most songs name, among those from the best place. It only visits songs that have a picture.
+ *  @returns its number among the table's covers; 0 without one */
+export function pictureOf(artist: Artist, name: string, table: SongTable): number {
+  const { texts, covers } = table.columns;
+  // Artists may share a name, and songs without files stay in the table.
+  const isTheirs = (song: LibrarySong): boolean =>
+    song.exists && [...song.artists, ...song.albumArtists].some(({ of }) => of === artist);
+  for (const place of ARTIST_PICTURE_PLACES) {
+    const counts = new Map<string, number>();
+    for (const song of table.having('picturedArtist', texts.find(pictureKeyOf(name, place))))
+      if (isTheirs(song)) tally(counts, covers.at(song.cell(COLUMN.artistPicture)));
+    if (counts.size > 0) return covers.find(mostUsed(counts));
+  }
+  return 0;
+}

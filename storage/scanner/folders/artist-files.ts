@@ -1,0 +1,48 @@
+// Finds the files called `artist.*` in a song's folder and in those above it. A look at the music folders hands them
+// down from folder to folder, so finding them costs no extra listing.
+import { createHash } from 'node:crypto';
+import { basename, join } from 'node:path';
+import { ARTIST_FOLDER_LEVELS_MAX, COVER_SAMPLE_FILES } from '../../../lib/limits.ts';
+import { ARTIST_PICTURE } from '../covers/picture-names.ts';
+
+export interface ArtistFile {
+  readonly path: string;
+  /** How far above the songs' folder it is; 0 for that folder itself. */
+  readonly level: number;
+  /** Changes whenever the file does. */
+  readonly version: string;
+}
+
+type StatOf = (path: string) => Promise<{ readonly size: number; readonly mtimeMs: number; readonly ctimeMs: number }>;
+
+export async function artistFilesIn(folder: string, names: readonly string[], statOf: StatOf): Promise<ArtistFile[]> {
+  const files: ArtistFile[] = [];
+  for (const name of names.filter((each) => ARTIST_PICTURE.test(each)).sort()) {
+    const path = join(folder, name);
+    const stats = await statOf(path).catch(() => undefined);
+    if (stats) files.push({ path, level: 0, version: `${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}` });
+  }
+  return files;
+}
+
+/** The files of a folder, followed by those that it inherits from its parent. */
+export const withInherited = (own: readonly ArtistFile[], ofParent: readonly ArtistFile[]): ArtistFile[] => [
+  ...own,
+  ...ofParent.flatMap((file) => (file.level < ARTIST_FOLDER_LEVELS_MAX ? { ...file, level: file.level + 1 } : [])),
+];
+
+/** Hands a folder's songs its artist pictures. These change the stamp and not the ctime, so no song is hashed again. */
+export function withArtistFiles<Song extends { readonly companionStamp?: number | undefined }>(
+  songs: readonly Song[],
+  artistFiles: readonly ArtistFile[],
+): readonly Song[] {
+  if (artistFiles.length === 0 || songs.length === 0) return songs;
+  const state = [
+    songs[0]?.companionStamp,
+    // While a compilation is being copied, its first songs may pass for the album of one artist.
+    Math.min(songs.length, COVER_SAMPLE_FILES),
+    ...artistFiles.map(({ path, level, version }) => `${level} ${basename(path)} ${version}`),
+  ];
+  const companionStamp = createHash('sha256').update(state.join('\0')).digest().readUIntBE(0, 6);
+  return songs.map((song) => ({ ...song, companionStamp, artistFiles }));
+}

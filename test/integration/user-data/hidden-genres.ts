@@ -15,6 +15,9 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 
+// The release computes password hashes at full cost (see scripts/before-tests.mjs).
+process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
+
 /** The genre of each song, by album. */
 const ALBUMS = {
   Carols: ['Christmas', 'CHRISTMAS', 'christmas', 'Christmas', 'Christmas', 'Christmas', 'Christmas', 'Christmas'],
@@ -171,10 +174,12 @@ t.test(`${FOURTH} relays them without showing or misreading them`, { skip: relea
   const desk = await computer(t, 'desk');
   await desk.api.post('network/join', { code });
   t.strictSame(...(await eventually(() => hiddenOn(desk.api).catch(() => []), BOTH)), 'the release carried them over');
-  const theo = new Browser(http);
-  t.equal(await theo.logIn('Theo', PASSWORD), 200);
-  t.equal((await theo.ask('/api/hidden?profile=Anna')).status, 403);
-  t.strictSame((await theo.ask('/api/log?last=50&kinds=hidden')).json.events, []);
+  for (const url of [http, desk.peer.httpUrl]) {
+    const theo = new Browser(url);
+    t.equal(await theo.logIn('Theo', PASSWORD), 200);
+    t.equal((await theo.ask('/api/hidden?profile=Anna')).status, 403);
+    t.strictSame((await theo.ask('/api/log?last=50&kinds=hidden')).json.events, []);
+  }
 
   const token = (await readFile(join(attic.data, 'token'), 'utf8')).trim();
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/octet-stream' };

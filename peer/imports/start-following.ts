@@ -1,7 +1,7 @@
 // Decides which of a person's playlists follows a file: one that follows it already, an earlier import of it, or a new
 // one.
 import type { ImportedJson } from '../../lib/api/imports.ts';
-import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import { type PlaylistId, randomId, type SongId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 import { followingId } from '../user-data/playlists/derived-ids.ts';
@@ -81,6 +81,21 @@ function freeId({ people: { playlists }, file, who }: Start): PlaylistId {
   }
 }
 
+/** Songs that the file doesn't list may have been added by hand, so the playlist as it was goes to the trash. */
+async function trashEarlierVersion(playlist: Playlist, { people, file, songs, who }: Start): Promise<void> {
+  const { playlists } = people;
+  const idOf = (song: SongId): SongId => people.recordings().idOf(song);
+  const named = file.entries.map((entry) => calledItem(calledBy(entry)).song);
+  const listed = new Set([...named, ...songs.flatMap((song) => song ?? [])].map(idOf));
+  const items = playlists.items(playlist.id);
+  if (items.every(({ song }) => listed.has(idOf(song)))) return;
+  const id = randomId<PlaylistId>();
+  const createdAt = Math.round(people.imports.writer.wall());
+  await people.imports.writer.write(playlists.recreation(id, { ...playlist, createdAt }, items));
+  await people.settled();
+  await playlists.delete(id, who);
+}
+
 export const missingIn = ({ playlists }: People, id: PlaylistId): string[] =>
   playlists
     .items(id)
@@ -92,6 +107,7 @@ export async function startFollowing(start: Start): Promise<Followed> {
   const { people, file, songs, who, isPrivate } = start;
   const name = playlistName(start.name ?? file.name);
   const existing = followerOf(start) ?? earlierImport(start);
+  if (existing && !existing.isFollowing) await trashEarlierVersion(existing, start);
   const id = existing?.id ?? freeId(start);
   const visibility = isPrivate ? 'private' : 'collaborative';
   const createdAt = Math.round(people.imports.writer.wall());

@@ -24,6 +24,22 @@ async function storedOn({ peer }: Computer): Promise<string[]> {
   return stored;
 }
 
+t.test('converting a playlist keeps its old version in the trash, if the file lacks one of its songs', async (t) => {
+  const folders = await homeWithPlaylist(t, ['Owl', 'Bat', 'Moth', 'Fox']);
+  const attic = await computer(t, 'attic', folders);
+  const { api } = attic;
+  const trashed = () => attic.peer.core.people(({ playlists }) => playlists.recentlyDeleted());
+  const { id } = await api.act('playlists/import', { path: folders.file });
+  await follow(attic, folders.file);
+  t.strictSame(await trashed(), []);
+  await attic.peer.core.people(({ playlists }) => playlists.following.detach(id));
+  await save(folders.file, ['Toad', 'Owl', 'Moth', 'Fox']);
+  await follow(attic, folders.file);
+  t.same(...(await shows(api, 'Evening (follows): Toad Owl Moth Fox')));
+  for (const { id } of await trashed()) await attic.peer.core.people(({ playlists }) => playlists.restore(id));
+  t.match((await playlistsOn(api)).join('\n'), /: Owl Bat Moth Fox$/m);
+});
+
 t.test(
   'an imported playlist is converted, takes the changes of its file, and is read-only until detached',
   async (t) => {

@@ -52,7 +52,9 @@ interface Levelled {
 /** On repeat, the next entry can be outside the page. Its neighbour is then the song that it follows. */
 function gainIn({ entries = [], song: current }: QueuePageJson, entry: EntryId, song: SongJson): number {
   const index = entries.findIndex(({ id }) => id === entry);
-  return gainOf((offset) => (index < 0 ? [current, song][offset + 1] : entries[index + offset]?.song));
+  const songAt = (offset: number) => (index < 0 ? [current, song][offset + 1] : entries[index + offset]?.song);
+  // The speaker's mpv converts every song to stereo.
+  return gainOf(songAt, { splitsMono: true });
 }
 
 /** The song that the output is playing. It keeps the gain that it began with. */

@@ -24,8 +24,10 @@ const SONGS = [
   { title: 'Loud', hertz: 400, peakDb: -12, suffix: 'flac' },
   { title: 'Quiet', hertz: 450, peakDb: -24, suffix: 'flac' },
   { title: 'Quiet too', hertz: 500, peakDb: -24, suffix: 'mka' },
+  { title: 'Mono', hertz: 550, peakDb: -15, suffix: 'flac', channels: 1 },
+  { title: 'Mono too', hertz: 600, peakDb: -24, suffix: 'mka', channels: 1 },
 ];
-const SONG_SECONDS = 5;
+const SONG_SECONDS = 4;
 /** A stereo tone with this peak has ReplayGain's loudness of -18 LUFS. */
 const LEVELLED_DB = -17.3;
 const WINDOW = RATE / 10;
@@ -33,9 +35,9 @@ const WINDOW = RATE / 10;
 const TOLERANCE_HERTZ = 20;
 
 function writeSongs(folder: string): void {
-  for (const { title, hertz, peakDb, suffix } of SONGS) {
+  for (const { title, hertz, peakDb, suffix, channels = 2 } of SONGS) {
     const tone = `${10 ** (peakDb / 20)}*sin(2*PI*${hertz}*t)`;
-    const input = ['-f', 'lavfi', '-i', `aevalsrc=${tone}|${tone}:d=${SONG_SECONDS}`];
+    const input = ['-f', 'lavfi', '-i', `aevalsrc=${Array(channels).fill(tone).join('|')}:d=${SONG_SECONDS}`];
     const tags = [`title=${title}`, `album=${title}`, 'artist=Nora Feld'].flatMap((tag) => ['-metadata', tag]);
     const output = ['-c:a', 'flac', '-sample_fmt', 's16', join(folder, `${title}.${suffix}`)];
     execFileSync('ffmpeg', ['-v', 'error', ...input, ...tags, ...output]);

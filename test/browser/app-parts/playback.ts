@@ -1,4 +1,5 @@
 // The volume levelling setting, and the element that gives Android its lock-screen controls.
+// The songs are mono, so they play 3 dB below their gain.
 import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -24,7 +25,7 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
     title: 'Loud',
     artist: 'Ida Wren',
     album: 'Tide',
-    comments: [['REPLAYGAIN_TRACK_GAIN', '-6 dB']],
+    comments: [['REPLAYGAIN_TRACK_GAIN', '-3 dB']],
   } as const;
   await writeFile(join(where.music, 'loud.flac'), flac({ seconds: 150, audible: true, tags }));
   const peer = await startPeerOf(t, where);
@@ -68,7 +69,7 @@ appTest('a new gain reaches queued and downloaded songs, but not the song that i
       await rename(join(where.music, '.draft'), join(where.music, `${track}.flac`));
     }
   };
-  await write(['TRACK'], -6);
+  await write(['TRACK'], -3);
   const peer = await startPeerOf(t, where);
   const [song] = await new Listener(peer.httpUrl, where).album('Tide', 2);
   const page = await watch.open();
@@ -93,7 +94,7 @@ appTest('a new gain reaches queued and downloaded songs, but not the song that i
     const { tracks }: { tracks: SongJson[] } = await response.json();
     return tracks.filter(({ albumLoudness }) => albumLoudness).length === 2;
   });
-  await write(['ALBUM', 'TRACK'], -12);
+  await write(['ALBUM', 'TRACK'], -9);
   await peer.core.folders.rescan();
   await listedAgain;
   const [queue] = await (await page.request.get(`${peer.httpUrl}/api/queues`)).json();

@@ -109,7 +109,11 @@ export async function startFollowing(start: Start): Promise<Followed> {
   const existing = followerOf(start) ?? earlierImport(start);
   if (existing && !existing.isFollowing) await trashEarlierVersion(existing, start);
   const id = existing?.id ?? freeId(start);
-  const visibility = isPrivate ? 'private' : 'collaborative';
+  // A private playlist of this name may be an earlier import whose songs have changed too much to recognise it.
+  const hasPrivateNamesake = people.playlists
+    .all(who.profile)
+    .some((one) => one.visibility === 'private' && comparable(one.name) === comparable(name));
+  const visibility = isPrivate || hasPrivateNamesake ? 'private' : 'collaborative';
   const createdAt = Math.round(people.imports.writer.wall());
   const record = { profile: who.profile, name, createdAt, rest: [], visibility, comment: '', cover: '' } as const;
   const created = existing ? undefined : record;

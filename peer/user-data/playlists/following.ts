@@ -92,6 +92,14 @@ export class Following {
     return { round: this.#roundOf(id), sources: sources.map(({ isRestored: _, ...source }) => source) };
   }
 
+  /** The changes that make a playlist from the trash follow its file again, if it did when it was deleted. */
+  resumption(deleted: PlaylistId, restored: PlaylistId, items: readonly Item[]): Change[] {
+    const choice = this.#options.data().follows.get(deleted);
+    if (!choice?.isOn || !items.every(hasFileMark)) return [];
+    const sources = this.sourcesOf(deleted).toReversed();
+    return [...sources.map((source) => sourceChange(restored, source, source)), choiceChange(restored, choice)];
+  }
+
   /** The song that the playlist has for each entry; undefined if it has none, or only its names. */
   songsOf(id: PlaylistId, entries: readonly PlaylistEntry[]): (SongId | undefined)[] {
     const songs = new Map(this.#options.items(id).map((item) => [item.id, calledSongOf(item) ? undefined : item.song]));

@@ -477,7 +477,8 @@ class Playlists {
         throw new PeerError('NOT_FOUND', 'this playlist is not in the trash; it may have been restored');
       const restored = restoredId(id);
       const items = Array.from(await readItems(this.#writer, id), ([item, record]) => ({ ...record, id: item }));
-      return { id: restored, acknowledged: await this.#writer.write(this.recreation(restored, playlist, items)) };
+      const changes = [...this.recreation(restored, playlist, items), ...this.following.resumption(id, restored, items)];
+      return { id: restored, acknowledged: await this.#writer.write(changes) };
     });
   }
 

@@ -40,6 +40,18 @@ t.test('converting a playlist keeps its old version in the trash, if the file la
   t.match((await playlistsOn(api)).join('\n'), /: Owl Bat Moth Fox$/m);
 });
 
+t.test('a new playlist is private if its owner has a private one of that name', async (t) => {
+  const folders = await homeWithPlaylist(t, ['Owl', 'Bat']);
+  const attic = await computer(t, 'attic', folders);
+  const songs = [{ artist: 'Ida Wren', title: 'Wave', album: '', durationMs: 0 }];
+  await attic.peer.core.people(({ playlists, profiles }) =>
+    playlists.create(profiles.named('Anna'), { name: 'evening', songs, visibility: 'private' }),
+  );
+  await follow(attic, folders.file);
+  const all = await attic.peer.core.people(({ playlists }) => playlists.all().map(({ visibility }) => visibility));
+  t.strictSame(all, ['private', 'private']);
+});
+
 t.test(
   'an imported playlist is converted, takes the changes of its file, and is read-only until detached',
   async (t) => {
@@ -141,7 +153,7 @@ t.test('a computer without the files starts following, and detaches while the ot
   t.same(...(await shows(back.api, 'Evening: Owl Bat')));
 });
 
-t.test('following survives a rename, a restart, a move and a backup, and ends with a deletion', async (t) => {
+t.test('following survives a rename, a restart, a move, a backup and the trash', async (t) => {
   const folders = await homeWithPlaylist(t, ['Owl', 'Bat']);
   const first = await computer(t, 'attic', folders);
   await follow(first, folders.file);
@@ -176,7 +188,9 @@ t.test('following survives a rename, a restart, a move and a backup, and ends wi
     await rescan(fresh);
     t.same(await playlistsOn(fresh.api), []);
     await fresh.api.post(`playlists/${id}/restore`, {});
-    t.same(await playlistsOn(fresh.api), ['Evening: Bat Toad']);
+    t.same(await playlistsOn(fresh.api), ['Evening (follows): Bat Toad']);
+    await save(join(copied.music, 'Evening.m3u'), ['Owl', 'Bat']);
+    t.same(...(await shows(fresh.api, 'Evening (follows): Owl Bat')));
   };
   await Promise.all([restart(), restore()]);
 });

@@ -1,6 +1,7 @@
 // Generates docs/reference/commands.md from --help and checks that the committed page matches.
+import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { Command } from 'commander';
+import { type Command, Help, type Option } from 'commander';
 import t from 'tap';
 import { allCommands, createCommandLine, pathOf } from '../../../bin/command-line.ts';
 import { FAILED, NO_PEER, NOT_FOUND, USAGE } from '../../../bin/exit.ts';
@@ -9,12 +10,69 @@ import { program } from '../../../bin/program.ts';
 const PAGE = new URL('../../../../docs/reference/commands.md', import.meta.url);
 const WIDTH = 100;
 
+const root = createCommandLine();
+const commands = allCommands(root);
+
+function commandAt(path: string): Command {
+  const command = commands.find((each) => pathOf(each).trim() === path);
+  assert(command, `no command ${path}`);
+  return command;
+}
+
+function optionAt(path: string, flag: string): Option {
+  const option = commandAt(path).options.find(({ long }) => long === flag);
+  assert(option, `no option ${flag} of ${path}`);
+  return option;
+}
+
+/** Described once, at the top. A command that gives the same flag another meaning keeps its own description. */
+const SHARED = [
+  optionAt('stars', '--json'),
+  optionAt('stars', '--profile'),
+  optionAt('play', '--player'),
+  optionAt('user add', '--as'),
+  optionAt('user add', '--password-stdin'),
+];
+
+const isAmong = (options: readonly Option[], { flags, description }: Option): boolean =>
+  options.some((option) => option.flags === flags && option.description === description);
+
+const rowsOf = (options: readonly Option[]): string =>
+  options.map(({ flags, description }) => `| \`${flags}\` | ${description} |`).join('\n');
+
+/** Links to the commands, under the headings that `--help` gives them. */
+function index(): string {
+  const linksIn = (group: string): string[] =>
+    root.commands
+      .filter((command) => command.helpGroup() === group)
+      .map((command) => `[${command.name()}](#${command.name()})`);
+  const groups = new Set(root.commands.map((command) => command.helpGroup()));
+  return [...groups].map((group) => `- **${group}** ${linksIn(group).join(', ')}`).join('\n');
+}
+
 const INTRODUCTION = `# Command reference
 
 <!-- Generated from --help. To update this page, run: npm run docs:commands -->
 
-This page shows the \`--help\` output of every command. If you run spotify-peer from a clone of the repository, type
-\`npx spotify-peer\` instead of \`spotify-peer\`. The global options \`--data\` and \`--debug\` work with every command.
+If you run spotify-peer from a clone of the repository, type \`npx spotify-peer\` instead of \`spotify-peer\`. Most groups of
+commands, such as \`playlist\` or \`service\`, show their list or status if you name no subcommand.
+
+${index()}
+
+## Common options
+
+These work with every command:
+
+| Option | Effect |
+|---|---|
+${rowsOf(root.options)}
+| \`-h, --help\` | Show help |
+
+These work with the commands that have them in their usage line:
+
+| Option | Effect |
+|---|---|
+${rowsOf(SHARED)}
 
 ## Exit codes
 
@@ -34,28 +92,49 @@ This page shows the \`--help\` output of every command. If you run spotify-peer 
 |---|---|
 | \`SPOTIFY_PEER_DATA\` | Sets the data folder, unless you pass \`--data\` |
 | \`SPOTIFY_PEER_NETWORK_KEY\` | Gives \`start\` the join code or passphrase of a private network, unless you pass \`--network-key\` |
+| \`SPOTIFY_PEER_ALLOW_SLEEP\` | \`1\` lets the computer [sleep while it serves music](platforms.md#staying-awake) |
 | \`NO_COLOR\` | Turns off colours when set to any non-empty value |
 | \`TERM\` | \`dumb\` turns off colours, the live progress bar and the full-screen view of \`monitor\` |
 `;
 
-/** The help of a command at a fixed width, as a global installation prints it. */
+const start = commandAt('start');
+
+/** The help of a command at a fixed width, as a global installation prints it, without what the page says elsewhere. */
 function helpOf(command: Command): string {
+  const path = pathOf(command).trim();
+  const shared = command.options.filter((option) => isAmong(SHARED, option));
+  const inherited = command === commandAt('service install') ? start.options : [];
+  const own = command.options.filter((option) => !option.hidden && !isAmong([...shared, ...inherited], option));
+  const options = [
+    ...(inherited.length > 0 ? ['[options of start, except --json]'] : []),
+    ...(own.length > 0 ? ['[options]'] : []),
+    ...shared.map(({ flags }) => `[${flags}]`),
+  ];
+
   let help = '';
-  command.configureHelp({ showGlobalOptions: false, helpWidth: WIDTH });
+  command.configureHelp({
+    helpWidth: WIDTH,
+    commandUsage: () => new Help().commandUsage(command).replace(' [options]', ['', ...options].join(' ')),
+    commandDescription: () => '',
+    visibleOptions: () => own,
+  });
   command.configureOutput({ writeOut: (text) => (help += text), getOutHasColors: () => false });
   command.outputHelp();
-  return help.replaceAll(`\n  ${program} `, '\n  spotify-peer ').trimEnd();
+  return help
+    .replace(/^Usage: /, '')
+    .replaceAll(`\n  ${program} `, '\n  spotify-peer ')
+    .replace(`\nExample:\n  spotify-peer ${path}\n`, '')
+    .trimEnd();
 }
 
+/** A group such as `playlist` only gets its description, because its subcommands follow. */
 function sectionOf(command: Command): string {
-  const level = command.parent?.parent ? '###' : '##';
-  return `${level} ${pathOf(command).trim() || 'Overview'}\n\n\`\`\`text\n${helpOf(command)}\n\`\`\`\n`;
+  const heading = `${command.parent === root ? '##' : '###'} ${pathOf(command).trim()}\n\n${command.description()}.\n`;
+  return command.commands.length > 0 ? heading : `${heading}\n\`\`\`text\n${helpOf(command)}\n\`\`\`\n`;
 }
-
-const commands = allCommands(createCommandLine());
 
 t.test('the command reference matches --help (npm run docs:commands updates it)', async (t) => {
-  const current = [INTRODUCTION, ...commands.map(sectionOf)].join('\n');
+  const current = [INTRODUCTION, ...commands.filter((command) => command !== root).map(sectionOf)].join('\n');
   if (process.env['UPDATE'] === '1' || process.argv.includes('--update')) writeFileSync(PAGE, current);
   t.equal(readFileSync(PAGE, 'utf8').replaceAll('\r\n', '\n'), current);
 });

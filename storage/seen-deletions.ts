@@ -3,6 +3,10 @@
 //
 // `elapsed`  -> [elapsed ms, latest wall ms]
 // <deletion> -> [elapsed ms when it was first seen, whether it was news then]
+//
+// This count applies to every song that the computer has a copy of, and to every song and playlist that it saw
+// disappear. Other deletions, such as those from before it joined, are listed for 30 days after the time in their
+// record.
 import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { type ElapsedState, ElapsedTime } from '../lib/elapsed-time.ts';

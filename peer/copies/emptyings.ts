@@ -4,7 +4,11 @@
 // `gone/trash/<random id>` -> [[[song 16, wall ms of its deletion record], …], …]
 // `setting/trash`          -> [wall ms at which the trash was emptied, true if the deletions were named, …]
 //
-// Release 0.3 reads and writes only the time, and ignores the `gone/trash` registers.
+// Release 0.3 reads and writes only the time, and ignores the `gone/trash` registers. Its emptying applies to the
+// deletions that are earlier in both wall time and logical time, and is ignored while it is more than a minute in the
+// future. Emptying part of the trash writes no time, so release 0.3 keeps those copies until they expire.
+//
+// A register names up to 256 deletions. A copy is deleted once all deletion records of its song are named.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { idToBytes, randomId, type SongId } from '../../lib/ids.ts';

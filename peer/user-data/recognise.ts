@@ -1,4 +1,8 @@
 // Recognises the people of a move or a backup among those of a network, whatever they are called there.
+//
+// A person is recognised in another household by a hash of the operation that created their profile, which is carried
+// in `profile/<profile>` and `privacy/<profile>/same/<hash>`. A hash from a backup (`restored/` or `received/` in place
+// of `same/`) is never taken as proof.
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
 import { privateDataOf } from './private-data.ts';

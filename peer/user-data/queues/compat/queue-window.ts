@@ -1,5 +1,8 @@
 // Needed for release 0.2 and earlier.
 // These releases take the songs in a session record for the whole queue, so the record holds a window onto the list.
+//
+// The window has 400 songs while any known computer runs such a release, and only the current song after that. An older
+// speaker obeys the sleep timer a few seconds late, and only while a newer computer is online.
 import type { SongId } from '../../../../lib/ids.ts';
 import { QUEUE_WINDOW_SONGS_MAX } from '../../../../lib/limits.ts';
 import { type EntryId, indexOfEntry } from '../../../../lib/music/queue-edits.ts';

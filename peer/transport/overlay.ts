@@ -1,5 +1,10 @@
 // Chooses the address of another computer that a browser can reach. A page sends its login to that address, so a wrong
 // guess is worse than none: two homes often use the same subnet, and a LAN address means another device in each.
+//
+// A browser on the LAN, or behind its VPN router, gets LAN addresses for nearby computers. For a distant one it gets an
+// address in a tunnel that this computer is in too, or one that this computer reaches through the LAN's router. A
+// browser in a tunnel only gets addresses in that tunnel. A browser on this computer gets, for a distant computer, the
+// address at which this one is connected to it. Computers without a suitable address are left out.
 import { isIPv4 } from 'node:net';
 import { isLoopback } from '../../discovery/address.ts';
 import type { ReadInterfaces } from '../../discovery/interfaces.ts';

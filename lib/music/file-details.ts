@@ -1,5 +1,30 @@
 // The extra metadata of a file: sort names, loudness, ids and its cover. Release 0.1 doesn't write these fields, so
 // they come last in a `holding` register, and a file without them has NO_DETAILS.
+//
+// The details are a tuple whose trailing elements may be omitted:
+//
+// 0        [guessed, added ms, changed ms]; bit i of `guessed` is set if GUESSABLE[i] was guessed
+// 1        [compilation, number of tracks on the disc, number of discs]
+// 2        [sample rate, channels, bits per sample, leading silent samples, trailing silent samples]
+// 3        [track loudness, album loudness], each null or [gain in units of 0.01 dB, peak in units of 0.0001]
+// 4        [cover 16 or null, 1 if the cover is a separate file, 1 if there are lyrics, id 16 of a lyrics file or null,
+//          id 16 of an artist picture, its place]
+// 5, 6, 9  artists, album artists, composers
+// 7        MusicBrainz ids: [recording, track, release, release group, [artists], [album artists]]
+// 8        sort names: [title, artist, album, album artist]
+// 10       [id 16 of the folder, id 16 of an album that the file previously belonged to, …]
+// 11       [id 16 of an artist that the file was previously credited to, …]
+// 12       [[sort name of each artist], [sort name of each album artist]]
+// 13       [disc title, album version, release date, original release date, track version if there is one]
+// 14       [[release types], [record labels]]
+// 15       [beats per minute, 1 if explicit or 2 if clean, [ISRCs], [moods], [groupings]]
+// 16       [[works], [[movement name, number, count], …]]
+// 17       contributors, each [role, name] or [role, name, instrument]
+// 18       [comment]
+//
+// An artist picture's place is 0 for a folder named after the album artist, up to three levels above the file, 1 for
+// the album's folder, and 2 for the tags, where it shows the song's first artist. An artist gets the picture that most
+// songs name, from the lowest place. It is fetched like a cover.
 import { checker } from '../check.ts';
 import { decode } from '../codec.ts';
 import { PeerError } from '../errors.ts';

@@ -2,6 +2,8 @@
 // loudness ignores the passages that are quiet for the album, and so can't be computed from one number for each song.
 //
 // `holding/loudness/<id>` -> [version, 40 bytes]. Older releases skip this key, as they do `holding/sound/`.
+//
+// The id is the SongId, or for a cue track a hash that includes its times.
 import { checker } from '../check.ts';
 import { decode, encode } from '../codec.ts';
 import { contentId, isId, type SongId } from '../ids.ts';

@@ -5,6 +5,8 @@
 //     holding/unreadable/folders   -> [[name of a folder, …]]
 //
 // A group is the first three digits of a song's id, so a disk of any size takes at most 4,096 registers.
+//
+// A mark is the first 4 bytes of the SongId and the first 4 of the FileId. `folders` has up to 16 names, without paths.
 import { checker } from '../check.ts';
 import { decode, encode } from '../codec.ts';
 import type { FileId, SongId } from '../ids.ts';

@@ -1,5 +1,8 @@
 // Finds the members that others are connected to while this computer is not. A few connected members are asked for their
 // connections, and only when somebody wants the status, so an idle computer sends nothing.
+//
+// `links` null -> [[peer 16, name, distant, ms since last heard, tunnel address or '', runs release 0.1 or 0.2], …]:
+// the members that the responder has been connected to for at least 5 s
 import { DISTANT_EVERY_MS } from '../../discovery/members.ts';
 import type { UnreachableJson } from '../../lib/api/status.ts';
 import { checker } from '../../lib/check.ts';

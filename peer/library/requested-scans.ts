@@ -1,5 +1,7 @@
 // Scans that music apps ask for. An app sees one library, so every online computer checks its folders. Each computer
 // limits its own rate, because some apps ask whenever they sync.
+//
+// `scan` true to request a scan, or false only to ask -> whether the responder is scanning, or waiting to. Since 0.5.
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Members } from '../members/members.ts';

@@ -1,6 +1,11 @@
 // Makes one `network trust` enough for the whole house. While this computer is on a LAN that it doesn't trust, it asks
 // the known computers there whether a person has confirmed that LAN. They also recognise its home for a computer that
 // can't identify the router itself.
+//
+// `trust` [subnet as text, router's hardware address as text, or null without a router, or `unidentified`]
+//   -> true if the responder is on that LAN, a person has confirmed it, and the requester is a known computer.
+// `unidentified` means the LAN that the two are connected on. The answer is then `setup` if the responder trusts it
+// without confirmation.
 import { identityOf, type Lan } from '../../discovery/lan-watcher.ts';
 import { checker } from '../../lib/check.ts';
 import { everySecond } from '../../lib/every-second.ts';

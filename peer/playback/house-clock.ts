@@ -1,6 +1,8 @@
 // The clock of the house: the same time on every machine, so that several rooms can play in step. No machine is the
 // master. Each one compares its clock with those of some others and moves towards their mean. If clocks are far apart,
 // the latest one counts, so that two houses that meet agree at once, and a machine that slept catches up.
+//
+// `time` null -> [shared clock in ms, 1 if it has settled]
 import { LRUCache } from 'lru-cache';
 import { checker } from '../../lib/check.ts';
 import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/following-clock.ts';

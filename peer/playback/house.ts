@@ -1,5 +1,8 @@
 // What happens in the house at this moment: who listens where, and which machine sends music to which. Nothing is told
 // unless somebody asks: a page asks its machine, and that one asks the others, once a second at most.
+//
+// `activity`       null -> see activity.ts
+// `speaker-volume` [device, percent] -> null, once a network speaker that the responder sees has accepted the volume
 import { checker } from '../../lib/check.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';

@@ -1,5 +1,7 @@
 // Asks a speaker whether it can be heard, through any computer that reaches it. A queue that is playing proves nothing:
 // its speaker may be muted, or may never start.
+//
+// `speaker-sound` [device, 1 to unmute it first] -> `audible`, `muted` or `silent`
 import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { type DeviceId, idToBytes, type PeerId } from '../../lib/ids.ts';

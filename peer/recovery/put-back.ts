@@ -1,4 +1,7 @@
 // Puts songs from the trash back, by asking the computer that had each of them.
+//
+// `put-back` [song ids of 16 bytes each, joined; whether only to check] -> [songs put back, songs without a copy,
+// obstacle or null, name of its computer], once the files are written. Releases before 0.5 refuse it.
 import { checker } from '../../lib/check.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { hex, ID_BYTES, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';

@@ -1,5 +1,17 @@
 // Records of deleted files. When a description is withdrawn because its file or cue track is gone, the description is
 // kept under `.../gone`, so that user data can pass to a replacement and playlists can still name the song.
+//
+// The owner's record is written in the same batch that removes the holding, and stays until that file or track returns.
+// A file that was left out rather than deleted raises no warning about deleted songs. Other peers write a record when
+// release 0.1 or 0.2 deletes a file, and when they have a copy of a retagged file and can't get the new tags
+// (peer/copies/outdated-copies.ts). Records from all origins move with the user data when a peer changes networks.
+//
+// Moving or retagging a file leaves no record, unless it loses its title tag. A file counts as retagged if its path now
+// has the same audio, or if a new file with that audio is found by a scan that began no more than a minute after the
+// deletion. In the second case, the record exists until the new file has been read.
+//
+// After a downgrade, release 0.2 leaves its own records and cue tracks untouched, even if the file is deleted later,
+// and release 0.1 removes them.
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { decodeHolding, encodeHolding, GONE_SUFFIX, isGoneKey, parseDescriptionKey } from '../../lib/music/song.ts';

@@ -2,6 +2,11 @@
 //
 // `holding/feature/<name>` -> true: the origin has it. A register is used instead of a flag in the beat, because it also
 // answers for computers that are offline. It is below `holding/`, where older versions don't take it for user data.
+//
+// `privacy`           it enforces privacy settings; written once the network has accounts
+// `queues`            it reads whole queues; written once the network has a queue
+// `verification-off`  its monthly check for damaged files is turned off
+// `loudness`          it has ffmpeg and measures songs
 import type { PeerId } from '../../lib/ids.ts';
 import type { Feature } from '../../lib/protocol/features.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';

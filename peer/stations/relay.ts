@@ -1,5 +1,7 @@
 // Relays stations to players. Each player gets its own connection to the station, so it starts with the headers and the
 // few seconds of buffer that the station sends first. A dropout is bridged without ending the player's stream.
+//
+// `station-status` station 16 -> [title or null, problem or null], as the responder last saw them while relaying it
 import type { NowPlayingJson } from '../../lib/api/station-relay.ts';
 import { checker } from '../../lib/check.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';

@@ -1,4 +1,20 @@
-// The requests with which computers forward uploads. docs/internals/PROTOCOL.md lists their fields.
+// The requests with which computers forward uploads.
+//
+// `upload-bytes` [upload id, caller's profile or null, file index, offset, bytes] -> the file's length so far, in
+// decimal digits. Bytes at any other offset are ignored.
+//
+// The other responses are streams of JSON in raw deflate. Releases before 0.5 refuse the last four requests.
+//
+// `upload-list`      [] -> the responder's part of `GET /api/uploads`
+// `upload-offer`     [person, deflated JSON list of [path, bytes, modified ms], whether to create]
+//                    -> the unfinished or new upload of those files, or null. Its id starts with the responder's.
+// `upload`           [upload id, caller's profile or null, `show`, `finish` or `cancel`] -> as `GET /api/uploads/:id`
+// `upload-changed`   [] -> null; the responder's pages then ask for the list again
+// `verify-companion` [id 16, file 16, only in the cache] -> whether that cover or lyrics file is intact on the disk
+// `upload-undo`      [upload id, whether an owner asks, their profile or null, undo key or null] -> as for `put-back`
+// `upload-kept`      [] -> the songs of the responder's undone uploads
+// `upload-discard`   [deflated JSON list of song ids] -> null, once those songs of undone uploads are deleted
+// `upload-known`     [person, wall ms] -> the file ids of the library's songs that later uploads rely on
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { DeletedSongJson } from '../../lib/api/recovery.ts';

@@ -4,6 +4,10 @@
 //     stored-names  [payload, file] -> names        from a computer that is restoring the file
 //
 // `names` is a list of `FileName` as JSON text.
+//
+// An owner sends `keep-names` for new copies, after moves, and for all copies once per session. The response is null.
+// `stored-names` returns the names that the asker may have (disclosure.ts), or fails with EXISTS if it may have none
+// and no original is missing.
 import { checker } from '../../../lib/check.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../../lib/ids.ts';
 import { NAMES_MESSAGE_BYTES_MAX } from '../../../lib/limits.ts';

@@ -2,6 +2,8 @@
 //
 //     holding/computer/disks   [wall ms, disk of its spares, [disk of a music folder, …], [id of an address, …]]
 //     disk                     [is a share, [id, …]]
+//
+// An id is 8 characters of a hash. The register is written once the library has songs, and renewed daily.
 import { createHash } from 'node:crypto';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';

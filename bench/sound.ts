@@ -1,6 +1,6 @@
 // Benchmark of describing songs: its cost, and how well it finds songs that sound alike.
 //   node build/bench/sound.js
-// The first part needs the clips with known genres in ../shared/genres, the second ffmpeg.
+// The first part needs the clips with known genres in $SPOTIFY_PEER_SHARED/genres, the second ffmpeg.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// The web app uses one word for each thing. CONTRIBUTING.md has the table, under "Wording".
+// The web app uses one word for each thing. docs/internals/GLOSSARY.md has the table.
 import t from 'tap';
 import { webModules } from '../../fixtures/web-module.ts';
 

@@ -15,8 +15,9 @@ COPY --from=build /source/package.json /source/LICENSE ./
 COPY --from=build /source/node_modules node_modules
 COPY --from=build /source/build/program build/program
 COPY --from=build /source/build/web build/web
+# A new volume takes the mode of /data, which must suit whichever user the container runs as.
 RUN ln -s /opt/spotify-peer/build/program/spotify-peer.js /usr/local/bin/spotify-peer \
-  && install -d -o node -g node -m 700 /data \
+  && install -d -m 1777 /data \
   && mkdir /music
 
 # SPOTIFY_PEER_CONTAINER is the container's name, for the `docker exec` commands that messages suggest.

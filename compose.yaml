@@ -7,6 +7,8 @@ services:
   spotify-peer:
     build: .
     container_name: spotify-peer
+    # This user must be able to read the music. Choose it before the first start, because it will own the data.
+    user: ${PUID:-1000}:${PGID:-1000}
     # Computers find each other by multicast, which doesn't reach Docker's bridge networks.
     network_mode: host
     restart: unless-stopped
@@ -15,7 +17,6 @@ services:
     stop_grace_period: 30s
     volumes:
       - data:/data
-      # The files must be readable by user ID 1000.
       - ${MUSIC:?set MUSIC to your music folder}:/music:ro
 
 volumes:

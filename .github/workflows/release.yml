@@ -85,6 +85,58 @@ jobs:
           curl --fail --retry 30 --retry-all-errors --retry-delay 2 --output sample http://127.0.0.1:7700/api/sample
           "$program" stop --data data
 
+  image:
+    needs: [checks, start]
+    strategy:
+      matrix:
+        include:
+          - { os: ubuntu-24.04, arch: amd64 }
+          - { os: ubuntu-24.04-arm, arch: arm64 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - run: docker build --tag "spotify-peer:${{ matrix.arch }}" --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+      - name: Start it as an unknown user with read-only music, and fetch the sample song
+        run: |
+          mkdir music
+          docker run --detach --name spotify-peer --network host --user 1026:100 --volume "$PWD/music:/music:ro" "spotify-peer:${{ matrix.arch }}"
+          curl --fail --retry 30 --retry-all-errors --retry-delay 2 --output sample http://127.0.0.1:7700/api/sample
+          docker exec spotify-peer spotify-peer folders
+      - run: docker save --output "${{ matrix.arch }}.tar" "spotify-peer:${{ matrix.arch }}"
+      - uses: actions/upload-artifact@v5
+        with:
+          name: image-${{ matrix.arch }}
+          path: ${{ matrix.arch }}.tar
+          retention-days: 1
+
+  publish-image:
+    if: github.ref_type == 'tag'
+    needs: image
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      packages: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: image-*
+          merge-multiple: true
+      - name: Publish both architectures under one name
+        env:
+          TOKEN: ${{ github.token }}
+        run: |
+          # Image names must be in lower case.
+          image=ghcr.io/${GITHUB_REPOSITORY,,}
+          version=${GITHUB_REF_NAME#v}
+          docker login "${image%%/*}" --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
+          for arch in amd64 arm64; do
+            docker load --input "$arch.tar"
+            docker tag "spotify-peer:$arch" "$image:$version-$arch"
+            docker push "$image:$version-$arch"
+          done
+          docker buildx imagetools create --tag "$image:$version" --tag "$image:latest" "$image:$version-"{amd64,arm64}
+
   draft:
     if: github.ref_type == 'tag'
     needs: [checks, start]

@@ -6,6 +6,8 @@
 //                                                             taken; log: null, but where the asker leaves, that is known there, and no music folder is missing
 //                                                             space: [spare, for favourites, limit, free on disk], in bytes
 //                                                             alone: no other computer on its LAN stays
+//                                                             plans: it plans copies
+//                                                             surplus bytes: those that no other copy needs
 //     more-room   []                                      null: the sender's cache has grown
 //     more-copies   []                                    null: the sender has copied half of what it was asked for
 //     copy   [term, coordinator, number, [[song, file], …]]   [[place, …], [place, …]]: of those in the list that are not known

@@ -5,8 +5,8 @@
 // A full cache evicts in this order: songs with enough copies elsewhere, deleted songs with another copy or encoding,
 // spares of songs that are on enough computers, other deleted songs, spare copies of ordinary songs, and spare copies
 // of liked, listed or played songs. A new spare only evicts songs of an earlier class. The last copy of a deleted song
-// only gives way after 7 days, and only to a pin, a song's first spare or a lower limit. The same goes, after an hour,
-// for audio that no computer describes.
+// stays for as long as it is in the trash if the song is liked or listed. Otherwise it gives way after 7 days, but only
+// to a pin, a song's first spare or a lower limit. The same goes, after an hour, for audio that no computer describes.
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { LAST_COPY_KEPT_MS } from '../../lib/limits.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';

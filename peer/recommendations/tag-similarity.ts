@@ -8,7 +8,7 @@ const PARTS = { genre: 0.6, artist: 0.2, year: 0.2 } as const;
 const COMMON_GENRE = 0.4;
 /**
  * Songs this many years apart get no score for the year. Using the year found the right genre slightly more often, even
- * for artists that it wasn't tuned on (bench/RESULTS.md).
+ * for artists that it wasn't tuned on.
  */
 const YEARS = 15;
 

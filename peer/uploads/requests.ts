@@ -11,7 +11,8 @@
 // `upload`           [upload id, caller's profile or null, `show`, `finish` or `cancel`] -> as `GET /api/uploads/:id`
 // `upload-changed`   [] -> null; the responder's pages then ask for the list again
 // `verify-companion` [id 16, file 16, only in the cache] -> whether that cover or lyrics file is intact on the disk
-// `upload-undo`      [upload id, whether an owner asks, their profile or null, undo key or null] -> as for `put-back`
+// `upload-undo`      [upload id, whether an owner asks, their profile or null, undo key or null]
+//                    -> the same outcome as `put-back` (peer/recovery/put-back.ts)
 // `upload-kept`      [] -> the songs of the responder's undone uploads
 // `upload-discard`   [deflated JSON list of song ids] -> null, once those songs of undone uploads are deleted
 // `upload-known`     [person, wall ms] -> the file ids of the library's songs that later uploads rely on

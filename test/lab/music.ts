@@ -91,7 +91,7 @@ export function generate(hosts: readonly Host[], options: { readonly each: numbe
   );
 }
 
-/** So many tracks as people have them, from a catalog of free music if that optional test data is there, else made up. */
+/** Realistic tracks, from the optional catalog of free music if it is there, and otherwise made up. */
 export function tracks(count: number): Track[] {
   const file = externalPath('catalogs/freemusi_tracks.csv');
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(1, count + 1) : [];

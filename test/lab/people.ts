@@ -1,5 +1,6 @@
 // People at work: on each host one, who makes playlists, stars, hides and corrects songs over HTTP while machines fail, and writes down every word
-// that was given to him. By that record the outcome is judged, and by the rules of PROTOCOL.md, never by the program's own merging.
+// that was given to him. By that record the outcome is judged, and by the rules of CONSISTENCY.md,
+// never by the program's own merging.
 //
 // What a person does on one host are writes of that host's registers, one after the other. So it is known what each register has to say
 // in the end: what was acknowledged last, or something that was asked for after that and had no answer, which may have happened or not.

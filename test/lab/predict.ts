@@ -1,6 +1,7 @@
 // What the views have to be after it all, from two sides: the record of what people were told (people.ts) says what each host's
-// registers hold, and the rules of "What people make" in docs/internals/PROTOCOL.md say what registers of many hosts make together. They
-// are written down here once more, in a few lines, so that the program's merging is compared with something that is not it.
+// registers hold, and "Each kind of data" in docs/internals/CONSISTENCY.md says what registers of many hosts make
+// together. Those rules are written down here once more, in a few lines, so that the program's merging is compared with
+// something that is not it.
 import type { Api } from './api.ts';
 import type { Person, Words } from './people.ts';
 import type { View } from './views.ts';

@@ -1,6 +1,6 @@
 // The Windows zip, under Wine.
-// Wine 8 can't create links, load sharp or run the bundler, and keeps a deleted file visible until it is closed. Resizing
-// covers is therefore untested, and the unit tests that need any of these fail or are skipped there.
+// Wine 8 can't create links, load sharp or run the bundler, and keeps a deleted file visible until it is closed.
+// Resizing covers is therefore untested, and the unit tests that need any of these fail or are skipped there.
 import { scratch } from './parts/prepare.ts'; // First, because it needs the network.
 import { skip } from '../lab/world.ts'; // Before tap, because it runs this file again in its own namespaces.
 import { mkdirSync } from 'node:fs';

@@ -1,6 +1,6 @@
 // Five machines (four in the short form), each with a catalog, on which people make playlists and star songs while the network parts and heals, loses frames, and
 // machines are killed and start again. When it is over, everybody has one state, and it is what the people were told
-// and what docs/internals/PROTOCOL.md says of it.
+// and what docs/internals/CONSISTENCY.md says of it.
 //
 // The songs are files that the peers read from their disks: rows written into their databases by a test would be deleted by each
 // peer, rightly, when it compares its catalog with its disk.

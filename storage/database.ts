@@ -39,6 +39,8 @@ export async function openDatabase(dataFolder: string): Promise<Database> {
   try {
     await makeFolder(dataFolder);
     const folder = join(dataFolder, 'db');
+    // LevelDB would let everyone read it, and a data folder that exists already may be open to other users.
+    await makeFolder(folder);
     if (await lostCurrent(folder)) throw damaged(folder, 'CURRENT is missing');
     const database: Database = new LevelDatabase(folder, { keyEncoding: 'utf8', valueEncoding: 'view', cacheSize: BLOCK_CACHE_BYTES });
     await database.open();

@@ -19,11 +19,11 @@ interface Song extends SongLoudness {
 }
 
 interface Player {
-  /** Whether it halves a mono song's power for each loudspeaker. Most send both the full signal. */
+  /** Whether it halves a mono song's power for each speaker. Most send both the full signal. */
   readonly splitsMono?: boolean;
 }
 
-/** Mono is measured as one channel, so it sounds this much louder from two. */
+/** Mono is measured as one channel, so it sounds this much louder from two speakers. */
 const DOUBLED_DB = 10 * Math.log10(2);
 
 const decibels = (factor: number): number => 20 * Math.log10(factor);

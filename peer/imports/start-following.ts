@@ -22,7 +22,7 @@ export interface FollowRequest {
 
 export interface Followed extends ImportedJson {
   readonly id: PlaylistId;
-  /** What the playlist was before. */
+  /** The playlist's state before this request. */
   readonly was: 'new' | 'ordinary' | 'following';
 }
 

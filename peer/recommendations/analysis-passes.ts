@@ -1,5 +1,5 @@
 // Schedules an analysis of songs, such as their audio features or their loudness, for times when this computer is idle.
-// One computer analyses a song for all: each song has its own order of computers, and the first one online begins.
+// Each song is analysed once for the house, by the first online computer in an order that differs from song to song.
 import { setImmediate } from 'node:timers/promises';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
@@ -61,7 +61,7 @@ export const DELAY_MS: Millis = 60_000;
  *  of an earlier version, on battery, or without a decoder. */
 const PATIENCE_MS: Millis = 10 * 60_000;
 const LOOK_AGAIN_MS: Millis = 30_000;
-/** Pages that show the progress ask for everything anew. */
+/** Results are announced in batches, because pages that show the progress fetch everything again. */
 const ANNOUNCE_EVERY_MS: Millis = 10_000;
 /** With more files than this to come back to, the next pass goes through all files instead. */
 const DUE_MAX = 4_096;
@@ -70,7 +70,7 @@ const LOOK_AGAIN_MS_PER_SONG: Millis = 5;
 const FILES_PER_TURN = 1_024;
 const WRITTEN_AT_ONCE = 256;
 
-/** One pass over the files, which all readers share. */
+/** The state of a pass over the files, shared by all readers. */
 interface Pass<Item> {
   readonly library: Library;
   readonly items: Iterator<Item | undefined>;

@@ -18,7 +18,7 @@ export interface FileRange {
   readonly aheadBytes?: number | undefined;
   /** Adds nothing to the cache. */
   readonly isUncached?: boolean;
-  /** As in `PayloadRange`. */
+  /** A background read uses only the LAN, with the priority of a copy. */
   readonly isBackground?: boolean;
   /** As in `PayloadRange`. */
   readonly isDamageAllowed?: boolean;

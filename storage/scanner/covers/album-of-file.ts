@@ -17,7 +17,7 @@ import { wordsOf } from './picture-names.ts';
 export interface AlbumOfFile {
   readonly album: string;
   readonly artist: string;
-  /** As `leadArtist` returns it. */
+  /** The lead artist's name, normalised by `leadArtist`. */
   readonly lead: string;
 }
 

@@ -16,7 +16,7 @@ import type { Library } from '../../../storage/library/library.ts';
 import type { Gains } from '../../../storage/library/song-loudness.ts';
 import { audioNamed, file, libraryWith } from '../../fixtures/library.ts';
 
-/** As long as the fixture's songs. */
+/** A constant level that lasts as long as the fixture's songs. */
 const steady = (lufs: number): Level[] => [{ lufs, blocks: 1_800 }];
 
 function measure(library: Library, name: string, levels: readonly Level[], peak: number): void {

@@ -24,7 +24,7 @@ const addAccount = ({ people }: PeopleInMemory, name: string) =>
 const makePrivate = ({ people }: PeopleInMemory, name: string) =>
   people.privacy.setListeningPrivate(profileNamed(name), true);
 
-/** Who each person becomes if nobody confirms anything, followed by the people whom the move asks about. */
+/** Plans a move without confirmations. Lists each person's new name, and the people whom the move asks about. */
 async function move(source: PeopleInMemory, target: PeopleInMemory): Promise<string[]> {
   const arrivals = await planArrivals({ source, target }, { namesKnown: true });
   for (const { key, value } of arrivals.flatMap(({ introduction }) => introduction ?? []))

@@ -38,3 +38,36 @@ t.test('a song resumes after a gap, and a like survives closing the page', withC
   };
   t.equal((await until('the like arrives', SOON_MS, liked, Boolean)).value, 1);
 });
+
+t.test('an unlike shows while it waits to be sent, until a later like overrules it', withChromium, async (t) => {
+  t.setTimeout(180_000);
+  const house = await toneHouse(t);
+  const phone = await Phone.start(t, house);
+  const [song = '', bystander = ''] = Object.keys(WINDOW.songs);
+  const rowOf = (title: string) => phone.page.locator('main .song', { hasText: title });
+  const shows = (title: string, isLiked: boolean) =>
+    rowOf(title).locator(`.love[aria-pressed=${isLiked}]`).waitFor({ state: 'attached' });
+  const likeOnComputer = (title: string, starred: boolean) =>
+    house.api('stars', { songs: [house.songId(title)], starred });
+  await likeOnComputer(song, true);
+  await phone.download(house.albumPath(WINDOW.name));
+  await shows(song, true);
+  phone.link.set('refuse');
+  await rowOf(song).locator('[aria-haspopup=menu]').tap();
+  await phone.page.getByRole('menuitem', { name: 'Remove from Liked Songs' }).tap();
+  await shows(song, false);
+  await phone.page.goto('about:blank');
+
+  await likeOnComputer(song, false);
+  await likeOnComputer(song, true);
+  await likeOnComputer(bystander, true);
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await phone.page.route('**/api/stars', (route) => released.then(() => route.continue()));
+  phone.link.set('pass');
+  await phone.open(house.albumPath(WINDOW.name));
+  await shows(bystander, true);
+  await t.resolves(shows(song, false), "the unlike shows among the computer's likes");
+  release();
+  await t.resolves(shows(song, true), 'the later like wins');
+});

@@ -13,6 +13,8 @@ export const offline: {
   report?: (report: Report) => Promise<boolean>;
   /** Records a like in the stored library. */
   setLiked?: (ids: readonly string[], isLiked: boolean) => void;
+  /** Applies the likes and unlikes that no computer has confirmed yet. */
+  withUnsentLikes?: (liked: ReadonlySet<string>) => ReadonlySet<string>;
   /** Answers a GET request from the downloads. Undefined if it needs a computer. */
   respond?: (path: string) => Promise<Response | undefined>;
   /** Removes all that is stored for the listener. */

@@ -2,7 +2,7 @@
 import { effect } from '@preact/signals';
 import { api, ApiError } from '../../api/client.ts';
 import { isConnected, isUnreachable } from '../../api/connection.ts';
-import { reconnections } from '../../api/live.ts';
+import { changes, reconnections } from '../../api/live.ts';
 import { NoResponseError } from '../../api/machines.ts';
 import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
@@ -39,7 +39,8 @@ const waitingOf = ({ outbox }: Owner): Report[] => outbox.all().filter((one) => 
 const sendWaiting = oneAtATime(async () => {
   const who = owner.peek();
   if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
-  for (const report of waitingOf(who)) {
+  const waiting = waitingOf(who);
+  for (const report of waiting) {
     if (owner.peek() !== who) return;
     await send(report, who, true).catch(async (error: unknown) => {
       // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
@@ -48,6 +49,8 @@ const sendWaiting = oneAtATime(async () => {
     });
     who.outbox.remove(report);
   }
+  // The computer ignores an unlike that is older than the like, and then announces no change.
+  if (waiting.some((report) => 'ids' in report)) changes.ownStars.value += 1;
 });
 
 /** @throws if a like is refused */

@@ -46,12 +46,15 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
     if (!isConnected.peek()) changes.ownStars.value += 1;
   };
 
+  offline.withUnsentLikes = (liked) =>
+    listenerOf(undefined, [...liked], downloader.peek()?.owner.outbox.all() ?? []).liked;
+
   let previous: Downloader | undefined;
   downloader.subscribe((active) => {
     if (previous?.lists.peek()?.length) ownerChanges.value += 1;
     previous = active;
     // Likes, hidden songs and pins were requested before this store could answer.
-    if (!isConnected.peek()) userDataChanged();
+    if (!isConnected.peek() || active?.owner.outbox.all().length) userDataChanged();
   });
 
   library.subscribe((now) => (downloaded.value = now));

@@ -73,7 +73,7 @@ const readLoved = oneAtATime(async () => {
   const ids = await lovedBy(name);
   if (isConnected.peek() && name === profile.peek() && lastRead?.name === name) storeChanges(lastRead.ids, ids);
   lastRead = { name, ids };
-  loved.value = ids;
+  loved.value = offline.withUnsentLikes?.(ids) ?? ids;
 });
 
 effect(() => {

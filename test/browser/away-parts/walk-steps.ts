@@ -128,11 +128,11 @@ const changeDownload: Step = async (world) => {
   await phone.go('/downloads');
   await phone.tap(`Remove download of ${CHANGING.name}`);
   const confirmation = phone.page.getByRole('button', { name: 'Remove', exact: true });
-  const isRemoved = async () => {
-    if (await confirmation.isVisible()) await confirmation.tap();
-    return phone.page.locator('.downloads h2', { hasText: CHANGING.name }).isHidden();
-  };
-  await until('the download is removed', SOON_MS, isRemoved, Boolean);
+  const heading = phone.page.locator('.downloads h2', { hasText: CHANGING.name });
+  const hasResponded = async () => (await confirmation.isVisible()) || heading.isHidden();
+  await until('the app asks, or removes the download', SOON_MS, hasResponded, Boolean);
+  if (await confirmation.isVisible()) await confirmation.tap();
+  await heading.waitFor({ state: 'hidden' });
 };
 
 /** Taps a song that may not be stored, before the app can know that it is away. */

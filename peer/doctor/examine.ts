@@ -79,6 +79,12 @@ const CONNECT_MS: Millis = 500;
 const now = (): Millis => performance.now();
 
 export async function examine(options: ExamineOptions): Promise<Examination> {
+  const first = await examineOnce(options);
+  // A computer that stalls or wakes discards the probes in its queue, which looks like a firewall, but only once.
+  return first.findings.some(({ id }) => id === 'one-way') ? examineOnce({ ...options, long: undefined }) : first;
+}
+
+async function examineOnce(options: ExamineOptions): Promise<Examination> {
   const { network, self, group, interfaces, untrusted = [], known, distant, unreachable = [], ports, long } = options;
   const local = Promise.all([
     portsTaken(group),

@@ -23,6 +23,16 @@ const firewall = (more = ''): string => `table inet firewall {
 `;
 /** Ports as the advice of doctor names them. */
 const OPENED = firewall('udp dport { 5353, 17783, 17784 } accept\n    tcp dport { 7700, 17784 } accept');
+/** Drops multicast until doctor sends its first large probe. A peer that stalls or wakes discards its queue like this. */
+const LATE_TO_LISTEN = `table inet firewall {
+  set heard { type ipv4_addr; flags dynamic; }
+  chain in {
+    type filter hook input priority 0;
+    udp length > 1200 add @heard { ip saddr }
+    ip daddr 224.0.0.0/4 ip saddr != @heard drop
+  }
+}
+`;
 /** A program that keeps the port of DNS-SD for itself. */
 const HOLD_PORT = "const s = require('node:dgram').createSocket('udp4'); s.bind(5353, () => console.log('held'));";
 /** Systems with a small limit give a small buffer, whatever is asked for. */
@@ -98,6 +108,11 @@ t.test(
     );
     const endFirewall = (): Promise<string> => here.run('nft', ['delete', 'table', 'inet', 'firewall']);
     await noFault('a firewall that lets spotify-peer through', () => here.run('nft', ['-f', '-'], OPENED), endFirewall);
+    await noFault(
+      'a computer that misses the first multicast probes',
+      () => there.run('nft', ['-f', '-'], LATE_TO_LISTEN),
+      () => there.run('nft', ['delete', 'table', 'inet', 'firewall']),
+    );
 
     /** A fault of the network between three machines that run. */
     const fault = async (

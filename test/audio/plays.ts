@@ -3,9 +3,8 @@
 // first is back; so there is always one to play from. Of half the songs the two hosts have files with other tags, which are other bytes
 // around the same sound: a player gets all of one. No player may fall silent after its first byte, or hear a wrong one.
 //
-// In the long form the players' clocks run five times faster than the world's: ten seconds of buffer are two here, the second and a half with which a song
-// begins is 0.3, and a provider's silence is as long as ever. Ten times faster that is 0.15 s, in which a frozen machine cannot be told from one that has
-// much to do, where six processes share two cores. What the kernel would buffer of a song is bounded, or it would be whole before anything can fail.
+// In the long form the players' clocks run five times faster, so ten seconds of buffer last two, while a provider's
+// silence lasts as long as ever. The kernel's buffers are limited, or a song would arrive before anything could fail.
 import { skip } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,13 +31,13 @@ const BUFFER_SECONDS = 10;
  * at the start of a song would count as a stall.
  */
 const BEGIN_SECONDS = SPEED;
-/** One shift of 10 plays, or ten of 100. */
 const SHIFTS = effort({ short: 1, long: 10 });
 const LISTENERS = effort({ short: 1, long: 2 });
-const PLAYERS = effort({ short: 5, long: 10 });
-const PLAYS_EACH = effort({ short: 1, long: 5 });
+/** Per listener. All hosts share two cores, and with twice as many players they wait a second for the processor. */
+const PLAYERS = 5;
+const PLAYS_EACH = effort({ short: 1, long: 7 });
 /** Within which the players of a shift begin: nobody's household presses ten buttons in one moment. */
-const SPREAD_MS = 2_000;
+const SPREAD_MS = effort({ short: 2_000, long: 8_000 });
 /** Enough that hardly a play is of a song that was heard before on that host. */
 const SONGS_PER_PAIR = effort({ short: 3, long: 6 });
 /** At 353 kbit/s: 1.1 and 3.5 MB. */

@@ -30,8 +30,7 @@ export type Task =
   | { readonly kind: 'merge'; readonly id: TaskId; readonly delta: Omit<Delta, 'operations'>; readonly aside: string; readonly pieces: number; readonly network: NetworkId | null }
   /** A moment in which nothing is under way, for reading what is held of an origin. */
   | { readonly kind: 'view'; readonly id: TaskId; readonly origin: PeerId }
-  /** The network gets this id. Where others wrote in the one before, or it was united, everything replicated is dropped but what people
-   *  listened to: it stays there. */
+  /** The network gets this id. If others wrote in the one before, or it was united, only what `gather` reads is kept. */
   | { readonly kind: 'enter'; readonly id: TaskId; readonly network: NetworkId };
 
 export type LedgerInput =
@@ -59,7 +58,7 @@ export type Outcome =
 export type LedgerEffect =
   /** Read the held operations of these, and the next piece of what lies aside with what is held of it. */
   | { readonly kind: 'read'; readonly registers: readonly RegisterId[]; readonly piece: Merging | null }
-  /** Read all that people listened to (LISTENING_KINDS). */
+  /** Read what goes along into another network: what people listened to, and this computer's copies. */
   | { readonly kind: 'gather' }
   /** Put this on the disk and sync it, whole or not at all. */
   | { readonly kind: 'commit'; readonly batch: OperationBatch }
@@ -390,13 +389,13 @@ export class Ledger {
     return [{ kind: 'commit', batch: { puts: [], superseded: [], heads: [], digest: this.#digest, lamport: this.clock.time, network: task.network } }];
   }
 
-  /** Drops everything but what people listened to, in one batch. */
-  #leave(listened: readonly Operation[]): LedgerEffect[] {
+  /** Drops everything but what was gathered, in one batch. */
+  #leave(gathered: readonly Operation[]): LedgerEffect[] {
     const turn = this.#turn as Turn;
     const { network } = turn.tasks[0] as Extract<Task, { kind: 'enter' }>;
     const epoch = this.#newEpoch();
     const ends = new Map<PeerId, number>();
-    const puts = retold(listened, epoch, ends);
+    const puts = retold(gathered, epoch, ends);
     const heads = [...ends].map(([origin, head]) => ({ origin, epoch, head }));
     turn.kept = { heads, digest: digestOf(puts) };
     return [{ kind: 'commit', batch: { ...turn.kept, puts, superseded: [], lamport: this.clock.time, network, drop: true } }];

@@ -305,7 +305,7 @@ export class Replica {
         });
         return;
       case 'gather':
-        this.#onDisk(async () => ({ kind: 'gathered', operations: await this.#store.listened() }));
+        this.#onDisk(async () => ({ kind: 'gathered', operations: await this.#store.keptOnAdoption(this.self) }));
         return;
       case 'commit':
         this.#onDisk(async () => {

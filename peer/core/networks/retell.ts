@@ -1,6 +1,6 @@
 // Copies operations from the state of one network into that of another, on the same disk.
 import { type EpochId, type FileId, type PeerId, randomEpochId } from '../../../lib/ids.ts';
-import { decodeCopy, parseDescriptionKey } from '../../../lib/music/song.ts';
+import { parseDescriptionKey } from '../../../lib/music/song.ts';
 import { forgottenPeer, HERE_KEY } from '../../../lib/protocol/forget.ts';
 import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
 import { UNREADABLE_FOLDERS_KEY, UNREADABLE_PREFIX } from '../../../lib/protocol/unreadable.ts';
@@ -64,12 +64,7 @@ async function* portable(
   yield* store.deletionRecords();
   if (songs && songs.files.size > 0) yield* registersOf(songs, store);
   if (copiedBy === undefined) return;
-  const copied = new Set<FileId | undefined>();
-  for await (const operations of store.registers('copy/'))
-    for (const { origin, value } of operations)
-      if (origin === copiedBy && value) for (const file of decodeCopy(value)) copied.add(file);
-  for await (const operations of store.registers('holding/'))
-    yield operations.filter(({ origin, key }) => origin !== copiedBy && copied.has(parseDescriptionKey(key)?.file));
+  yield* store.descriptionsOfCopies(copiedBy);
   yield* store.registers('forget/');
   yield* store.registers(`${HERE_KEY}\0`);
 }

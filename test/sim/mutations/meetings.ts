@@ -102,7 +102,7 @@ export const MEETING_MUTATIONS: readonly Mutation[] = [
   {
     name: 'listening-dropped',
     why: 'Who gives way to another network leaves behind what people listened to.',
-    patches: [{ file: LEDGER, find: 'retold(listened, epoch, ends)', replace: 'retold([], epoch, ends)' }],
+    patches: [{ file: LEDGER, find: 'retold(gathered, epoch, ends)', replace: 'retold([], epoch, ends)' }],
     scenario: LISTENERS_MEET_A_STAR,
     seeds: 60,
   },

@@ -1,12 +1,14 @@
 // Actions on backup disks: choosing one, unplugging it, and getting the music back from it.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, renameSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import type { PayloadId } from '../../../lib/ids.ts';
+import { readLabel } from '../../../storage/cache/labels.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { met, protectedCount, stuck } from '../checks.ts';
 import { NETWORKS } from '../house.ts';
 import type { Computer, Holding, Model } from '../model.ts';
-import { BreachError } from '../rules.ts';
+import { type Breach, BreachError } from '../rules.ts';
 import { switchOn, unusedComputers } from './computers.ts';
 import { discard } from './departures.ts';
 import { finished } from './recovery.ts';
@@ -74,6 +76,19 @@ function backedUp(model: Model, computer: string): Holding[] {
   return model.holdings.filter(
     (each) => each.computer === computer && each.isOnBackupDisk && !deletedSongs.has(each.song),
   );
+}
+
+/** A restore reads only the disk, whose labels are rewritten a moment after a deleted song has returned. */
+function relabelled({ house }: World, copies: readonly Holding[]): Promise<void> {
+  const check = async (): Promise<Breach[]> => {
+    const outdated = new Set(copies.filter(({ isIntact }) => isIntact).map(({ song }) => song));
+    for (const { song, path } of copies) {
+      const files = await readLabel(dirname(path), basename(path, '.chunks') as PayloadId);
+      if (files.length === 0 || files.some(({ state }) => state === 'current')) outdated.delete(song);
+    }
+    return [...outdated].map((song) => ({ rule: 'loss', text: `The backup disk still calls "${song}" deleted.` }));
+  };
+  return house.time.until(check, { isRealTime: true });
 }
 
 /** @returns the number of songs that came back. @throws BreachError unless all intact copies do, and only those */
@@ -167,7 +182,9 @@ export const BACKUP_DISK_ACTIONS = {
     tell: ({ on, computer }) => `${on} restores the backup disk of ${computer} into an empty folder.`,
     async run(world, choice) {
       const to = join(world.house.folder, `restored-${randomUUID()}`);
-      await restoreDisk(world, { ...choice, to }, backedUp(world.model, choice.computer));
+      const copies = backedUp(world.model, choice.computer);
+      if (world.model.computer(choice.computer).backupDisk === 'plugged') await relabelled(world, copies);
+      await restoreDisk(world, { ...choice, to }, copies);
     },
   }),
 

@@ -54,7 +54,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
       { file: 'peer/copies/unreadable-files.js', find: 'await this.#find(new Set(folders))', replace: 'new Map()' },
     ],
   },
-  fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong', 'correctClock']),
+  fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong']),
 ];
 
 const PROTECTION_RULE = 'peer/copies/protection/rule.js';

@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import type { PayloadId } from '../../../lib/ids.ts';
 import { readLabel } from '../../../storage/cache/labels.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
-import { met, protectedCount, stuck } from '../checks.ts';
+import { checkAfterStep, met, protectedCount, stuck } from '../checks.ts';
 import { NETWORKS } from '../house.ts';
 import type { Computer, Holding, Model } from '../model.ts';
 import { type Breach, BreachError } from '../rules.ts';
@@ -78,9 +78,11 @@ function backedUp(model: Model, computer: string): Holding[] {
   );
 }
 
-/** A restore reads only the disk, whose labels are rewritten a moment after a deleted song has returned. */
-function relabelled({ house }: World, copies: readonly Holding[]): Promise<void> {
+/** A restore reads only the disk. Its labels follow a moment after a deleted song has returned, or a minute later if
+ *  writing one has just failed. */
+async function relabelled(world: World, computer: string): Promise<void> {
   const check = async (): Promise<Breach[]> => {
+    const copies = backedUp(world.model, computer);
     const outdated = new Set(copies.filter(({ isIntact }) => isIntact).map(({ song }) => song));
     for (const { song, path } of copies) {
       const files = await readLabel(dirname(path), basename(path, '.chunks') as PayloadId);
@@ -88,7 +90,8 @@ function relabelled({ house }: World, copies: readonly Holding[]): Promise<void>
     }
     return [...outdated].map((song) => ({ rule: 'loss', text: `The backup disk still calls "${song}" deleted.` }));
   };
-  return house.time.until(check, { isRealTime: true });
+  await world.house.time.until(check);
+  await checkAfterStep(world, { isHurried: true });
 }
 
 /** @returns the number of songs that came back. @throws BreachError unless all intact copies do, and only those */
@@ -182,9 +185,8 @@ export const BACKUP_DISK_ACTIONS = {
     tell: ({ on, computer }) => `${on} restores the backup disk of ${computer} into an empty folder.`,
     async run(world, choice) {
       const to = join(world.house.folder, `restored-${randomUUID()}`);
-      const copies = backedUp(world.model, choice.computer);
-      if (world.model.computer(choice.computer).backupDisk === 'plugged') await relabelled(world, copies);
-      await restoreDisk(world, { ...choice, to }, copies);
+      if (world.model.computer(choice.computer).backupDisk === 'plugged') await relabelled(world, choice.computer);
+      await restoreDisk(world, { ...choice, to }, backedUp(world.model, choice.computer));
     },
   }),
 

@@ -78,7 +78,7 @@ const UNGATED = [
   'storage/aside.ts',
   'storage/cache/heads.ts',
   'storage/library/snapshot/snapshot-file.ts',
-  'storage/uploads.ts',
+  'storage/files/import-files.ts',
   // These use it only on the system's files and the program's own.
   'peer/doctor/firewall.ts',
   'peer/doctor/this-computer.ts',
@@ -101,7 +101,7 @@ const UNGATED = [
 /** These start programs only on Windows and macOS, or from a child process. The others use lib/launcher/spawn.ts. */
 const SPAWNING = [
   'discovery/routers.ts',
-  'lib/powershell.ts',
+  'lib/system/powershell.ts',
   'peer/recommendations/battery.ts',
   'storage/disks/system.ts',
   'storage/sound/decode-by-ffmpeg.ts',

@@ -1,6 +1,6 @@
 // Runs the command line and turns its outcome into an exit code.
 import { CommanderError } from 'commander';
-import { setCommand } from '../lib/command.ts';
+import { setCommand } from '../lib/system/command.ts';
 import { codeOf } from '../lib/errors.ts';
 import { createCommandLine } from './command-line.ts';
 import { endIfBlocked } from './end-process.ts';

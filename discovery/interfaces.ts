@@ -3,7 +3,7 @@
 // Carrier loss shows too: the system lists an interface only while it is up and running.
 import { EventEmitter } from 'node:events';
 import { networkInterfaces } from 'node:os';
-import { everySecond } from '../lib/every-second.ts';
+import { everySecond } from '../lib/clocks/every-second.ts';
 import { INTERFACES_MAX } from '../lib/limits.ts';
 import { defaultRouteSource } from './route.ts';
 

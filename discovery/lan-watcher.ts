@@ -2,7 +2,7 @@
 // together with its router's hardware address, or with its UPnP ids if the system hides that address.
 import { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { everySecond } from '../lib/every-second.ts';
+import { everySecond } from '../lib/clocks/every-second.ts';
 import type { Millis, WallClock } from '../lib/time.ts';
 import { kindOfInterface } from './interface-kind.ts';
 import { askUpnpIds, probeRouter } from './router-probes.ts';

@@ -9,7 +9,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { PeerError } from '../lib/errors.ts';
 import { FRAME_BYTES_MAX } from '../lib/limits.ts';
-import { makeFolder, syncFolder } from './durable.ts';
+import { makeFolder, syncFolder } from './files/durable.ts';
 
 /** Frames of 256 operations that are merged in one batch. */
 const FRAMES_PER_PIECE = 8;

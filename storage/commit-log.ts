@@ -15,7 +15,7 @@
 // LevelDB's own `repair` is no help. It takes records without looking at their checksums.
 import { strict as assert } from 'node:assert';
 import { type Batch, type Database, type Section, section, written } from './database.ts';
-import { stateNames } from './network-states.ts';
+import { stateNames } from './stores/network-states.ts';
 
 /** Commits that can still lie in LevelDB's log, and so be lost with a page of it: what lies in tables is no longer there. A log
  *  ends when its memtable holds 4 MiB, and two are alive at most. The smallest commit, of one head alone, puts five rows into

@@ -3,9 +3,9 @@
 import { dirname, join } from 'node:path';
 import type { Level } from 'level';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
-import { command } from '../lib/command.ts';
-import { makeFolder } from './durable.ts';
-import { damageBehind, DatabaseDamage, reportIfDamage } from './database-damage.ts';
+import { command } from '../lib/system/command.ts';
+import { makeFolder } from './files/durable.ts';
+import { damageBehind, DatabaseDamage, reportIfDamage } from './stores/database-damage.ts';
 import { readdir } from './gate/fs.ts';
 
 export type Database = Level<string, Uint8Array>;

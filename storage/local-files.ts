@@ -7,12 +7,12 @@ import { chunkLength, HASH_BYTES, isChunk, verifyManifest } from '../lib/music/c
 import { PeerError } from '../lib/errors.ts';
 import type { FileId, PayloadId } from '../lib/ids.ts';
 import { CHUNK_BYTES, MANIFESTS_CACHED_BYTES } from '../lib/limits.ts';
-import { pathOnDisk } from '../lib/path-bytes.ts';
+import { pathOnDisk } from '../lib/system/path-bytes.ts';
 import { EdgePieces } from './edge-pieces.ts';
-import { diskAway, firstToRead, diskSource, type Race } from './first-to-read.ts';
+import { diskAway, firstToRead, diskSource, type Race } from './files/first-to-read.ts';
 import { open } from './gate/fs.ts';
 import { type OpenFiles, readAt } from './open-files.ts';
-import { isDiskToBlame } from './read-failure.ts';
+import { isDiskToBlame } from './files/read-failure.ts';
 
 /** A file of one's own as the last scan saw it. */
 export interface StoredFile {

@@ -4,7 +4,7 @@ import type { ComponentType, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
 import { Header } from './widgets/layout/header.tsx';
-import { INVITATION_PAGE } from '../lib/http-address.ts';
+import { INVITATION_PAGE } from '../lib/text/http-address.ts';
 import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
 import { frame as words } from './locales/texts.ts';
 import { needsLogin, session } from './api/session.ts';

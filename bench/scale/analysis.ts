@@ -11,9 +11,9 @@ import { Replica } from '../../peer/replication/replica.ts';
 import { openDatabase } from '../../storage/database.ts';
 import { FileStore } from '../../storage/file-store.ts';
 import { Catalog } from '../../storage/library/catalog.ts';
-import { stateOf } from '../../storage/network-states.ts';
+import { stateOf } from '../../storage/stores/network-states.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
-import { SoundStore } from '../../storage/sound-store.ts';
+import { SoundStore } from '../../storage/stores/sound-store.ts';
 import { replicaOptions } from '../../test/fixtures/replica.ts';
 
 async function ownerOfFiles(store: OperationStore): Promise<PeerId> {

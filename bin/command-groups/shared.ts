@@ -1,6 +1,6 @@
 // Pieces that the declarations of commands share.
 import type { Command, OptionValues } from 'commander';
-import { expandHome } from '../../lib/home-path.ts';
+import { expandHome } from '../../lib/system/home-path.ts';
 import { program as name } from '../program.ts';
 
 export const PROFILE = 'Person to act as (default: the one shown by the profile command)';

@@ -1,7 +1,7 @@
 // Inviting people to a private house.
 import { renderUnicodeCompact } from 'uqr';
-import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
-import { findProfile } from '../../lib/profile-names.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
+import { findProfile } from '../../lib/user-data/profile-names.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';

@@ -1,7 +1,7 @@
 // Before a machine is switched off for good: others get first of all what only it has, and this tells when they have it.
 import { setTimeout } from 'node:timers/promises';
 import type { LeavingJson } from '../../lib/api/copies.ts';
-import { inhibitSleep } from '../../lib/stay-awake.ts';
+import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';

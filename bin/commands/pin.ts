@@ -1,5 +1,5 @@
 // Songs, albums and playlists that this machine keeps, whoever else has them.
-import { findProfile } from '../../lib/profile-names.ts';
+import { findProfile } from '../../lib/user-data/profile-names.ts';
 import type { Collection } from '../../lib/api/copies.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';

@@ -1,5 +1,5 @@
 // The command `profile`, which shows or changes the profile that commands use on this computer, or renames one.
-import { currentNameIn, permanentNameIn } from '../../lib/profile-names.ts';
+import { currentNameIn, permanentNameIn } from '../../lib/user-data/profile-names.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';

@@ -1,10 +1,10 @@
 // Runs a peer until it is told to stop.
 import { setTimeout as pause } from 'node:timers/promises';
-import { setCommand } from '../../lib/command.ts';
+import { setCommand } from '../../lib/system/command.ts';
 import { startLauncher } from '../../lib/launcher/spawn.ts';
 import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
-import { inhibitSleep } from '../../lib/stay-awake.ts';
+import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import { Peer } from '../../peer/peer.ts';
 import { allGates } from '../../storage/gate/gates.ts';
 import { onShareFound } from '../../storage/gate/presence.ts';

@@ -1,7 +1,7 @@
 // Decides which of the demo's computers may lose power.
 import type { DemoControl, DemoJson } from '../../lib/api/demo.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 
 export interface Switchable {
   readonly id: string;

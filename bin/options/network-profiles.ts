@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { NamesakeJson } from '../../lib/api/network.ts';
-import { findProfile } from '../../lib/profile-names.ts';
+import { findProfile } from '../../lib/user-data/profile-names.ts';
 import type { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from './data-folder.ts';
 import { rememberedProfile, rememberProfile } from './profile.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
-import { currentNameIn, findProfile } from '../../lib/profile-names.ts';
+import { currentNameIn, findProfile } from '../../lib/user-data/profile-names.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { PARTY, profileNamed } from '../../peer/user-data/base/profile.ts';

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
-import { putInPlace } from '../../storage/durable.ts';
+import { putInPlace } from '../../storage/files/durable.ts';
 import { FAILED } from '../exit.ts';
 import { printable } from './text.ts';
 

@@ -7,7 +7,7 @@ import {
   type ImportCounts,
   isAheadOfScan,
   shownTally,
-} from '../../lib/import-counts.ts';
+} from '../../lib/user-data/import-counts.ts';
 import { program } from '../program.ts';
 import { type Column, type Look, table } from './table.ts';
 import { formatAge, plural, printable } from './text.ts';

@@ -1,6 +1,6 @@
 // Formats albums, artists and genres for the terminal.
 import type { AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
+import { formatDuration } from '../../lib/text/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
 import type { Listed, Lists } from '../resolve/albums.ts';
 import { type Column, type Look, moreLine, table } from './table.ts';

@@ -1,7 +1,7 @@
 // Text for the trash, restores and backups.
 import type { DeletedSongJson, MergedJson, RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
-import { RESTORE_SKIPS, SKIP_REASONS } from '../../lib/restore-skips.ts';
-import { RESTORE_COUNTS } from '../../lib/user-data-kinds.ts';
+import { RESTORE_SKIPS, SKIP_REASONS } from '../../lib/user-data/restore-skips.ts';
+import { RESTORE_COUNTS } from '../../lib/user-data/kinds.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
 import { type Colors, type Column, table } from './table.ts';

@@ -1,5 +1,5 @@
 // What status and roles look like in a terminal.
-import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import type { OtherVersionJson, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';

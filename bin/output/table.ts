@@ -1,7 +1,7 @@
 // Tables in a terminal, such as that of `search`. Lines fit the width, and only terminals get colours.
 import pc from 'picocolors';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
+import { formatDuration } from '../../lib/text/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
 import { fit, plural, printable, widthOf } from './text.ts';
 

@@ -65,7 +65,7 @@ export function formatSpan(ms: number): string {
   return ms < 9_950 ? `${Number((ms / 1000).toFixed(1))} s` : formatAge(ms);
 }
 
-export { formatBytes } from '../../lib/bytes-text.ts';
+export { formatBytes } from '../../lib/text/bytes-text.ts';
 
 /** One word of a command line, as a shell takes it. */
 export const quoted = (text: string): string => (/^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);

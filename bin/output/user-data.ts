@@ -4,7 +4,7 @@ import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/pla
 import type { RatingJson } from '../../lib/api/ratings.ts';
 import type { MissingJson, SongJson } from '../../lib/api/songs.ts';
 import type { StarJson } from '../../lib/api/stars.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
+import { formatDuration } from '../../lib/text/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
 import { rulesLine } from '../options/playlist-rules.ts';
 import { type Column, type Look, table } from './table.ts';

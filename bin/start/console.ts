@@ -4,7 +4,7 @@ import { isLoopback } from '../../discovery/address.ts';
 import { hostName } from '../../discovery/instance.ts';
 import { tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { OtherVersionJson } from '../../lib/api/status.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
+import { formatDuration } from '../../lib/text/duration-text.ts';
 import type { LogEvent } from '../../lib/log.ts';
 import type { Finding } from '../../peer/doctor/findings.ts';
 import { firewallAdvice } from '../../peer/doctor/firewall.ts';

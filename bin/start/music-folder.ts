@@ -2,7 +2,7 @@
 import { readFile, realpath } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
-import { type PowerShell, runPowerShell } from '../../lib/powershell.ts';
+import { type PowerShell, runPowerShell } from '../../lib/system/powershell.ts';
 import { lookUpFolder } from '../../storage/gate/look-up.ts';
 
 export interface Desktop {

@@ -1,5 +1,5 @@
 // The lines of `start` that say what it shares, and which settings it took over from last time.
-import { displayPath } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { SettingName, StartPlan } from '../../peer/core/startup/start-plan.ts';
 import { program } from '../program.ts';
 import { formatBytes, printable } from '../output/text.ts';

@@ -1,5 +1,5 @@
 // Live notifications of changes.
-import { kindsWith } from '../user-data-kinds.ts';
+import { kindsWith } from '../user-data/kinds.ts';
 import { deviceId } from './fields.ts';
 import { DEVICE_TYPES, person } from './playback.ts';
 import type { Routes } from './route.ts';

@@ -1,6 +1,6 @@
 // Imports from other programs. An import is filled with files, previewed, and then applied. It stays on the computer
 // that it was created on, for half an hour after its last use. Once applied, it can be listed and undone on any computer.
-import { forEachImportCount } from '../import-counts.ts';
+import { forEachImportCount } from '../user-data/import-counts.ts';
 import { PATH_CHARACTERS_MAX, PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../limits.ts';
 import { acknowledged, count, id, profile, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';

@@ -1,6 +1,6 @@
 // Recovering from accidents: recently deleted songs, restoring and verifying files, and backups of user data.
-import { forEachReason, RESTORE_SKIPS } from '../restore-skips.ts';
-import { forEachCount } from '../user-data-kinds.ts';
+import { forEachReason, RESTORE_SKIPS } from '../user-data/restore-skips.ts';
+import { forEachCount } from '../user-data/kinds.ts';
 import {
   BACKUP_INLINE_BYTES_MAX,
   QUERY_CHARACTERS_MAX,

@@ -1,6 +1,6 @@
 // The orders in which a playlist can be shown.
 import type { PlaylistSort } from '../api/playlists.ts';
-import { remembering } from '../remembering.ts';
+import { remembering } from '../collections/remembering.ts';
 import { compareSortTexts } from './collation.ts';
 import { sortText } from './names.ts';
 

@@ -1,7 +1,7 @@
 // The kinds of registers, by the first part of their keys, and whose they are. Replication treats all alike; what
 // differs is what may be dropped when a peer changes networks, and what a person reads in the event log.
 import { isId, type NetworkId } from '../ids.ts';
-import { registersWhere } from '../user-data-kinds.ts';
+import { registersWhere } from '../user-data/kinds.ts';
 
 /** Facts that one machine states about itself or others, and can state again or do without: they follow from its
  *  disk, filter what is read, or tell what a network did. Everything else, kinds of versions to come included, was made by

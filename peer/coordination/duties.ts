@@ -2,14 +2,14 @@
 // services of the roles that are held, and calls to those that others hold.
 import { EventEmitter } from 'node:events';
 import { awakeClock } from '../../lib/awake.ts';
-import { everySecond } from '../../lib/every-second.ts';
+import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import { type Coordinatorship, type FencingToken, type Role, ROLES, tokenText } from '../../lib/protocol/roles.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { ClaimStore } from '../../storage/claim-store.ts';
 import { Driver, type Untimed } from '../../lib/driver.ts';

@@ -2,7 +2,7 @@
 // `music`, what it has others fetch. Puts the parts together: what happens to cache, catalog, members and role goes to whom it
 // concerns, and what holders and people ask for is answered from them.
 import type { DistantLink, OffsiteJson } from '../../lib/api/copies.ts';
-import type { Background } from '../../lib/background.ts';
+import type { Background } from '../../lib/async/background.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
@@ -12,8 +12,8 @@ import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
 import { UNREADABLE_FOLDERS_KEY } from '../../lib/protocol/unreadable.ts';
 import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/protocol/setting.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';

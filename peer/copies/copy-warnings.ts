@@ -1,6 +1,6 @@
 // Logs when many songs have been deleted at once, and when there isn't enough space for copies.
 import type { Log, Trouble } from '../../lib/log.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';

@@ -1,6 +1,6 @@
 // Fetches what the copier (copier.ts) decides on: the whole payload into the cache, then what surrounds it in one file, so that
 // the song plays here and the file can be given when its owner is gone for ever.
-import type { Background } from '../../lib/background.ts';
+import type { Background } from '../../lib/async/background.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';

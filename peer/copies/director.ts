@@ -6,7 +6,7 @@
 // Each LAN has its own holder, which plans copies within that LAN (lans.ts). In a home with several subnets, the holder
 // with the smallest id plans for all of them.
 import { LRUCache } from 'lru-cache';
-import type { Background } from '../../lib/background.ts';
+import type { Background } from '../../lib/async/background.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { COPIES_QUEUED_MAX, PLACED_SONGS_MAX, PLACED_TARGETS_MAX } from '../../lib/limits.ts';
 import { checker } from '../../lib/check.ts';

@@ -1,7 +1,7 @@
 // Completes copied songs with what is needed to restore all their files: covers and lyrics that were unavailable or
 // were added later, and the tags of further files with the same audio. Each is fetched when an owner is online.
 import { LRUCache } from 'lru-cache';
-import type { Background } from '../../lib/background.ts';
+import type { Background } from '../../lib/async/background.ts';
 import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
 import { COPY_FILES_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';

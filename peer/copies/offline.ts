@@ -2,12 +2,12 @@
 // If it keeps the off-site backup, it also downloads the songs of other LANs.
 // Downloads are queued a few at a time, and the queue is topped up as they finish.
 import type { Collection, PinnedCollectionJson } from '../../lib/api/copies.ts';
-import { formatBytes } from '../../lib/bytes-text.ts';
+import { formatBytes } from '../../lib/text/bytes-text.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { PINNED_COLLECTIONS_MAX } from '../../lib/limits.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Millis, restAfter } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';

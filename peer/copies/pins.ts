@@ -13,7 +13,7 @@ import type { Song, SongFile } from '../../storage/library/song-view.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { Copying } from './copying.ts';
 import type { Keeping } from './keeping.ts';
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
 

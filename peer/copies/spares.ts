@@ -3,7 +3,7 @@
 //
 // Each computer works out for itself whether it is the one to store them, because the role `music` may be held by a
 // release that knows nothing about disks. If two decide that they are, one of the spares is merely surplus.
-import type { Background } from '../../lib/background.ts';
+import type { Background } from '../../lib/async/background.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';

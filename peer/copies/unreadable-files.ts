@@ -3,7 +3,7 @@
 import { basename, dirname } from 'node:path';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
-import { displayPath } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import {
   encodeFolderNames,
@@ -14,8 +14,8 @@ import {
   UNREADABLE_PREFIX,
   unreadableKey,
 } from '../../lib/protocol/unreadable.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';

@@ -2,7 +2,7 @@
 import type { ApiEvent } from '../../lib/api/events.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import { FollowedFiles } from '../imports/followed-files.ts';
 import type { PlaylistFiles } from '../library/playlist-files.ts';
 import type { People } from '../user-data/user-data.ts';

@@ -2,7 +2,7 @@
 // network to be in, and a port.
 import type { Unicast } from '../../discovery/unicast.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import { systemClock } from '../../lib/time.ts';
 import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';

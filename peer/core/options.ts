@@ -1,11 +1,11 @@
 // The options that a peer is started with.
 import type { Address } from '../../discovery/address.ts';
 import type { DemoControl } from '../../lib/api/demo.ts';
-import type { Background } from '../../lib/background.ts';
-import type { HttpAddress } from '../../lib/http-address.ts';
+import type { Background } from '../../lib/async/background.ts';
+import type { HttpAddress } from '../../lib/text/http-address.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Role } from '../../lib/protocol/roles.ts';
-import type { Inhibit } from '../../lib/stay-awake.ts';
+import type { Inhibit } from '../../lib/system/stay-awake.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';

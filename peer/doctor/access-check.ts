@@ -8,7 +8,7 @@ import type { Interface } from '../../discovery/interfaces.ts';
 import type { AccessJson } from '../../lib/api/computer.ts';
 import { codeOf } from '../../lib/errors.ts';
 import { ACCESS_CHECK_MS } from '../../lib/limits.ts';
-import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
+import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { Clock } from '../../lib/time.ts';
 import { access, constants, readdir } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';

@@ -4,7 +4,7 @@ import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { PROBES_MIN, commandLine, type Evidence, machineNames, type Rule } from './evidence.ts';
 import { type ProbedMachine, percentLost } from './probed-machine.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 
 const WEAK_PERCENT = 20;
 /** Peers join their groups anew every minute (discovery/multicast-socket.ts). */

@@ -2,8 +2,8 @@
 import { interfaceTowards } from '../../discovery/interfaces.ts';
 import type { AccessJson } from '../../lib/api/computer.ts';
 import type { LanJson } from '../../lib/api/network.ts';
-import { command } from '../../lib/command.ts';
-import { quotePowerShell } from '../../lib/powershell.ts';
+import { command } from '../../lib/system/command.ts';
+import { quotePowerShell } from '../../lib/system/powershell.ts';
 import { PROBES_MIN, commandLine, type Diagnosis, isAbroad, lanOf, type Rule } from './evidence.ts';
 
 /** Datagrams dropped in the life of a peer that nobody notices. */

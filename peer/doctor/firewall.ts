@@ -1,7 +1,7 @@
 // The line that lets others through this machine's firewall, by which firewall is there. Shown to a peer that nobody
 // answers; never run by us.
 import { realpath } from 'node:fs/promises';
-import { quotePowerShell } from '../../lib/powershell.ts';
+import { quotePowerShell } from '../../lib/system/powershell.ts';
 import { findProgram, type System, thisSystem } from '../../lib/programs.ts';
 
 export interface Ports {

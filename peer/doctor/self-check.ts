@@ -2,7 +2,7 @@
 // answer where multicast does not reach them, this machine calls them by their addresses.
 import { type Address, parseAddress } from '../../discovery/address.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
-import { everySecond } from '../../lib/every-second.ts';
+import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { PEER_PORT_DEFAULT } from '../transport/ports.ts';

@@ -1,6 +1,6 @@
 // Explains why a member is unreachable and what to do about it, for `status` and `doctor`.
 import type { UnreachableJson } from '../../lib/api/status.ts';
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 import { shortId } from '../../lib/ids.ts';
 
 export const unreachableName = ({ id, name }: UnreachableJson): string => name || shortId(id);

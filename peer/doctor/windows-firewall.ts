@@ -1,6 +1,6 @@
 // Reads whether Windows Firewall keeps other machines from reaching this program. Windows may deliver a program's own
 // multicasts even then, so the echo test that works on Linux is not enough. Nothing here changes a setting.
-import { type PowerShell, quotePowerShell, runPowerShell } from '../../lib/powershell.ts';
+import { type PowerShell, quotePowerShell, runPowerShell } from '../../lib/system/powershell.ts';
 
 export interface BlockedNetwork {
   /** The name of the interface, as Node lists it. */

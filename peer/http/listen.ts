@@ -2,7 +2,7 @@
 // default port, the next free one is used.
 import type { Server } from 'node:http';
 import { isIPv6 } from 'node:net';
-import { HTTP_PORT_DEFAULT, type HttpAddress } from '../../lib/http-address.ts';
+import { HTTP_PORT_DEFAULT, type HttpAddress } from '../../lib/text/http-address.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PORT_TRIES } from '../../lib/limits.ts';
 

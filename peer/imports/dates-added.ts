@@ -1,7 +1,7 @@
 // Imports the dates on which songs were added to another program. A track has one date for everyone: the earliest that
 // its file or anybody's import gives. It is stored as a correction that only imports write.
 import type { SongId } from '../../lib/ids.ts';
-import type { Tally } from '../../lib/import-counts.ts';
+import type { Tally } from '../../lib/user-data/import-counts.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Change } from '../replication/transaction.ts';
 import { correctionKey, encodeCorrection } from '../user-data/correction.ts';

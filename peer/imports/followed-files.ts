@@ -6,10 +6,10 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/home-path.ts';
+import { expandHome } from '../../lib/system/home-path.ts';
 import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import { lookUpRealPath } from '../../storage/gate/look-up.ts';
 import type { Members } from '../members/members.ts';

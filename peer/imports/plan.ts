@@ -7,7 +7,7 @@ import {
   type ImportCounts,
   importCounts,
   type Tally,
-} from '../../lib/import-counts.ts';
+} from '../../lib/user-data/import-counts.ts';
 import { plainName } from '../../lib/music/names.ts';
 import { LISTED_PER_ENTRY, type MarkEntry, type PlayEntry, slices } from '../user-data/imports/entries.ts';
 import { MARK_COUNTS, MARK_TYPES, markChange } from '../user-data/imported-marks.ts';

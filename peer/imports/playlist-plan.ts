@@ -1,6 +1,6 @@
 // Works out which playlists an import creates, and which it adds to.
 import type { ItemId, PlaylistId, SongId } from '../../lib/ids.ts';
-import type { Tally } from '../../lib/import-counts.ts';
+import type { Tally } from '../../lib/user-data/import-counts.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { tidy } from '../../lib/music/playlist-syntax.ts';
 import { comparable } from '../../lib/typed-names.ts';

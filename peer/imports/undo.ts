@@ -2,7 +2,7 @@
 // record is deleted last, so an interrupted undo can be repeated.
 import type { UndoneImportJson } from '../../lib/api/imports.ts';
 import type { SongId } from '../../lib/ids.ts';
-import { importCounts } from '../../lib/import-counts.ts';
+import { importCounts } from '../../lib/user-data/import-counts.ts';
 import { profilePart } from '../user-data/base/profile.ts';
 import { Batches } from '../user-data/imports/batches.ts';
 import type { Entry, MarkEntry, PlaylistEntry } from '../user-data/imports/entries.ts';

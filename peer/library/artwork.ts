@@ -3,11 +3,11 @@
 import { isCompanion } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
-import { LimitedQueue } from '../../lib/limited-queue.ts';
+import { LimitedQueue } from '../../lib/async/limited-queue.ts';
 import { COVERS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
 import type { ArtistPicture, Cover } from '../../lib/music/file-details.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { collectYoungGarbage } from '../../lib/young-garbage.ts';
+import { collectYoungGarbage } from '../../lib/system/young-garbage.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Song, SongFile } from '../../storage/library/song-view.ts';
 import { picturesIn } from '../../storage/scanner/tags/details.ts';

@@ -1,7 +1,7 @@
 // The time at which a list last changed, which music apps compare to decide whether to load it again. Nothing records
 // when a song was removed or moved, so each computer notes when it first sees the list with new contents.
 import { createHash } from 'node:crypto';
-import { inTurns, type Steps } from '../../lib/in-turns.ts';
+import { inTurns, type Steps } from '../../lib/async/in-turns.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 

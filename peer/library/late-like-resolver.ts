@@ -1,8 +1,8 @@
 // Looks for the songs of late likes whenever the library changes, and turns those that it finds into ordinary likes.
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import { type Clock, type Millis, restAfter } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';

@@ -2,9 +2,9 @@
 // gives back, and a picture that crashes the decoder must not take the peer with it.
 import { constants } from 'node:os';
 import { PeerError } from '../../lib/errors.ts';
-import { HelperProcess } from '../../lib/helper-process.ts';
+import { HelperProcess } from '../../lib/system/helper-process.ts';
 import { PICTURE_DECODING_MS } from '../../lib/limits.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { ShrinkReply, ShrinkRequest } from './picture-process.ts';
 import { looksComplete } from './picture-structure.ts';
 import { pictureTypeOf } from './picture-type.ts';

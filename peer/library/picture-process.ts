@@ -1,6 +1,6 @@
 // The child process that decodes and shrinks pictures, with the optional package `sharp`.
 import { HTTP_PICTURE_PIXELS_MAX, PICTURE_DECODING_BYTES_MAX } from '../../lib/limits.ts';
-import { collectYoungGarbage } from '../../lib/young-garbage.ts';
+import { collectYoungGarbage } from '../../lib/system/young-garbage.ts';
 import { decodingBytes, type PictureHeader } from './picture-memory.ts';
 
 const QUALITY = 82;

@@ -1,7 +1,7 @@
 // Covers in the sizes that clients ask for: from this computer's disk, else from a computer that has the cover, else
 // made from the original, else from a larger thumbnail. A cover that cannot be shrunk is sent whole.
 import { PeerError } from '../../lib/errors.ts';
-import { LimitedQueue } from '../../lib/limited-queue.ts';
+import { LimitedQueue } from '../../lib/async/limited-queue.ts';
 import { PIECE_BYTES_MAX, THUMBNAIL_REQUESTS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
 import type { ThumbnailStore } from '../../storage/cache/thumbnail-store.ts';
 import type { ByteHandler } from '../sharing/server.ts';

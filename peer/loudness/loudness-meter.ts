@@ -12,12 +12,12 @@ import {
 import { parseDescriptionKey } from '../../lib/music/song.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Database } from '../../storage/database.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { LoudnessStore } from '../../storage/loudness-store.ts';
+import { LoudnessStore } from '../../storage/stores/loudness-store.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { SoundReader } from '../../storage/sound/sound-reader.ts';
 import type { Members } from '../members/members.ts';

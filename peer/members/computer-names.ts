@@ -7,7 +7,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { NAME_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Trouble } from '../../lib/log.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Replica } from '../replication/replica.ts';

@@ -4,7 +4,7 @@ import { EventEmitter } from 'node:events';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import { type Feature, supports } from '../../lib/protocol/features.ts';
-import type { Shutdown } from '../../lib/shutdown.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import type { OtherNetworks } from '../replication/other-networks.ts';
 import type { Replica } from '../replication/replica.ts';

@@ -8,7 +8,7 @@
 // without confirmation.
 import { identityOf, type Lan } from '../../discovery/lan-watcher.ts';
 import { checker } from '../../lib/check.ts';
-import { everySecond } from '../../lib/every-second.ts';
+import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Connection, Handler } from '../transport/stream/connection.ts';

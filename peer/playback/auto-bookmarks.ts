@@ -1,7 +1,7 @@
 // Watches the queues, and bookmarks long recordings and audiobooks as people listen to them. Each queue is watched by the
 // peer that its first device is connected to, so there is one writer, and speakers need no open page.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';

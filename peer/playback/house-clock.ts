@@ -5,7 +5,7 @@
 // `time` null -> [shared clock in ms, 1 if it has settled]
 import { LRUCache } from 'lru-cache';
 import { checker } from '../../lib/check.ts';
-import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/following-clock.ts';
+import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/clocks/following-clock.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX } from '../../lib/limits.ts';
 import { type Clock, type Millis, untilNextMultiple } from '../../lib/time.ts';

@@ -4,7 +4,7 @@
 // Every computer watches every queue. The one that the queue's device is connected to acts at once, and the others
 // only if the work is still undone a few seconds later. So there is no role to hand over when a computer dies.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import { allowedVersionOf } from '../user-data/queues/explicit.ts';

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type PowerShell, runPowerShell } from '../../lib/powershell.ts';
+import { type PowerShell, runPowerShell } from '../../lib/system/powershell.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 
 const POWER_LINE_STATUS =

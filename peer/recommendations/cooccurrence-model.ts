@@ -3,8 +3,8 @@
 import type { SongId } from '../../lib/ids.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import { remembering } from '../../lib/remembering.ts';
-import { declarationOf } from '../../lib/user-data-kinds.ts';
+import { remembering } from '../../lib/collections/remembering.ts';
+import { declarationOf } from '../../lib/user-data/kinds.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';

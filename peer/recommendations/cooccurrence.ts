@@ -1,6 +1,6 @@
 // Finds songs that occur together: played in one sitting, added to one playlist, or liked at about the same time.
 import type { SongId } from '../../lib/ids.ts';
-import { remembering } from '../../lib/remembering.ts';
+import { remembering } from '../../lib/collections/remembering.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { SongLists } from './song-lists.ts';
 

@@ -4,7 +4,7 @@ import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { encodeSound, type Sound, soundKey } from '../../lib/music/audio-features.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Library } from '../../storage/library/library.ts';
-import type { SoundStore } from '../../storage/sound-store.ts';
+import type { SoundStore } from '../../storage/stores/sound-store.ts';
 import { soundFileOf } from '../../storage/sound/messages.ts';
 import type { SoundReader } from '../../storage/sound/sound-reader.ts';
 import { type Analysis, AnalysisPasses, type PassOptions } from './analysis-passes.ts';

@@ -1,14 +1,14 @@
 // Knows whether this computer's database is damaged or has lost changes, and which daily backup can help.
 import { join } from 'node:path';
 import type { DatabaseJson } from '../../lib/api/status.ts';
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { latestCommits } from '../../storage/commit-log.ts';
-import { watchForDamage } from '../../storage/database-damage.ts';
+import { watchForDamage } from '../../storage/stores/database-damage.ts';
 import type { Database } from '../../storage/database.ts';
-import { type CommitNumbers, type Loss, readLastStop, writeLastStop } from '../../storage/last-stop.ts';
+import { type CommitNumbers, type Loss, readLastStop, writeLastStop } from '../../storage/stores/last-stop.ts';
 import { backupsFolder, backupsIn } from './backup/automatic.ts';
 
 /** Nothing can show that a person has made the lost changes again, so the notice ends by itself. */

@@ -2,11 +2,11 @@
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/home-path.ts';
-import { displayPath } from '../../lib/path-bytes.ts';
+import { expandHome } from '../../lib/system/home-path.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import { readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
 import { DiskAway } from '../../storage/disks/away.ts';
-import { exists, isReachable } from '../../storage/durable.ts';
+import { exists, isReachable } from '../../storage/files/durable.ts';
 import { realpath } from '../../storage/gate/fs.ts';
 import { isPresent, probe } from '../../storage/gate/presence.ts';
 import { type Destination, destinationsIn, NamedWriter } from './destinations.ts';

@@ -1,5 +1,5 @@
 // The songs of an empty or missing music folder don't count as deleted, because its disk may only be unplugged.
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 import { shortId } from '../../lib/ids.ts';
 
 export const missingFolderHint = (self: string): string =>

@@ -2,11 +2,11 @@
 // folder whose name is taken by something else gets a number.
 import { dirname, join, posix } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
-import { KeyedQueue } from '../../lib/keyed-queue.ts';
+import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
+import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
-import { syncFolder } from '../../storage/durable.ts';
+import { syncFolder } from '../../storage/files/durable.ts';
 import { lstat, mkdir } from '../../storage/gate/fs.ts';
 import { isWindowsName, safeName } from './file-names.ts';
 import { type Contents, hasContentsOf, type Place, sizeAt, writeNewFile } from './target-folder.ts';

@@ -5,8 +5,8 @@ import type { PeerId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { isFileError } from '../../storage/read-hashes.ts';
-import type { Original } from '../../storage/verify-original.ts';
+import { isFileError } from '../../storage/files/read-hashes.ts';
+import type { Original } from '../../storage/files/verify-original.ts';
 import type { Originals } from '../verification/originals.ts';
 import { type Readers, sourceOf } from './restore-plan.ts';
 

@@ -1,15 +1,15 @@
 // Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
 import { resolve } from 'node:path';
 import type { RestoreJson } from '../../lib/api/recovery.ts';
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/home-path.ts';
+import { expandHome } from '../../lib/system/home-path.ts';
 import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
-import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
-import type { StayAwake } from '../../lib/stay-awake.ts';
+import type { StayAwake } from '../../lib/system/stay-awake.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
-import { isReachable } from '../../storage/durable.ts';
+import { isReachable } from '../../storage/files/durable.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { gateOf, holdGate } from '../../storage/gate/gates.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';

@@ -2,7 +2,7 @@
 // ones are kept.
 import { basename, extname } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
-import { KeyedQueue } from '../../lib/keyed-queue.ts';
+import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
 import type { ArtistPicture } from '../../lib/music/file-details.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { parseLyrics } from '../../storage/scanner/tags/lyrics.ts';

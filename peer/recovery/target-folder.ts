@@ -6,13 +6,13 @@ import { contentId } from '../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
-import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { diskProblem } from '../../storage/disks/disk-error.ts';
-import { makeFolder, putInPlace } from '../../storage/durable.ts';
+import { makeFolder, putInPlace } from '../../storage/files/durable.ts';
 import { lstat, open, rm } from '../../storage/gate/fs.ts';
 import { readAt } from '../../storage/open-files.ts';
-import { isFileError } from '../../storage/read-hashes.ts';
+import { isFileError } from '../../storage/files/read-hashes.ts';
 import type { SongPath } from './file-names.ts';
 
 export interface Place {

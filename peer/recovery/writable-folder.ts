@@ -1,9 +1,9 @@
 // Checks a folder that somebody has chosen on this computer's disks.
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/home-path.ts';
+import { expandHome } from '../../lib/system/home-path.ts';
 import { diskProblem } from '../../storage/disks/disk-error.ts';
-import { exists, makeFolder } from '../../storage/durable.ts';
+import { exists, makeFolder } from '../../storage/files/durable.ts';
 import { mkdtemp, realpath, rmdir } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { isSharedWith } from '../../storage/scanner/folders/is-shared.ts';

@@ -9,7 +9,7 @@ import type { Random } from '../../lib/random.ts';
 import type { Clock } from '../../lib/time.ts';
 import { headOf, type Vector } from '../../lib/protocol/vector.ts';
 import type { Aside } from '../../storage/aside.ts';
-import { isDownload } from '../../storage/downloads.ts';
+import { isDownload } from '../../storage/stores/incoming-deltas.ts';
 import type { Merging } from '../../storage/operation-batch.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Salvaged } from '../../storage/salvage.ts';

@@ -9,7 +9,7 @@ import {
   parseHoldingKey,
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
-import { ifReadable } from '../../storage/file-rows.ts';
+import { ifReadable } from '../../storage/stores/file-rows.ts';
 import type { FileStore, StoredHolding } from '../../storage/file-store.ts';
 import { compareCompleteness } from '../../storage/library/completeness.ts';
 

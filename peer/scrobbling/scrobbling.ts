@@ -4,7 +4,7 @@ import type { ServiceName } from '../../lib/api/scrobbling-names.ts';
 import type { ScrobblingJson } from '../../lib/api/scrobbling.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX, SCROBBLE_LISTED_PLAYS_MAX } from '../../lib/limits.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { parseUrl } from '../internet/internet.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { isId } from '../../lib/ids.ts';
-import { makeFolder, saveFile } from '../../storage/durable.ts';
+import { makeFolder, saveFile } from '../../storage/files/durable.ts';
 import { readdir, readFile, rm } from '../../storage/gate/fs.ts';
 import type { Link } from '../user-data/scrobbling-links.ts';
 import type { Credentials, Listen } from './service.ts';

@@ -1,7 +1,7 @@
 // Runs a service's jobs in a child process, for work that doesn't fit the heap of a service thread.
 import { messageOf, PeerError } from '../../lib/errors.ts';
-import { HelperProcess, type Connection as HelperConnection } from '../../lib/helper-process.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { HelperProcess, type Connection as HelperConnection } from '../../lib/system/helper-process.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** The process answers each request with one of these. */

@@ -3,7 +3,7 @@
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import { isDiskAway } from '../../storage/first-to-read.ts';
+import { isDiskAway } from '../../storage/files/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { DISTANT_PATIENCE, NEARBY_SILENT_MS, SILENT_MS } from './provider.ts';
 import { isFinal } from './requests.ts';

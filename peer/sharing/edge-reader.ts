@@ -15,7 +15,7 @@ import {
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import { firstToRead, diskSource, type Race } from '../../storage/first-to-read.ts';
+import { firstToRead, diskSource, type Race } from '../../storage/files/first-to-read.ts';
 import type { Edge, LocalFiles } from '../../storage/local-files.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';

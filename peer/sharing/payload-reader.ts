@@ -7,7 +7,7 @@ import { chunkCount } from '../../lib/music/content.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import { isStalled, diskSource, type Race, skipIfSlow } from '../../storage/first-to-read.ts';
+import { isStalled, diskSource, type Race, skipIfSlow } from '../../storage/files/first-to-read.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';

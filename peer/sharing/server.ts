@@ -5,7 +5,7 @@ import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import { firstToRead, diskSource, type Race } from '../../storage/first-to-read.ts';
+import { firstToRead, diskSource, type Race } from '../../storage/files/first-to-read.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import {
   CHUNK_METHOD,

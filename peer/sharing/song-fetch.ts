@@ -8,7 +8,7 @@ import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../..
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
-import { isDiskAway } from '../../storage/first-to-read.ts';
+import { isDiskAway } from '../../storage/files/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn, LOOK_MS, NO_LONGER_NEEDED, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
 import { DISTANT_PATIENCE, type Provider } from './provider.ts';

@@ -1,6 +1,6 @@
 // How a listener's wait for music ends: with the bytes, with the reason why there are none, or because they left.
 import { DISK_IS_AWAY, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
-import { firstToRead, isDiskAway, type ReadSource } from '../../storage/first-to-read.ts';
+import { firstToRead, isDiskAway, type ReadSource } from '../../storage/files/first-to-read.ts';
 
 export const unavailable = (cause?: unknown): PeerError =>
   new PeerError('SONG_UNAVAILABLE', isDiskAway(cause) ? DISK_IS_AWAY : NO_MACHINE_HAS_IT, { cause });

@@ -7,7 +7,7 @@ import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import { SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { type NetworkSpeaker, networkSpeakerIdOf, type NetworkSpeakerState } from '../playback/open-devices.ts';
 import type { HouseQueue } from '../playback/remote.ts';

@@ -1,7 +1,7 @@
 // Looks for network speakers on trusted LANs, and keeps a driver for each.
 import { type Interface, ownAddresses } from '../../discovery/interfaces.ts';
 import { messageOf } from '../../lib/errors.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Driver } from './driver.ts';
 import type { RunningOutput, SpeakerHost } from './outputs.ts';
 import type { Renderer, RendererFinder } from './renderer.ts';

@@ -10,7 +10,7 @@ import { gainOf } from '../../lib/music/loudness.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import * as follower from '../../lib/playback/follower.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
 import { DriftCorrector } from './drift-corrector.ts';

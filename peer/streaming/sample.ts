@@ -1,6 +1,6 @@
 // The generated sample. It lets people hear that the program works, in a house that has no music yet.
 import type { StatusJson } from '../../lib/api/status.ts';
-import { everySecond } from '../../lib/every-second.ts';
+import { everySecond } from '../../lib/clocks/every-second.ts';
 import { SAMPLE_TUNE } from '../../lib/music/wav.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { AudioSource } from './audio-source.ts';

@@ -5,7 +5,7 @@ import { type Address, formatAddress, isLoopback, isPublicHost } from '../../dis
 import { hostName } from '../../discovery/instance.ts';
 import { ownAddresses } from '../../discovery/interfaces.ts';
 import type { Route } from '../../discovery/tunnels.ts';
-import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { GONE_PAGE_LIFE_MS, PEERS_REMEMBERED_MAX, WEB_HOSTS_MAX } from '../../lib/limits.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';

@@ -27,7 +27,7 @@ import type { Log } from '../../lib/log.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { Beat } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
-import { eachStep } from '../../lib/shutdown.ts';
+import { eachStep } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { Beacon, isBeacon } from './beacon.ts';
 import { Datagrams, type Received } from './datagrams.ts';

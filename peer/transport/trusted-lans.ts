@@ -10,7 +10,7 @@ import type { Lan, LanWatcher } from '../../discovery/lan-watcher.ts';
 import type { LanJson } from '../../lib/api/network.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { LANS_REMEMBERED_MAX } from '../../lib/limits.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { findStored, identifiedBy, learn, matches, type StoredLan, withEvidence } from './stored-lans.ts';
 import { isTailscaleAddress } from './overlay.ts';
 

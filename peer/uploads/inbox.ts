@@ -7,9 +7,9 @@ import {
   UPLOADS_KEPT_MAX,
   UPLOADS_OPEN_MAX,
 } from '../../lib/api/upload-limits.ts';
-import { formatBytes } from '../../lib/bytes-text.ts';
+import { formatBytes } from '../../lib/text/bytes-text.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Clock } from '../../lib/time.ts';
 import { readdir, rm, rmdir } from '../../storage/gate/fs.ts';
 import { gateOf, type HeldGate, holdGate } from '../../storage/gate/gates.ts';

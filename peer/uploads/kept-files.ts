@@ -1,6 +1,6 @@
 // Copies an undone upload's files into the data folder, where nothing evicts them, and back into their music folder.
 import { dirname, join, posix } from 'node:path';
-import { makeFolder, syncFolder } from '../../storage/durable.ts';
+import { makeFolder, syncFolder } from '../../storage/files/durable.ts';
 import { blocksOf, lstat, rm, rmdir } from '../../storage/gate/fs.ts';
 import { entriesOf, isMusic } from '../../storage/scanner/folders/folder.ts';
 import { Obstacle } from '../recovery/outcome.ts';

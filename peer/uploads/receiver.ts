@@ -4,8 +4,8 @@ import type { OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads
 import { networkHash } from '../../lib/crypto/network-key.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, hex, ID_BYTES, type SongId } from '../../lib/ids.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
-import { CompanionFiles } from '../../storage/companion-files.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import { CompanionFiles } from '../../storage/files/companion-files.ts';
 import { isDiskFault, probe } from '../../storage/gate/presence.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type Outcome, stoppedBy } from '../recovery/outcome.ts';

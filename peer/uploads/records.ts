@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { INBOX_QUOTA_BYTES } from '../../lib/api/upload-limits.ts';
 import type { OfferedFile, UploadJson, UploadResultJson } from '../../lib/api/uploads.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
-import { makeFolder, saveFile } from '../../storage/durable.ts';
+import { makeFolder, saveFile } from '../../storage/files/durable.ts';
 import { readdir, readFile, rm } from '../../storage/gate/fs.ts';
 
 export interface InboxSetting {

@@ -2,7 +2,7 @@
 import { uptime } from 'node:os';
 import { dirname, join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { mkdir, open, rm, writeFile } from '../../storage/gate/fs.ts';
 import { STAGING, statsOf } from './disk.ts';
 import { stagedPaths, withSlashes } from './names.ts';

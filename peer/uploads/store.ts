@@ -5,7 +5,7 @@ import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { isSame } from '../../lib/music/fold.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { putInPlace, syncFile, syncFolder } from '../../storage/durable.ts';
+import { putInPlace, syncFile, syncFolder } from '../../storage/files/durable.ts';
 import { lstat, mkdir, rm, rmdir } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';

@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { UPLOADS_KEPT_MAX } from '../../lib/api/upload-limits.ts';
 import type { InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads.ts';
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';

@@ -1,7 +1,7 @@
 // Collects which user data has changed, and whose, so that pages fetch only that.
 import { USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
-import { USER_DATA_KINDS } from '../../lib/user-data-kinds.ts';
+import { USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
 import { REGISTERS } from './kinds.ts';
 import { parseProfilePart } from './base/profile.ts';
 import { startedPathOf } from './queues/started.ts';

@@ -1,5 +1,5 @@
-// The implementation of each kind that lib/user-data-kinds.ts declares.
-import type { KindName, KindWith, RegisterOf } from '../../lib/user-data-kinds.ts';
+// The implementation of each kind that lib/user-data/kinds.ts declares.
+import type { KindName, KindWith, RegisterOf } from '../../lib/user-data/kinds.ts';
 import { accounts } from './accounts/account.ts';
 import { alarmBackup, alarms } from './alarms/alarm.ts';
 import type { Backup } from './base/backup.ts';

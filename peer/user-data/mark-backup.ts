@@ -1,6 +1,6 @@
 // Backs up likes, ratings and hidden things, whose records have the same fields.
 import type { SongId } from '../../lib/ids.ts';
-import type { RestoreCount } from '../../lib/user-data-kinds.ts';
+import type { RestoreCount } from '../../lib/user-data/kinds.ts';
 import { type Backup, type Fields, type MergeTarget, parse, winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { newest } from './base/merge.ts';

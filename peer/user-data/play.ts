@@ -10,7 +10,7 @@
 // The third element names a clearing that came before the play, although its time is not earlier.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
+import { formatDuration } from '../../lib/text/duration-text.ts';
 import { contentId, hex, isHalfId, isId, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';

@@ -3,8 +3,8 @@
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
-import { inTurns } from '../../lib/in-turns.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { inTurns } from '../../lib/async/in-turns.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';

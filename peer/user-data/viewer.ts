@@ -2,9 +2,9 @@
 // docs/internals/SECURITY.md describes the rules.
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId } from '../../lib/ids.ts';
-import { command } from '../../lib/command.ts';
+import { command } from '../../lib/system/command.ts';
 import { OWNED_EVENTS } from '../../lib/protocol/kinds.ts';
-import { declarationOf } from '../../lib/user-data-kinds.ts';
+import { declarationOf } from '../../lib/user-data/kinds.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { textTest } from './playlists/smart/fits.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';

@@ -1,7 +1,7 @@
 // Decides which changes of user data one subscriber is told about. It follows the rules in viewer.ts.
 import type { UserDataChange } from '../../lib/api/events.ts';
 import { HTTP_EVENT_CHANGES_MAX } from '../../lib/limits.ts';
-import { LISTENING_TOPICS } from '../../lib/user-data-kinds.ts';
+import { LISTENING_TOPICS } from '../../lib/user-data/kinds.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
 import type { People } from './user-data.ts';

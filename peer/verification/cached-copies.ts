@@ -5,7 +5,7 @@ import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { CopyVerdict } from '../../storage/cache/verify-copy.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Song } from '../../storage/library/song-view.ts';
-import type { Pace } from '../../storage/read-hashes.ts';
+import type { Pace } from '../../storage/files/read-hashes.ts';
 
 const POLL_MS: Millis = 50;
 /** The first download may have started before all of the damage was found. */

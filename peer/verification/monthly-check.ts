@@ -1,6 +1,6 @@
 // Verifies all files slowly in the background, about once a month. It gives way to anything that people are doing,
 // and continues with the same file later, also after a restart.
-import type { Background } from '../../lib/background.ts';
+import type { Background } from '../../lib/async/background.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import { unlessAborted } from '../sharing/waiting.ts';
 import type { Progress, ProgressStore } from './progress-store.ts';

@@ -1,7 +1,7 @@
 // Verifies the files in this computer's music folders, lists the damaged ones, and repairs or accepts them on request.
 import type { FileStore } from '../../storage/file-store.ts';
-import { isFileError, type Pace } from '../../storage/read-hashes.ts';
-import { replaceDamagedFile } from '../../storage/replace-damaged-file.ts';
+import { isFileError, type Pace } from '../../storage/files/read-hashes.ts';
+import { replaceDamagedFile } from '../../storage/files/replace-damaged-file.ts';
 import type { Scanner } from '../../storage/scanner/scanner.ts';
 import {
   isOriginal,
@@ -9,7 +9,7 @@ import {
   type Original,
   type OriginalVerdict,
   verifyOriginal,
-} from '../../storage/verify-original.ts';
+} from '../../storage/files/verify-original.ts';
 
 export class Originals {
   readonly #files: FileStore;

@@ -5,8 +5,8 @@ import type { PayloadId, SongId } from '../../lib/ids.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isDiskFault } from '../../storage/gate/presence.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { isFileError, type Pace } from '../../storage/read-hashes.ts';
-import { isOriginal, type Original, type OriginalVerdict } from '../../storage/verify-original.ts';
+import { isFileError, type Pace } from '../../storage/files/read-hashes.ts';
+import { isOriginal, type Original, type OriginalVerdict } from '../../storage/files/verify-original.ts';
 import type { CachedCopies } from './cached-copies.ts';
 import type { Originals } from './originals.ts';
 

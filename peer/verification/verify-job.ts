@@ -2,7 +2,7 @@
 import { REPAIR_FAILURES, type RepairFailure, type VerifyJson } from '../../lib/api/recovery.ts';
 import { messageOf } from '../../lib/errors.ts';
 import { VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
-import { displayPath } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import { unlessAborted } from '../sharing/waiting.ts';
 import type { Item, StoredAudio, Verdict } from './stored-audio.ts';
 

@@ -5,8 +5,8 @@ import { checker } from '../../lib/check.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { isFileError, type Pace } from '../../storage/read-hashes.ts';
-import { isOriginal, type OriginalVerdict } from '../../storage/verify-original.ts';
+import { isFileError, type Pace } from '../../storage/files/read-hashes.ts';
+import { isOriginal, type OriginalVerdict } from '../../storage/files/verify-original.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { Originals } from './originals.ts';
 

@@ -14,7 +14,7 @@ import { DiskAway } from '../disks/away.ts';
 import * as nodeFileSystem from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, type OpenFiles } from '../open-files.ts';
-import type { Pace } from '../read-hashes.ts';
+import type { Pace } from '../files/read-hashes.ts';
 import { DiskSpace } from './disk-space.ts';
 import { type Edges, edgesDiskBytes, edgesHeader } from './edges.ts';
 import { CacheEntry, type Evictable } from './entry.ts';

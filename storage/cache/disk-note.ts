@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { saveFile } from '../durable.ts';
+import { saveFile } from '../files/durable.ts';
 import { readdir, readFile, rm } from '../gate/fs.ts';
 import { isDiskFault } from '../gate/presence.ts';
 

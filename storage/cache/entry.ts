@@ -12,7 +12,7 @@
 import { bitmapBytes, chunkCount, hasBit, HASH_BYTES, sha256 } from '../../lib/music/content.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { blockBytes, edgesDiskBytes, type EdgesHeader } from './edges.ts';
 

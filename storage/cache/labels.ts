@@ -6,8 +6,8 @@ import { contentId, type FileId, isId, type PayloadId, type SongId } from '../..
 import { COPY_LABEL_BYTES_MAX } from '../../lib/limits.ts';
 import { decodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { ignoreUnlessAway, readFromDisk } from '../disks/away.ts';
-import { saveFile } from '../durable.ts';
-import { ifReadable } from '../file-rows.ts';
+import { saveFile } from '../files/durable.ts';
+import { ifReadable } from '../stores/file-rows.ts';
 import { readFile, rm, stat } from '../gate/fs.ts';
 import { fieldsOf, type FileName, parseFileNames } from './file-name.ts';
 import { labelName } from './folder.ts';

@@ -6,7 +6,7 @@ import { messageOf } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { WallClock } from '../../lib/time.ts';
-import { syncFolder } from '../durable.ts';
+import { syncFolder } from '../files/durable.ts';
 import type { Database } from '../database.ts';
 import { statfs, writeFile } from '../gate/fs.ts';
 import type { OpenFiles } from '../open-files.ts';

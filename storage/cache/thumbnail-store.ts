@@ -6,8 +6,8 @@
 import { join } from 'node:path';
 import { THUMBNAIL_BYTES_MAX, THUMBNAILS_STORED_BYTES } from '../../lib/limits.ts';
 import { sha256 } from '../../lib/music/content.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
-import { makeFolder } from '../durable.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import { makeFolder } from '../files/durable.ts';
 import { open, readdir, stat, statfs, unlink, writeFile } from '../gate/fs.ts';
 import { readAt } from '../open-files.ts';
 import { usableBytes } from './disk-space.ts';

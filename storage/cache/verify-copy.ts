@@ -5,7 +5,7 @@ import { HASH_BYTES } from '../../lib/music/content.ts';
 import { type FileHandle, open } from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, readAt, writeAt } from '../open-files.ts';
-import { hashOfPart, isFileError, manifestOfPart, type Pace } from '../read-hashes.ts';
+import { hashOfPart, isFileError, manifestOfPart, type Pace } from '../files/read-hashes.ts';
 import { type EdgesHeader, encodeEdgesHeader, placeOf } from './edges.ts';
 import type { CacheEntry } from './entry.ts';
 import type { CacheFiles } from './files.ts';

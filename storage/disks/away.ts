@@ -1,7 +1,7 @@
 // Keeps the failure of a whole disk from being blamed on the file that was being read.
 import { dirname } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
-import { displayPath } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { Gate } from '../gate/gate.ts';
 import { gateOf } from '../gate/gates.ts';
 import { isPresent } from '../gate/presence.ts';

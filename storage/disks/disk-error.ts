@@ -1,7 +1,7 @@
 // Explains the system's file errors to people.
 import type { StatsFs } from 'node:fs';
 import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
-import { displayPath } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import { isDiskFault } from '../gate/presence.ts';
 
 const REASONS: Readonly<Record<string, string>> = {

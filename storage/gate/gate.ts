@@ -1,6 +1,6 @@
 // The way into one music folder, inbox or backup disk. It limits the threads that the place can block, gives up on
 // calls that get no answer, and knows whether the place is present, slow or away.
-import { displayPath } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Call } from './calls.ts';
 import { OwnThread } from './own-thread.ts';

@@ -1,7 +1,7 @@
 // Finds the gate of a path. There is one list for the process, because there is one thread pool.
 import type { PathLike } from 'node:fs';
 import { resolve, sep } from 'node:path';
-import { pathFromBytes } from '../../lib/path-bytes.ts';
+import { pathFromBytes } from '../../lib/system/path-bytes.ts';
 import { Gate } from './gate.ts';
 import { PoolShare } from './pool-share.ts';
 

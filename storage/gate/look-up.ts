@@ -1,7 +1,7 @@
 // Looks at single paths that may lead to a share that hangs, for callers that a person is waiting for.
 import type { BigIntStats } from 'node:fs';
 import { join } from 'node:path';
-import { pathFromBytes, pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Call } from './calls.ts';
 import { NotResponding } from './gate.ts';

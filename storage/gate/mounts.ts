@@ -1,7 +1,7 @@
 // Lists mount points without touching any disk or server.
 import { readFileSync } from 'node:fs';
 import { dirname, parse, sep } from 'node:path';
-import { pathFromBytes } from '../../lib/path-bytes.ts';
+import { pathFromBytes } from '../../lib/system/path-bytes.ts';
 
 /** Empty on systems other than Linux. */
 export function mountPoints(): Set<string> {

@@ -1,7 +1,7 @@
 // Tells a place that is away from a file that is deleted or damaged.
 import { dirname, sep } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
-import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { blockDevices } from './block-devices.ts';
 import { readdir, stat, statfs } from './fs.ts';
 import { placeOf } from './gates.ts';

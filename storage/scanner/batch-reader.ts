@@ -2,7 +2,7 @@
 import { dirname, relative } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { displayPath, pathOnDisk } from '../../lib/path-bytes.ts';
+import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { stat } from '../gate/fs.ts';
 import { gateOf } from '../gate/gates.ts';
 import { isPresent } from '../gate/presence.ts';

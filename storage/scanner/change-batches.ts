@@ -1,7 +1,7 @@
 // Stores changes to known files in batches, with the same outcome as storing and announcing them one by one. That holds
 // because no two changes in one write concern the same path or the same song.
 import { codeOf } from '../../lib/errors.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { FileStore, FileWrite, KnownFile } from './known-file.ts';
 import { BATCH_FILES_MAX } from './scan-queue.ts';
 

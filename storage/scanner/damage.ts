@@ -3,12 +3,12 @@
 import { codeOf } from '../../lib/errors.ts';
 import { HASH_BYTES } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { pathOnDisk } from '../../lib/path-bytes.ts';
-import { ctimeChange, lacksCtime, looksUntouched } from '../file-times.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
+import { ctimeChange, lacksCtime, looksUntouched } from '../files/file-times.ts';
 import { stat } from '../gate/fs.ts';
-import { isDiskToBlame } from '../read-failure.ts';
-import { isFileError } from '../read-hashes.ts';
-import { compareWithScan, isTruncated, type Original } from '../verify-original.ts';
+import { isDiskToBlame } from '../files/read-failure.ts';
+import { isFileError } from '../files/read-hashes.ts';
+import { compareWithScan, isTruncated, type Original } from '../files/verify-original.ts';
 import { isAlike } from './folders/file-index.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
 

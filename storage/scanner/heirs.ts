@@ -2,7 +2,7 @@
 // old files are deleted later. The copy then inherits their history, as if they had been retagged in place.
 import { dirname } from 'node:path';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { isOriginal, type Original } from '../verify-original.ts';
+import { isOriginal, type Original } from '../files/verify-original.ts';
 import type { FileStore } from './known-file.ts';
 
 export interface Inheritance {

@@ -6,7 +6,7 @@ import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { companionsOf } from '../../lib/music/sidecars.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
-import { isOriginal } from '../verify-original.ts';
+import { isOriginal } from '../files/verify-original.ts';
 import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';

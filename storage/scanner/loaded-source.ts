@@ -1,6 +1,6 @@
 // Runs the scanner's synchronous parsers on a file without blocking this thread on its disk. A parser that asks for
 // bytes that aren't loaded yet is run again once they are.
-import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { readFromDisk } from '../disks/away.ts';
 import { constants, open } from '../gate/fs.ts';
 import { readAt } from '../open-files.ts';

@@ -6,7 +6,7 @@ import { fileIdOf } from '../../lib/music/content.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
 import { DURATION_MS_MAX } from '../../lib/limits.ts';
-import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type ByteSource, FileSource } from './byte-source.ts';
 import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';

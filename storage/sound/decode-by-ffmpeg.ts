@@ -3,7 +3,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { codeOf } from '../../lib/errors.ts';
-import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { Samples } from './bands.ts';
 import type { SoundFile } from './messages.ts';
 import { isReadWhole, PIECE_SECONDS, PIECES, type SongBytes, WHOLE_SECONDS_MAX } from './pieces.ts';

@@ -2,7 +2,7 @@
 // song, and cost a tenth. Short songs are read whole.
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { PeerError } from '../../lib/errors.ts';
-import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { readFully } from '../scanner/byte-source.ts';
 import type { AnalysisStage, SoundFile } from './messages.ts';
 

@@ -1,9 +1,9 @@
 // Describes how songs sound and measures their loudness, in a child process at the lowest priority.
 import { constants } from 'node:os';
 import { PeerError } from '../../lib/errors.ts';
-import { HelperProcess, ProcessFailure } from '../../lib/helper-process.ts';
+import { HelperProcess, ProcessFailure } from '../../lib/system/helper-process.ts';
 import type { Measurement } from '../../lib/music/measured-loudness.ts';
-import { SerialQueue } from '../../lib/serial-queue.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import { NotResponding } from '../gate/gate.ts';
 import { gateOf } from '../gate/gates.ts';

@@ -1,7 +1,7 @@
 // The household's time. While a story waits and the peers have nothing to do, the clock skips ahead in small steps,
 // so their timers cost little real time, and a slow machine only makes the story slower.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Background, BackgroundKind } from '../../lib/background.ts';
+import type { Background, BackgroundKind } from '../../lib/async/background.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { BackgroundControl } from '../fixtures/background.ts';
 import { SkippingClock } from '../fixtures/clocks.ts';

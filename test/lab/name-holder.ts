@@ -4,7 +4,7 @@
 import { createServer } from 'node:http';
 import { listInterfaces } from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
-import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 
 const [network, id, list] = process.argv.slice(2) as [string, string, string];

@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process';
 import { get } from 'node:http';
 import { connect } from 'node:net';
-import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 
 /** Starting a program costs far more than asking the socket. */
 const EVERY_MS = { nss: 50, 'avahi-resolve': 200 };

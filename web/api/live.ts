@@ -2,7 +2,7 @@
 import { batch, computed, effect, type Signal, signal } from '@preact/signals';
 import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
-import { LISTENING_TOPICS } from '../../lib/user-data-kinds.ts';
+import { LISTENING_TOPICS } from '../../lib/user-data/kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { isConnected, isUnreachable, until } from './connection.ts';
 import { connection, fetchWithFailover } from './machines.ts';

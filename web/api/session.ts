@@ -1,6 +1,6 @@
 // The listener of this browser, and the rights that come with the login.
 import { computed, signal } from '@preact/signals';
-import { currentNameIn, findProfile, permanentNameIn } from '../../lib/profile-names.ts';
+import { currentNameIn, findProfile, permanentNameIn } from '../../lib/user-data/profile-names.ts';
 import type { Output } from '../../lib/api/request.ts';
 import type { ProfileJson } from '../../lib/api/users.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
@@ -9,7 +9,7 @@ import { claimGuestActivity, NOBODY } from './guest-activity.ts';
 import { learnMachines, accessToken, networkTags } from './machines.ts';
 import { updateRecentNames } from './recent-names.ts';
 import { store, stored } from './stored.ts';
-import { setCommand } from '../../lib/command.ts';
+import { setCommand } from '../../lib/system/command.ts';
 import type { Listener } from '../storage/launch.ts';
 import { offline } from './offline.ts';
 

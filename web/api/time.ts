@@ -1,5 +1,5 @@
 // The network clock, which devices use to play in sync.
-import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/following-clock.ts';
+import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/clocks/following-clock.ts';
 import { api } from './client.ts';
 
 const clock = new FollowingClock(() => performance.now(), Date.now());

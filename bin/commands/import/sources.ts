@@ -1,7 +1,7 @@
 // Works out what each argument of `import` is, and asks for the logins of servers.
 import { realpath, stat } from 'node:fs/promises';
 import { PeerError } from '../../../lib/errors.ts';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { Passwords } from '../../options/passwords.ts';
 import { exportsIn, unreadable } from './files.ts';
 import { type ServerLogin, serverAddress } from './subsonic-server.ts';

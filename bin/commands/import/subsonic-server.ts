@@ -2,7 +2,7 @@
 // of access logs and error messages.
 import { createHash, randomBytes } from 'node:crypto';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
-import { JsonLimits } from '../../../lib/json-limits.ts';
+import { JsonLimits } from '../../../lib/text/json-limits.ts';
 import {
   IMPORT_SERVER_RESPONSE_BYTES_MAX,
   IMPORT_SERVER_RESPONSE_MS,

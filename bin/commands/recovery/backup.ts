@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { BACKUP_INLINE_BYTES_MAX } from '../../../lib/limits.ts';
-import { saveFile } from '../../../storage/durable.ts';
+import { saveFile } from '../../../storage/files/durable.ts';
 import { backupName } from '../../../peer/recovery/backup/automatic.ts';
 import { previewOf } from '../../../peer/recovery/backup/preview.ts';
 import { checkHeader, type Header } from '../../../peer/recovery/backup/file.ts';

@@ -1,7 +1,7 @@
 // Lists or restores the music on a backup disk, without a running peer.
 import { resolve } from 'node:path';
-import { displayPath } from '../../../lib/path-bytes.ts';
-import { inhibitSleep } from '../../../lib/stay-awake.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
+import { inhibitSleep } from '../../../lib/system/stay-awake.ts';
 import { destinationsIn } from '../../../peer/recovery/destinations.ts';
 import { DiskContents, pathFromTagsOf } from '../../../peer/recovery/disk-contents.ts';
 import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk-restore.ts';

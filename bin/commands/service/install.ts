@@ -1,7 +1,7 @@
 // `service install`: saves the settings, installs the service and starts it.
 import { delimiter, isAbsolute, resolve } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { lookUpFolder, NO_ANSWER } from '../../../storage/gate/look-up.ts';
 import type { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';

@@ -2,9 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { codeOf } from '../../../lib/errors.ts';
 import type { PayloadId, SongId } from '../../../lib/ids.ts';
-import { KeyedQueue } from '../../../lib/keyed-queue.ts';
+import { KeyedQueue } from '../../../lib/async/keyed-queue.ts';
 import { type FileDescription, parseDescriptionKey } from '../../../lib/music/song.ts';
-import type { Shutdown } from '../../../lib/shutdown.ts';
+import type { Shutdown } from '../../../lib/async/shutdown.ts';
 import type { Clock } from '../../../lib/time.ts';
 import { eachOf } from '../../../storage/cache/folder.ts';
 import { type LabelledFile, readLabel, removeLabel, writeLabel } from '../../../storage/cache/labels.ts';

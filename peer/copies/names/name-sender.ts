@@ -1,7 +1,7 @@
 // Sends the names of this computer's files to the computers that have copies of them, and to no others.
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
 import { parseCopyKey } from '../../../lib/music/song.ts';
-import type { Shutdown } from '../../../lib/shutdown.ts';
+import type { Shutdown } from '../../../lib/async/shutdown.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Members } from '../../members/members.ts';

@@ -3,7 +3,7 @@
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Exposed, NetworkMove } from '../settings/pending-migrations.ts';
 import type { Session } from '../session/session.ts';

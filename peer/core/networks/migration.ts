@@ -5,7 +5,7 @@ import { messageOf } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import { type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { shareSongs } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, moveNetworkCache, type NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { CurrentNetwork } from './current.ts';

@@ -7,7 +7,7 @@ import type { Network } from '../../../lib/crypto/network-key.ts';
 import type { NetworkId, PeerId } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Role } from '../../../lib/protocol/roles.ts';
-import type { StayAwake } from '../../../lib/stay-awake.ts';
+import type { StayAwake } from '../../../lib/system/stay-awake.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';

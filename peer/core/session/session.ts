@@ -5,7 +5,7 @@
 // therefore the order in which they learn of changes, and the reverse of the order in which they stop.
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import { Shutdown } from '../../../lib/shutdown.ts';
+import { Shutdown } from '../../../lib/async/shutdown.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
 import type { EventLog } from '../../../storage/event-log.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';

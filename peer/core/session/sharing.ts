@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { networkHash } from '../../../lib/crypto/network-key.ts';
 import { type FileId, hex, type PayloadId, type PeerId } from '../../../lib/ids.ts';
 import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
-import { CompanionFiles } from '../../../storage/companion-files.ts';
+import { CompanionFiles } from '../../../storage/files/companion-files.ts';
 import { Pictures } from '../../library/artwork.ts';
 import { PictureDecoder } from '../../library/picture-decoder.ts';
 import { Thumbnails } from '../../library/thumbnails.ts';

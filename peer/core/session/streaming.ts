@@ -3,8 +3,8 @@
 import { DISK_IS_AWAY, messageOf, NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Trouble } from '../../../lib/log.ts';
-import type { Shutdown } from '../../../lib/shutdown.ts';
-import type { StayAwake } from '../../../lib/stay-awake.ts';
+import type { Shutdown } from '../../../lib/async/shutdown.ts';
+import type { StayAwake } from '../../../lib/system/stay-awake.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';

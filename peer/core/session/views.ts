@@ -8,7 +8,7 @@ import { LibraryApi } from '../../library/browse.ts';
 import { ChangeTimes } from '../../library/change-times.ts';
 import { PlaylistTotals } from '../../library/playlist-totals.ts';
 import { SongList } from '../../library/song-list.ts';
-import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
+import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data/kinds.ts';
 import { openPeople, type People } from '../../user-data/user-data.ts';
 import { DeletionWatcher } from '../../user-data/playlists/deletion-watcher.ts';
 import { playlistKey } from '../../user-data/playlists/playlist-records.ts';

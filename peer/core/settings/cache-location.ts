@@ -1,13 +1,13 @@
 // Where this computer's copies are stored, and how much space they may take. A chosen disk can be disconnected, and
 // the data folder stands in for it until it returns.
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { interrupted } from '../../../storage/disks/away.ts';
 import { diskProblem } from '../../../storage/disks/disk-error.ts';
-import { isStalled } from '../../../storage/first-to-read.ts';
+import { isStalled } from '../../../storage/files/first-to-read.ts';
 import { unlessStalled } from '../../../storage/gate/look-up.ts';
-import { makeFolder } from '../../../storage/durable.ts';
+import { makeFolder } from '../../../storage/files/durable.ts';
 import { writeNote } from '../../../storage/cache/disk-note.ts';
 import { cachesFolder } from '../../../storage/cache/network-cache.ts';
 import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';

@@ -1,7 +1,7 @@
 // The contents of settings.json. People edit this file by hand, so mistakes are reported by file and field.
 import { isAbsolute } from 'node:path';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { parseNetworkName } from '../../../lib/crypto/network-key.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';

@@ -7,7 +7,7 @@ import { hex } from '../../../lib/ids.ts';
 import { generateIdentity, type Identity, identityFromPem } from '../../../lib/crypto/identity.ts';
 import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, networkHash, openNetwork, parseNetworkName } from '../../../lib/crypto/network-key.ts';
 import type { Millis } from '../../../lib/time.ts';
-import { makeFolder, saveFile } from '../../../storage/durable.ts';
+import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readFile } from '../../../storage/gate/fs.ts';
 import { type CodePage, codePageNamed } from '../../../storage/scanner/tags/code-page.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';

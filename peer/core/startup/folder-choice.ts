@@ -1,8 +1,8 @@
 // Decides which music folders a run shares. Leaving a folder out withdraws its songs from the whole house, so that only happens
 // when somebody asks for it, and never because of a typo, an unplugged disk or an upgrade.
 import { dirname, resolve } from 'node:path';
-import { expandHome } from '../../../lib/home-path.ts';
-import { displayPath } from '../../../lib/path-bytes.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { lookUpFolder, lookUpRealPath, NO_ANSWER } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';

@@ -1,10 +1,10 @@
 // The music folders of this machine: reads and watches them, and tells the network which songs are here. It also holds
 // everything else of playing and sharing that outlives a change of networks.
-import type { Background } from '../../../lib/background.ts';
+import type { Background } from '../../../lib/async/background.ts';
 import { messageOf } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
-import { displayPath } from '../../../lib/path-bytes.ts';
-import { eachStep } from '../../../lib/shutdown.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
+import { eachStep } from '../../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';

@@ -2,10 +2,10 @@
 import { resolve } from 'node:path';
 import type { FolderJson, ListingJson } from '../../../lib/api/computer.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { FILE_PROBLEMS_MAX } from '../../../lib/limits.ts';
-import { displayPath } from '../../../lib/path-bytes.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { isSharedWith } from '../../../storage/scanner/folders/is-shared.ts';

@@ -2,12 +2,12 @@
 import { dirname, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StorageJson } from '../../../lib/api/copies.ts';
-import { formatBytes } from '../../../lib/bytes-text.ts';
+import { formatBytes } from '../../../lib/text/bytes-text.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
 import {
   DiskError,
@@ -17,13 +17,13 @@ import {
   isFat,
   isFolderFull,
 } from '../../../storage/disks/disk-error.ts';
-import { makeFolder } from '../../../storage/durable.ts';
+import { makeFolder } from '../../../storage/files/durable.ts';
 import { copiesFolderIn, writeNote } from '../../../storage/cache/disk-note.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
 import { realpath, stat, statfs } from '../../../storage/gate/fs.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
-import { isFileError } from '../../../storage/read-hashes.ts';
+import { isFileError } from '../../../storage/files/read-hashes.ts';
 import { safeName } from '../../recovery/file-names.ts';
 import { isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
 import { type CacheLocation, fullCopyBytes } from '../settings/cache-location.ts';

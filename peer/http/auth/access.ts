@@ -25,7 +25,7 @@ import type { NamedProfile } from '../../user-data/base/profile.ts';
 import { ComputerLogin, type ComputerLoginOptions, sameSecret } from './computer-login.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 
 /** Who sends a request. */
 export type Visitor =

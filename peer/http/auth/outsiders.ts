@@ -3,7 +3,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { listTunnels } from '../../../discovery/tunnels.ts';
 import type { RefusalReason } from '../../../lib/api/session.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { OpenResponses } from './open-responses.ts';

@@ -1,6 +1,6 @@
 // One computer's own login can reset an account's password. That right only moves to a computer that someone names: on
 // the computer that has it, or with an owner's login. So a child's laptop never acquires it by itself.
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, shortId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';

@@ -1,6 +1,6 @@
 // Routes for the settings and diagnostics of this computer.
 import type { computerRoutes } from '../../../lib/api/computer.ts';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { unlessStalled } from '../../../storage/gate/look-up.ts';
 import type { Handlers } from '../route.ts';
 

@@ -1,8 +1,8 @@
 // Routes for inviting people, and for accepting an invitation.
 import type { InvitationJson, invitationRoutes } from '../../../lib/api/invitations.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { INVITATION_PAGE } from '../../../lib/http-address.ts';
+import { INVITATION_PAGE } from '../../../lib/text/http-address.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Invitation } from '../../user-data/accounts/invitations.ts';
 import type { People } from '../../user-data/user-data.ts';

@@ -4,9 +4,9 @@ import { isLanName } from '../../../discovery/lan-name.ts';
 import type { LoginJson, sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers, RouteCall } from '../route.ts';
-import { command, DEFAULT_COMMAND } from '../../../lib/command.ts';
+import { command, DEFAULT_COMMAND } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { EXPIRED_LINK } from '../../../lib/http-address.ts';
+import { EXPIRED_LINK } from '../../../lib/text/http-address.ts';
 import { hostnameOf } from '../auth/origins.ts';
 import { networkTagsOf } from '../network-tags.ts';
 

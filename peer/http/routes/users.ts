@@ -15,7 +15,7 @@ import type { Visitor } from '../auth/access.ts';
 import { resetAdvice } from '../auth/password-resets.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 
 const DAY_MS = 86_400_000;
 

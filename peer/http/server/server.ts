@@ -4,7 +4,7 @@ import fastify, { type FastifyInstance, type FastifyReply } from 'fastify';
 import { routes } from '../../../lib/api/index.ts';
 import type { RouteName } from '../../../lib/api/request.ts';
 import { type InputPart, type Route, splitRoute } from '../../../lib/api/route.ts';
-import type { HttpAddress } from '../../../lib/http-address.ts';
+import type { HttpAddress } from '../../../lib/text/http-address.ts';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../../lib/limits.ts';
 import { type Clock, systemClock } from '../../../lib/time.ts';
 import type { Core } from '../../core/core.ts';

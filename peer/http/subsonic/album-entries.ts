@@ -1,7 +1,7 @@
 // Lists of albums. An entry adds up all songs of its album, and apps load the same few lists again and again, so recent
 // entries are kept as text. They include the person's own likes and plays, so they last only until the next change.
 import { LRUCache } from 'lru-cache';
-import { inTurns, type Steps } from '../../../lib/in-turns.ts';
+import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
 import type { Album } from '../../../storage/library/album-artist-genre.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
 import type { People } from '../../user-data/user-data.ts';

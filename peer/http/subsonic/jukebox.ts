@@ -13,7 +13,7 @@ import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { viewerOf } from './viewer.ts';
 
 interface Jukebox {

@@ -8,7 +8,7 @@ import type { Core } from '../../core/core.ts';
 import type { AppLogin } from '../../user-data/logins.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 import { Refusal } from './response.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 
 const digest = (text: string): Buffer => hash('sha256', text, 'buffer');
 const same = (a: string, b: string): boolean => timingSafeEqual(digest(a), digest(b));

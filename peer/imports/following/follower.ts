@@ -3,7 +3,7 @@
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PlaylistId, SongId } from '../../../lib/ids.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { type Millis, restAfter } from '../../../lib/time.ts';
 import { isWithin } from '../../../storage/scanner/folders/folder-look.ts';
 import { type PlaylistEntry, resolvedIn } from '../../user-data/playlists/files/entries.ts';

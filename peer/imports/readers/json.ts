@@ -1,6 +1,6 @@
 // Streams selected values out of JSON or JSON Lines.
 import { JSONParser } from '@streamparser/json';
-import { JsonLimits } from '../../../lib/json-limits.ts';
+import { JsonLimits } from '../../../lib/text/json-limits.ts';
 import { IMPORT_ITEM_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type Fields, fieldsOf } from './fields.ts';
 import { type Source, textIn } from './source.ts';

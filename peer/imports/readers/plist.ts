@@ -1,6 +1,6 @@
 // Streams the entries of an XML property list's top-level collections, such as each track under "Tracks".
 import sax from 'sax';
-import { entryTooLarge, nestedTooDeeply } from '../../../lib/json-limits.ts';
+import { entryTooLarge, nestedTooDeeply } from '../../../lib/text/json-limits.ts';
 import {
   IMPORT_ITEM_CHARACTERS_MAX,
   PARSED_DEPTH_MAX,

@@ -3,7 +3,7 @@
 import { createReadStream } from 'node:fs';
 import { type Checker, checker } from '../../../lib/check.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { type JsonLine, jsonLines } from '../../../lib/json-limits.ts';
+import { type JsonLine, jsonLines } from '../../../lib/text/json-limits.ts';
 import {
   DURATION_MS_MAX,
   IMPORT_RECORD_CHARACTERS_MAX,

@@ -4,7 +4,7 @@ import { pipeline, Readable } from 'node:stream';
 import { CsvError, type Options, parse } from 'csv-parse';
 import { parse as parseAll } from 'csv-parse/sync';
 import { PeerError } from '../../../lib/errors.ts';
-import { entryTooLarge } from '../../../lib/json-limits.ts';
+import { entryTooLarge } from '../../../lib/text/json-limits.ts';
 import { PARSED_VALUE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { ImportRecord } from './records.ts';
 import { headOf, type Reader, type Source, textIn } from './source.ts';

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { BackupsJson } from '../../../lib/api/recovery.ts';
-import type { Background } from '../../../lib/background.ts';
+import type { Background } from '../../../lib/async/background.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
-import { makeFolder, saveFile } from '../../../storage/durable.ts';
+import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readdir, rm, stat } from '../../../storage/gate/fs.ts';
 
 const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)\.jsonl\.gz$/;

@@ -1,16 +1,16 @@
 // Makes and merges backups of the current network's user data.
 import type { Readable } from 'node:stream';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
-import type { Background } from '../../../lib/background.ts';
-import { command } from '../../../lib/command.ts';
+import type { Background } from '../../../lib/async/background.ts';
+import { command } from '../../../lib/system/command.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
-import type { Upload, Uploads } from '../../../storage/uploads.ts';
+import type { Upload, Uploads } from '../../../storage/files/import-files.ts';
 import type { Household } from '../../members/household.ts';
 import type { Replica } from '../../replication/replica.ts';
 import type { Profile } from '../../user-data/base/profile.ts';

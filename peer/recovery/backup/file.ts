@@ -3,9 +3,9 @@
 import { pipeline, Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip, createGzip } from 'node:zlib';
-import { formatBytes } from '../../../lib/bytes-text.ts';
+import { formatBytes } from '../../../lib/text/bytes-text.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
-import { JsonLimits, type JsonLine, jsonLines } from '../../../lib/json-limits.ts';
+import { JsonLimits, type JsonLine, jsonLines } from '../../../lib/text/json-limits.ts';
 import { BACKUP_BYTES_MAX, BACKUP_LINE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { blocksOf } from '../../../storage/gate/fs.ts';

@@ -1,8 +1,8 @@
 // Merges the records of a backup: adds whatever the library lacks, and changes nothing that it has, except to make it
 // more private. Merging twice therefore does nothing more, and an interrupted merge can be repeated.
 import type { SongId } from '../../../lib/ids.ts';
-import { forEachReason } from '../../../lib/restore-skips.ts';
-import { forEachCount } from '../../../lib/user-data-kinds.ts';
+import { forEachReason } from '../../../lib/user-data/restore-skips.ts';
+import { forEachCount } from '../../../lib/user-data/kinds.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';

@@ -1,6 +1,6 @@
 // Restores a backup: checks the file, finds its people and songs here, merges it, and reports the result.
 import type { MergedJson } from '../../../lib/api/recovery.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { MergeTarget, SongTags } from '../../user-data/base/backup.ts';

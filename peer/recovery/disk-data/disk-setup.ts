@@ -1,10 +1,10 @@
 // Sets up a new installation from a backup disk: privacy and accounts first, then the user data, then the music.
 import type { DiskBackupJson } from '../../../lib/api/backups.ts';
 import type { RestoreJson } from '../../../lib/api/recovery.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { checkPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { planDiskRestore } from '../disk-restore.ts';
 import type { Restore } from '../restore.ts';

@@ -2,7 +2,7 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import type { BackupDiskJson, DiskBackupJson } from '../../../lib/api/backups.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
 import { readdir } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';

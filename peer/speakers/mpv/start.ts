@@ -1,7 +1,7 @@
 // Turns this computer's speaker on and off as its settings change.
 import { messageOf } from '../../../lib/errors.ts';
 import { findMpv } from '../../../lib/programs.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { speakerIdOf } from '../../playback/open-devices.ts';
 import type { RunningOutput, SpeakerHost } from '../outputs.ts';
 

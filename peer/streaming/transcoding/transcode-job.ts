@@ -1,7 +1,7 @@
 // Transcodes one song with ffmpeg into a file, which any number of listeners can read meanwhile at their own pace.
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedFile } from '../../../storage/cache/transcoded-songs.ts';
-import { skipIfSlow } from '../../../storage/first-to-read.ts';
+import { skipIfSlow } from '../../../storage/files/first-to-read.ts';
 import type { Demand } from '../ffmpeg/schedule.ts';
 
 /** Beyond this fraction, the job runs to completion even without listeners. */

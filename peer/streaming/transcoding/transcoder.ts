@@ -3,7 +3,7 @@
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
-import { isStalled, skipIfSlow } from '../../../storage/first-to-read.ts';
+import { isStalled, skipIfSlow } from '../../../storage/files/first-to-read.ts';
 import type { AudioSource } from '../audio-source.ts';
 import { Ffmpeg } from '../ffmpeg/ffmpeg.ts';
 import {

@@ -1,5 +1,5 @@
 // The contract between a kind of data (star, playlist, play, …) and the rest of the program. Each kind is declared in
-// lib/user-data-kinds.ts, and its implementation is listed in ../kinds.ts.
+// lib/user-data/kinds.ts, and its implementation is listed in ../kinds.ts.
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from './merge.ts';

@@ -7,7 +7,7 @@ import type { FileDescription } from '../../../lib/music/song.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import type { DeletionTime } from '../../../storage/seen-deletions.ts';
+import type { DeletionTime } from '../../../storage/stores/seen-deletions.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import type { Directory } from './directory.ts';

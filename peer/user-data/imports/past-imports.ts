@@ -4,7 +4,7 @@
 // `import/<profile>/<import>/<part>` -> [header, counts of what was added, encoded entries, …]
 import { decode, encode } from '../../../lib/codec.ts';
 import { isHalfId, isId, randomHalfId } from '../../../lib/ids.ts';
-import { type ImportCounts, importCounts } from '../../../lib/import-counts.ts';
+import { type ImportCounts, importCounts } from '../../../lib/user-data/import-counts.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';

@@ -3,9 +3,9 @@
 import type { PeerId, PlaylistId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
-import type { SeenDeletions } from '../../../storage/seen-deletions.ts';
+import type { SeenDeletions } from '../../../storage/stores/seen-deletions.ts';
 import type { RegisterChange } from '../../replication/transaction.ts';
 import { parseGoneKey, playlistKey } from './playlist-records.ts';
 

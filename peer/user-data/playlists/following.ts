@@ -1,6 +1,6 @@
 // Makes a playlist's items the same as the entries of its file. Item ids derive from the entries and not from the songs
 // that they match, so computers that read the same file write the same items.
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { contentId, EPOCH_BYTES, type ItemId, type PlaylistId, shortId, type SongId } from '../../../lib/ids.ts';
 import { FOLLOWED_SOURCES_MAX } from '../../../lib/limits.ts';

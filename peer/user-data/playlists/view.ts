@@ -5,7 +5,7 @@ import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import type { CalledSong } from './playlist-records.ts';
-import { remembering } from '../../../lib/remembering.ts';
+import { remembering } from '../../../lib/collections/remembering.ts';
 import { sortedRows } from '../../../lib/music/playlist-order.ts';
 
 export interface View {

@@ -1,7 +1,7 @@
 // The album that a music file's tags name, for deciding which of the pictures next to it is its cover.
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { leadArtist } from '../../library/names.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';

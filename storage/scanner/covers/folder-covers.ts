@@ -5,7 +5,7 @@ import { basename, dirname, extname, join } from 'node:path';
 import { COVER_SAMPLE_FILES, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Cover } from '../../../lib/music/file-details.ts';
 import { coverId } from '../../../lib/music/sidecars.ts';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { stat } from '../../gate/fs.ts';
 import { isHidden, PICTURE } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import { displayPath } from '../../../lib/path-bytes.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { Problem } from '../folders/folder.ts';
 import { describeTracks, framesToMs, titleOf } from './describe-tracks.ts';
 import { type FolderSheets, type SheetMatch, unusableSheet } from './folder-sheets.ts';

@@ -2,7 +2,7 @@
 import { basename, extname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { CUE_SHEET_BYTES_MAX, CUE_SHEETS_PER_FOLDER_MAX } from '../../../lib/limits.ts';
-import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/system/path-bytes.ts';
 import { readdir, readFile, stat } from '../../gate/fs.ts';
 import { type Problem, reasonOf } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';

@@ -1,7 +1,7 @@
 // Holds the gates of the music folders. A disk that is mounted or linked inside one gets its own gate before it is
 // first touched, so that it can hang without taking the folder around it along.
 import { dirname, resolve } from 'node:path';
-import { pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { callInPool } from '../../gate/calls.ts';
 import type { Gate } from '../../gate/gate.ts';
 import { gateOf, type HeldGate, holdGate } from '../../gate/gates.ts';

@@ -5,7 +5,7 @@
 import { type FSWatcher, watch } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { isDiskFault } from '../../gate/presence.ts';
 import { type FoundFolder, isBelow } from './folder-look.ts';
 

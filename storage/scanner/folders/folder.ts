@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { Dirent, Stats } from 'node:fs';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
-import { mayBeLossy, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { mayBeLossy, pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { open, readdir, realpath, stat } from '../../gate/fs.ts';
 import { ARTIST_PICTURE, ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { isSheetName, stampSheets } from '../cue/sheet-stamp.ts';

@@ -7,7 +7,7 @@ import {
   IGNORE_PATTERN_CHARACTERS_MAX,
   IGNORE_PATTERN_WILDCARDS_MAX,
 } from '../../../lib/limits.ts';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { readFile, stat } from '../../gate/fs.ts';
 import { readPlainText } from '../tags/plain-text.ts';
 import { IGNORE_FILE_NAMES, type Problem, reasonOf } from './folder.ts';

@@ -1,6 +1,6 @@
 // Applies ignore files to the listing of a folder.
 import { basename, join } from 'node:path';
-import { displayPath } from '../../../lib/path-bytes.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { Listing } from './folder.ts';
 import type { HeldSongs } from './held-songs.ts';
 import { type IgnoreFile, type IgnoreRules, matcherIn } from './ignore-rules.ts';

@@ -5,7 +5,7 @@
 import { homedir } from 'node:os';
 import { dirname } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
-import { displayPath } from '../../../lib/path-bytes.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { gateOf, withGate } from '../../gate/gates.ts';
 import { isBelow } from './folder-look.ts';
 import { deviceOf, entriesOf, identityOf, listFolder, type Listing, statOf } from './folder.ts';

@@ -1,7 +1,7 @@
 // The thread that lists folders for folder-lister.ts, with blocking calls.
 import { readdirSync, statSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
-import { mayBeLossy, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { mayBeLossy, pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { useBlockingCalls } from '../../gate/fs.ts';
 import { entriesOf, type Listing, listFolder, type Place, withFolderId } from './folder.ts';
 

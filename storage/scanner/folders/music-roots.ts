@@ -2,7 +2,7 @@
 // must not look as if it had been removed.
 import { join, parse, resolve, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
-import { pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { realpath } from '../../gate/fs.ts';
 import type { Gate } from '../../gate/gate.ts';
 import { isDiskFault } from '../../gate/presence.ts';

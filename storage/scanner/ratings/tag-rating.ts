@@ -1,7 +1,7 @@
 // The star rating that another player wrote into a file's tags. Ratings are personal, so the scanner doesn't share
 // them with the other tags; they are only read when someone imports them.
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { FileSource } from '../byte-source.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';
 import { leadingTags } from '../formats/layout-tags.ts';

@@ -1,7 +1,7 @@
 // Pictures and lyrics that lie beside music, read from the disk. A scan gives them their ids. Whoever shows or sends
 // one later has to find the same file.
 import { LYRICS_BYTES_MAX } from '../../../lib/limits.ts';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { readdir, readFile, stat } from '../../gate/fs.ts';
 import { lyricsPath } from './companion-names.ts';
 

@@ -4,7 +4,7 @@ import { closeSync, openSync, statSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
 import { lyricsId } from '../../../lib/music/sidecars.ts';
 import { CODE_PAGE_FILES_MAX } from '../../../lib/limits.ts';
-import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
 import { ArtistPictureIds, ArtistPictures } from '../covers/artist-pictures.ts';
 import { FolderCovers } from '../covers/folder-covers.ts';

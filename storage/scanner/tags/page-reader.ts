@@ -1,5 +1,5 @@
 // Decodes bytes strictly in one code page. Bytes that are invalid in it give no result.
-import { readWindows1252 } from '../../../lib/path-bytes.ts';
+import { readWindows1252 } from '../../../lib/system/path-bytes.ts';
 import { type DosPage, isDosPage, readDosPage } from './dos-pages.ts';
 
 /** Labels of TextDecoder. KOI8-U has all letters of KOI8-R. */

@@ -1,6 +1,6 @@
 // Decodes text without a declared encoding, as in text files, old tags and station titles.
 import { isUtf8 } from 'node:buffer';
-import { readWindows1252 } from '../../../lib/path-bytes.ts';
+import { readWindows1252 } from '../../../lib/system/path-bytes.ts';
 import { codePageOf, decodeText } from './code-page.ts';
 
 /** The number of bytes checked for alternating zeros, which indicate western text in UTF-16. */

@@ -24,7 +24,7 @@ import type { PlaylistPageJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
-import { formatDuration } from '../../../lib/duration-text.ts';
+import { formatDuration } from '../../../lib/text/duration-text.ts';
 import type { BootId, EpochId, NetworkId, PeerId } from '../../../lib/ids.ts';
 import { installLine, type System } from '../../../lib/programs.ts';
 import { electionKey, encodeElection, encodeHandover, handoverKey } from '../../../lib/protocol/coordination-events.ts';

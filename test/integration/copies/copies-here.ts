@@ -12,7 +12,7 @@ import { compareTokens, type FencingToken } from '../../../lib/protocol/roles.ts
 import { COPIES_DEFAULT, COPIES_SETTING, encodeCopies, mergeCopies } from '../../../lib/protocol/setting.ts';
 import { copyKey, decodeCopy, encodeCopy, encodeHolding, type FileDescription, holdingKey, sizeOf } from '../../../lib/music/song.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
-import { Shutdown } from '../../../lib/shutdown.ts';
+import { Shutdown } from '../../../lib/async/shutdown.ts';
 import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { Copies } from '../../../peer/copies/copies.ts';
 import { GRACE_MS } from '../../../peer/copies/machines.ts';

@@ -15,7 +15,7 @@ import { Replica } from '../../../peer/replication/replica.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { type Database, openDatabase } from '../../../storage/database.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
-import { keysWithState, stateOf } from '../../../storage/network-states.ts';
+import { keysWithState, stateOf } from '../../../storage/stores/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { replicaOptions } from '../../fixtures/replica.ts';
 import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import t from 'tap';
 import { importText } from '../../../bin/output/import.ts';
 import { lookOf } from '../../../bin/output/table.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { Import } from '../../../peer/imports/import.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { computer } from '../../fixtures/computer.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
-import { unrestricted } from '../../../lib/background.ts';
+import { unrestricted } from '../../../lib/async/background.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import { systemClock } from '../../../lib/time.ts';
-import { watchForDamage } from '../../../storage/database-damage.ts';
+import { watchForDamage } from '../../../storage/stores/database-damage.ts';
 import { type Database, openDatabase } from '../../../storage/database.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { run } from '../../fixtures/command.ts';

@@ -7,7 +7,7 @@ import { TargetFolder } from '../../../peer/recovery/target-folder.ts';
 import type { Result } from '../../../peer/uploads/records.ts';
 import { carryOut } from '../../../peer/uploads/store.ts';
 import { moveCache, moveCaches } from '../../../storage/cache/move-caches.ts';
-import { saveFile } from '../../../storage/durable.ts';
+import { saveFile } from '../../../storage/files/durable.ts';
 
 const [NETWORK, OTHER_NETWORK] = ['0123abcd', '4567abcd'];
 const failure = (code: string): Promise<never> => Promise.reject(Object.assign(new Error(code), { code }));

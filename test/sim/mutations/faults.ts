@@ -131,7 +131,11 @@ const RECOVERY: readonly Mutation[] = [
     name: 'restore-overwrites',
     why: 'A restore replaces a file that another program has just created.',
     patches: [
-      { file: 'storage/durable.js', find: 'await link(temporary, path)', replace: 'await rename(temporary, path)' },
+      {
+        file: 'storage/files/durable.js',
+        find: 'await link(temporary, path)',
+        replace: 'await rename(temporary, path)',
+      },
     ],
     trace: { file: 'recovery/target-folder', claim: 'a file that appears while a song is being restored' },
   },
@@ -139,7 +143,11 @@ const RECOVERY: readonly Mutation[] = [
     name: 'damaged-original-passes',
     why: 'An original with damaged audio counts as intact, so the last good copy may leave.',
     patches: [
-      { file: 'storage/verify-original.js', find: 'payloadIdOf(manifest) === description.payload', replace: 'true' },
+      {
+        file: 'storage/files/verify-original.js',
+        find: 'payloadIdOf(manifest) === description.payload',
+        replace: 'true',
+      },
     ],
     trace: { file: 'verification/files', claim: 'damage is found in any part of an original' },
   },
@@ -373,7 +381,7 @@ const PRIVACY: readonly Mutation[] = [
   {
     name: 'upload-kept',
     why: 'An uploaded export stays on the disk.',
-    patches: [{ file: 'storage/uploads.js', find: 'await rm(path, { force: true });', replace: '' }],
+    patches: [{ file: 'storage/files/import-files.js', find: 'await rm(path, { force: true });', replace: '' }],
     trace: { file: 'imports/import-privacy', claim: 'an uploaded export does not stay on the disk' },
   },
   {
@@ -523,7 +531,9 @@ const BYSTANDERS: readonly Mutation[] = [
   {
     name: 'repair-resets-permissions',
     why: "A repair changes the file's permissions.",
-    patches: [{ file: 'storage/replace-damaged-file.js', find: 'handle.chmod(mode)', replace: 'Promise.resolve()' }],
+    patches: [
+      { file: 'storage/files/replace-damaged-file.js', find: 'handle.chmod(mode)', replace: 'Promise.resolve()' },
+    ],
     trace: { file: 'verification/damage-or-edit', claim: "a repair keeps the file's permissions" },
   },
 ];

@@ -1,6 +1,6 @@
 // Covers of copied songs that are fetched later: when, how often, and of whom.
 import t, { type Test } from 'tap';
-import { unrestricted } from '../../../lib/background.ts';
+import { unrestricted } from '../../../lib/async/background.ts';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { HEALS_QUEUED_MAX } from '../../../lib/limits.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';

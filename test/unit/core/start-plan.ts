@@ -2,7 +2,7 @@
 import { mkdirSync, realpathSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import t, { type Test } from 'tap';
-import { expandHome } from '../../../lib/home-path.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
 import type { StartSettings } from '../../../peer/core/settings/settings-format.ts';
 import { planStart, type StartRequest } from '../../../peer/core/startup/start-plan.ts';
 import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';

@@ -1,6 +1,6 @@
 // What the settings of Windows Firewall mean for this program. PowerShell's answers are supplied by the tests.
 import t from 'tap';
-import { quotePowerShell } from '../../../lib/powershell.ts';
+import { quotePowerShell } from '../../../lib/system/powershell.ts';
 import { blockedNetworks } from '../../../peer/doctor/windows-firewall.ts';
 
 const [PRIVATE, PUBLIC, ALL] = [2, 4, 0x7fff_ffff];

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { SecondTicker } from '../../../lib/every-second.ts';
+import { SecondTicker } from '../../../lib/clocks/every-second.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 
 t.test('checks that were added at different times share one timer, which ends with the last of them', async (t) => {

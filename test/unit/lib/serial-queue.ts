@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import t from 'tap';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 
 function gate(): { readonly opened: Promise<void>; readonly open: () => void } {
   let open = (): void => {};

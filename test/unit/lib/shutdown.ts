@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import t from 'tap';
-import { Shutdown } from '../../../lib/shutdown.ts';
+import { Shutdown } from '../../../lib/async/shutdown.ts';
 
 t.test('steps run in reverse order, and a nested stack keeps its position', async (t) => {
   const shutdown = new Shutdown();

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { BETWEEN_SONGS_MS, StayAwake } from '../../../lib/stay-awake.ts';
+import { BETWEEN_SONGS_MS, StayAwake } from '../../../lib/system/stay-awake.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 
 const MINUTE = 60_000;

@@ -2,7 +2,7 @@
 import { setImmediate as settled } from 'node:timers/promises';
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
-import { FollowingClock } from '../../../lib/following-clock.ts';
+import { FollowingClock } from '../../../lib/clocks/following-clock.ts';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { type Random, seededRandom } from '../../../lib/random.ts';
 import { systemClock } from '../../../lib/time.ts';

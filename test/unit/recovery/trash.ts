@@ -6,14 +6,14 @@ import { contentId, type FileId, type PeerId, type SongId } from '../../../lib/i
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { descriptionKey, encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
 import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
-import { eachStep } from '../../../lib/shutdown.ts';
+import { eachStep } from '../../../lib/async/shutdown.ts';
 import type { Clock } from '../../../lib/time.ts';
 import { massDeletionIn, Trash } from '../../../peer/copies/trash.ts';
 import type { Change, RegisterChange } from '../../../peer/replication/transaction.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
-import { SeenDeletions } from '../../../storage/seen-deletions.ts';
+import { SeenDeletions } from '../../../storage/stores/seen-deletions.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { emptyLibrary, putFiles } from '../../fixtures/library.ts';

@@ -10,7 +10,7 @@ import { CompanionReader, type CompanionReaderOptions } from '../../../peer/shar
 import { COMPANION_METHOD } from '../../../peer/sharing/requests.ts';
 import type { ByteHandler } from '../../../peer/sharing/server.ts';
 import type { ChunkLink } from '../../../peer/transport/paths.ts';
-import { CompanionFiles } from '../../../storage/companion-files.ts';
+import { CompanionFiles } from '../../../storage/files/companion-files.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { served } from '../../fixtures/served.ts';

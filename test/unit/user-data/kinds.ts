@@ -9,7 +9,7 @@ import {
   registersWhere,
   RESTORE_COUNTS,
   USER_DATA_KINDS,
-} from '../../../lib/user-data-kinds.ts';
+} from '../../../lib/user-data/kinds.ts';
 import { BACKUPS, type BackupTable, KINDS } from '../../../peer/user-data/kinds.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);

@@ -1,7 +1,7 @@
 // Smart playlists follow changes without another pass over the library.
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
-import { inTurns } from '../../../lib/in-turns.ts';
+import { inTurns } from '../../../lib/async/in-turns.ts';
 import type { Listening } from '../../../peer/user-data/playlists/smart/listening.ts';
 import { findMatches, type Matches } from '../../../peer/user-data/playlists/smart/matches.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';

@@ -1,6 +1,6 @@
 // When the background check runs, pauses and continues.
 import t from 'tap';
-import { unrestricted } from '../../../lib/background.ts';
+import { unrestricted } from '../../../lib/async/background.ts';
 import { DELAY_MS, IDLE_MS, MonthlyCheck, PERIOD_MS } from '../../../peer/verification/monthly-check.ts';
 import type { Progress } from '../../../peer/verification/progress-store.ts';
 import type { Item } from '../../../peer/verification/stored-audio.ts';

@@ -1,6 +1,6 @@
 // Texts about backups, restoring a computer and damaged files.
 import type { AddedJson, RepairFailure } from '../../../lib/api/recovery.ts';
-import { RESTORE_SKIPS, type SkipReason } from '../../../lib/restore-skips.ts';
+import { RESTORE_SKIPS, type SkipReason } from '../../../lib/user-data/restore-skips.ts';
 import { common } from './common.ts';
 import { counted, number, plural } from './intl.ts';
 

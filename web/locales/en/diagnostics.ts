@@ -1,6 +1,6 @@
 // Texts that explain why computers can’t reach each other.
 import type { FindingId, UnreachableJson } from '../../../lib/api/status.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 
 /** The findings that a computer detects without running `doctor`. */
 type Causes = Readonly<

@@ -1,5 +1,5 @@
 // Texts about joining and moving between houses.
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 

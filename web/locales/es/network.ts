@@ -1,4 +1,4 @@
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import type { Texts } from '../en/types.ts';
 import { common } from './common.ts';
 import { plural } from './intl.ts';

@@ -7,7 +7,7 @@ import { Icon } from '../../components/icon.tsx';
 import { hueOf } from '../../components/hue.ts';
 import './login.css';
 import { login as words } from '../../locales/texts.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 
 const Door = ({
   name,

@@ -1,7 +1,7 @@
 // The page for visitors who reach an open network from outside its home.
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { openSession, session } from '../../api/session.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { access as words } from '../../locales/texts.ts';

@@ -1,6 +1,6 @@
 // Answers "is my music safe?" and lists what needs attention. Every figure comes from the status.
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { date, size } from '../../locales/format.ts';
 import { attention as words, house, networkTrouble, unreachable } from '../../locales/later-texts.ts';
 

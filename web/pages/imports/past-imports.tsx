@@ -2,7 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PastImportJson, UndoneImportJson } from '../../../lib/api/imports.ts';
-import { IMPORT_COUNTS, type ImportCounts } from '../../../lib/import-counts.ts';
+import { IMPORT_COUNTS, type ImportCounts } from '../../../lib/user-data/import-counts.ts';
 import { apiHere } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';

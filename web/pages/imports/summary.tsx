@@ -1,7 +1,7 @@
 // The preview or result of an import, and the songs that the library doesn't have.
 import type { VNode } from 'preact';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
-import { IMPORT_COUNTS, isAheadOfScan, shownTally } from '../../../lib/import-counts.ts';
+import { IMPORT_COUNTS, isAheadOfScan, shownTally } from '../../../lib/user-data/import-counts.ts';
 import { number } from '../../locales/format.ts';
 import { imports as words } from '../../locales/later-texts.ts';
 

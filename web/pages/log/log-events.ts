@@ -1,7 +1,7 @@
 // The loaded part of the event log. Older events are fetched with a cursor as the user scrolls.
 import { signal } from '@preact/signals';
 import type { EventJson, LogJson } from '../../../lib/api/log.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { placeAt, placeOf } from '../../widgets/log/place.ts';
 import { entriesOf, type Entry } from '../../widgets/log/entries.ts';
 

@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistPageJson } from '../../../lib/api/playlists.ts';
-import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { api, ApiError } from '../../api/client.ts';
 import { changes, changesOfPlaylist } from '../../api/live.ts';
 import { ownerChanges } from '../../api/offline.ts';

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { VerifyJson } from '../../../lib/api/recovery.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';

@@ -14,7 +14,7 @@ import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 
 const SHOWN_MAX = 100;
 

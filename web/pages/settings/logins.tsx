@@ -1,6 +1,6 @@
 // Explains the login of the computer that serves this page: what it allows, and how to get or remove it.
 import type { VNode } from 'preact';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';

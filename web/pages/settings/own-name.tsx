@@ -1,5 +1,5 @@
 // The name of this browser on an open house, where nobody logs in.
-import { findProfile } from '../../../lib/profile-names.ts';
+import { findProfile } from '../../../lib/user-data/profile-names.ts';
 import { NOBODY, profile, profiles, setProfile } from '../../api/session.ts';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { Person } from '../../components/person.tsx';

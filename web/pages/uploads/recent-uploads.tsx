@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { undoUpload } from '../../../lib/api/trash-client.ts';
 import type { UploadsJson } from '../../../lib/api/uploads.ts';
-import { currentNameIn } from '../../../lib/profile-names.ts';
+import { currentNameIn } from '../../../lib/user-data/profile-names.ts';
 import { api } from '../../api/client.ts';
 import { isGuest, profile, profiles, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';

@@ -1,6 +1,6 @@
 // Finds the people who uploaded an album.
 import type { UploadsJson } from '../../../lib/api/uploads.ts';
-import { currentNameIn } from '../../../lib/profile-names.ts';
+import { currentNameIn } from '../../../lib/user-data/profile-names.ts';
 import { profiles } from '../../api/session.ts';
 
 export function uploadersOf(albumId: string, uploads: UploadsJson | undefined): string[] {

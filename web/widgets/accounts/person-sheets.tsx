@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import type { UserJson } from '../../../lib/api/users.ts';
-import { findProfile } from '../../../lib/profile-names.ts';
+import { findProfile } from '../../../lib/user-data/profile-names.ts';
 import { api } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { rememberName } from '../../api/recent-names.ts';

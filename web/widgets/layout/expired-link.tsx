@@ -1,7 +1,7 @@
 // Explains a login link that didn't work.
 import type { VNode } from 'preact';
-import { command } from '../../../lib/command.ts';
-import { EXPIRED_LINK } from '../../../lib/http-address.ts';
+import { command } from '../../../lib/system/command.ts';
+import { EXPIRED_LINK } from '../../../lib/text/http-address.ts';
 import { session } from '../../api/session.ts';
 import { expiredLink as words } from '../../locales/texts.ts';
 

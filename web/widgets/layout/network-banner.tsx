@@ -1,6 +1,6 @@
 // A notice above every page when the network is more open, or less open, than its people would expect.
 import type { ComponentChildren, VNode } from 'preact';
-import { command } from '../../../lib/command.ts';
+import { command } from '../../../lib/system/command.ts';
 import { isGuest, session } from '../../api/session.ts';
 import { privateNearby, status } from '../../api/status.ts';
 import { lazyModule } from '../../components/lazy-module.ts';

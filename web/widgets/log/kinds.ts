@@ -1,5 +1,5 @@
 // Kinds of events that the log can be narrowed to. Kinds of newer versions are in none of them, and are not asked for.
-import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
+import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data/kinds.ts';
 
 const logged = (...names: readonly KindName[]): string[] => names.flatMap((name) => [...USER_DATA_KINDS[name].logged]);
 

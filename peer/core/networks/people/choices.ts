@@ -1,6 +1,6 @@
 // Turns the names that a request gives into the profiles that a move records.
 import type { NamesakeJson } from '../../../../lib/api/network.ts';
-import { command } from '../../../../lib/command.ts';
+import { command } from '../../../../lib/system/command.ts';
 import { PeerError } from '../../../../lib/errors.ts';
 import { comparable, folded } from '../../../../lib/typed-names.ts';
 import type { Account } from '../../../user-data/accounts/account.ts';

@@ -1,9 +1,9 @@
 // Decides for each operation whether it goes to another network, and under whose profile. The rule follows from the
-// declaration of its kind (lib/user-data-kinds.ts). Each register's own `move` rewrites its values.
+// declaration of its kind (lib/user-data/kinds.ts). Each register's own `move` rewrites its values.
 import type { PlaylistId, SongId } from '../../../../lib/ids.ts';
 import { kindOf } from '../../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
-import { declarationOf, type KindWith } from '../../../../lib/user-data-kinds.ts';
+import { declarationOf, type KindWith } from '../../../../lib/user-data/kinds.ts';
 import { type Destination, subjectOf } from '../../../user-data/base/move.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { parseCorrectionKey } from '../../../user-data/correction.ts';

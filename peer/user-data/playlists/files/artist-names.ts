@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Artist } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { matchName } from './match-name.ts';
-import { remembering } from '../../../../lib/remembering.ts';
+import { remembering } from '../../../../lib/collections/remembering.ts';
 
 const BETWEEN_NAMES = /[,;/&]|[\s([](?:(?:and|with|x|\+|vs|feat|ft|featuring)\s|(?:vs|feat|ft)\.)/i;
 /** Artists indexed before the event loop gets its turn: a few milliseconds of work. */

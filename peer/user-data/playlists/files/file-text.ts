@@ -1,6 +1,6 @@
 // Decodes the text of a playlist file. Some files name their encoding, but most do not.
 import { isUtf8 } from 'node:buffer';
-import { readWindows1252 } from '../../../../lib/path-bytes.ts';
+import { readWindows1252 } from '../../../../lib/system/path-bytes.ts';
 import { codePageNamed } from '../../../../storage/scanner/tags/code-page.ts';
 import { readPlainText, utf16OrderOf } from '../../../../storage/scanner/tags/plain-text.ts';
 

@@ -7,7 +7,7 @@ import type { Artist, LibrarySong } from '../../../../storage/library/album-arti
 import type { Catalog } from '../../../../storage/library/catalog.ts';
 import { plainName, splitDisc } from '../../../../lib/music/names.ts';
 import { artistIdOf } from '../../../../storage/library/names.ts';
-import { remembering } from '../../../../lib/remembering.ts';
+import { remembering } from '../../../../lib/collections/remembering.ts';
 import { artistsByName, keysOf, latinKeysOf, latinName } from './artist-names.ts';
 import { readTitle } from './store-title.ts';
 

@@ -3,7 +3,7 @@
 import { isUtf8 } from 'node:buffer';
 import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { SCHEME, UNESCAPED, unquoted } from '../../../../lib/music/playlist-syntax.ts';
-import { readWindows1252 } from '../../../../lib/path-bytes.ts';
+import { readWindows1252 } from '../../../../lib/system/path-bytes.ts';
 
 /** Schemes of files on this computer or on the LAN. All other schemes are web addresses. */
 const FILE_SCHEMES = new Set(['file', 'smb', 'afp', 'nfs', 'sftp']);

@@ -3,7 +3,7 @@
 // accents, signs and the file's format do not count, since disks and programs change them.
 import { FOLDER_DEPTH_MAX } from '../../../../lib/limits.ts';
 import { keyOf } from '../../../../lib/music/fold.ts';
-import { displayPath } from '../../../../lib/path-bytes.ts';
+import { displayPath } from '../../../../lib/system/path-bytes.ts';
 import { isTrackNumber } from '../../../../storage/scanner/tags/guess-tags.ts';
 import { DISC } from '../../../../storage/scanner/tags/path-words.ts';
 import { unescaped } from './location.ts';

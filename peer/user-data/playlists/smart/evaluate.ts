@@ -2,14 +2,14 @@
 // UTC, and the machine's language does not affect the order of names. Songs that sort alike are ordered by their ids.
 // A random order depends on the playlist and the day alone.
 import { contentId } from '../../../../lib/ids.ts';
-import { sortedIndexes, type Steps } from '../../../../lib/in-turns.ts';
+import { sortedIndexes, type Steps } from '../../../../lib/async/in-turns.ts';
 import { mix } from '../../../../lib/mix.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import { compareSortTexts } from '../../../../lib/music/collation.ts';
 import { sortText } from '../../../../lib/music/names.ts';
 import { type Facts, type Field, fieldOf } from './fields.ts';
 import { dayOf, type Test, testOf } from './fits.ts';
-import { remembering } from '../../../../lib/remembering.ts';
+import { remembering } from '../../../../lib/collections/remembering.ts';
 import type { Order, Rules } from './rules.ts';
 
 export interface Moment {

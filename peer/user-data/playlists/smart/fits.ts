@@ -4,7 +4,7 @@ import type { WallClock } from '../../../../lib/time.ts';
 import { plainName } from '../../../../lib/music/names.ts';
 import { fold } from '../../../../lib/music/fold.ts';
 import { type Facts, fieldOf } from './fields.ts';
-import { remembering } from '../../../../lib/remembering.ts';
+import { remembering } from '../../../../lib/collections/remembering.ts';
 import type { Condition, DateCondition, Day, NumberCondition, Rule, TextCondition } from './rules.ts';
 
 export type Test = (facts: Facts) => boolean;

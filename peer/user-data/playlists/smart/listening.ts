@@ -5,7 +5,7 @@ import type { WallClock } from '../../../../lib/time.ts';
 import type { Album, Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import type { Facts, Heard } from './fields.ts';
-import { remembering } from '../../../../lib/remembering.ts';
+import { remembering } from '../../../../lib/collections/remembering.ts';
 import type { Rules } from './rules.ts';
 import { usesTotals } from './sources.ts';
 

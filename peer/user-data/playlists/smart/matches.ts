@@ -1,13 +1,13 @@
 // Finds the songs of one smart playlist. After a change, only the songs that it concerns are tested again.
 import type { SongId } from '../../../../lib/ids.ts';
-import type { Steps } from '../../../../lib/in-turns.ts';
-import { updateSorted } from '../../../../lib/sorted-update.ts';
+import type { Steps } from '../../../../lib/async/in-turns.ts';
+import { updateSorted } from '../../../../lib/collections/sorted-update.ts';
 import type { LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { limitOf, type Moment, Selection } from './evaluate.ts';
 import type { Facts } from './fields.ts';
 import { differences, factsFor, type Listening } from './listening.ts';
-import { remembering } from '../../../../lib/remembering.ts';
+import { remembering } from '../../../../lib/collections/remembering.ts';
 import type { Rules } from './rules.ts';
 import { usesTotals } from './sources.ts';
 

@@ -1,6 +1,6 @@
 // Rules and orders as people type them: 'year from 1990 to 1999', 'most played'. One table of sentences serves for
 // reading and for writing. So every rule that is shown can be typed again.
-import { formatDuration } from '../../../../lib/duration-text.ts';
+import { formatDuration } from '../../../../lib/text/duration-text.ts';
 import { FIELD_NAMES, type FieldName, fieldOf } from './fields.ts';
 import { type Condition, decodeCondition, type Order, quoted, refuse, type Rules } from './rules.ts';
 

@@ -8,7 +8,7 @@ import { FileStore } from '../../../../storage/file-store.ts';
 import { HolderTable } from '../../../../storage/library/table/holder-table.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
-import type { Original } from '../../../../storage/verify-original.ts';
+import type { Original } from '../../../../storage/files/verify-original.ts';
 import { type PeerId, randomId } from '../../../../lib/ids.ts';
 import { describeFile } from '../../../fixtures/description.ts';
 import { putFile } from '../../../fixtures/file-store.ts';

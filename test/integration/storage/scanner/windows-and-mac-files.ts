@@ -14,7 +14,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join, relative } from 'node:path';
 import t, { type Test } from 'tap';
 import { systemClock } from '../../../../lib/time.ts';
-import { rename } from '../../../../storage/rename.ts';
+import { rename } from '../../../../storage/files/rename.ts';
 import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
 import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 import { Scanner, type ScannerOptions } from '../../../../storage/scanner/scanner.ts';

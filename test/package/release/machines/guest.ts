@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { SerialQueue } from '../../../../lib/serial-queue.ts';
+import { SerialQueue } from '../../../../lib/async/serial-queue.ts';
 import type { Host } from '../../../lab/lab.ts';
 import type { Result } from '../../../lab/machine.ts';
 import type { Running } from '../../../lab/running.ts';

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import t, { type Test } from 'tap';
 import { artistPictureId } from '../../../../lib/music/sidecars.ts';
 import { systemClock } from '../../../../lib/time.ts';
-import { decodeFile, encodeFile } from '../../../../storage/file-rows.ts';
+import { decodeFile, encodeFile } from '../../../../storage/stores/file-rows.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { type FixtureTags, flac, mp3 } from '../../../fixtures/audio.ts';
 import { cueSheet } from '../../../fixtures/cue.ts';

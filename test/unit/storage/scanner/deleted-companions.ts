@@ -2,7 +2,7 @@
 import { readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { systemClock } from '../../../../lib/time.ts';
-import { decodeFile, encodeFile } from '../../../../storage/file-rows.ts';
+import { decodeFile, encodeFile } from '../../../../storage/stores/file-rows.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';

@@ -7,7 +7,7 @@ import { compareSortTexts } from '../../../../lib/music/collation.ts';
 import { fold } from '../../../../lib/music/fold.ts';
 import { letterOf, LETTERS, NAMELESS } from '../../../../lib/music/letters.ts';
 import { NOT_IN_NAMES, sortText, splitDisc } from '../../../../lib/music/names.ts';
-import { remembering } from '../../../../lib/remembering.ts';
+import { remembering } from '../../../../lib/collections/remembering.ts';
 
 /** A stable sort that computes each item's keys once. */
 function sortedBy<T>(items: readonly T[], keysOf: (item: T) => readonly (string | number)[]): T[] {

@@ -1,0 +1,50 @@
+// Pictures and lyrics beside one's own music, found by the music file that they belong to. They are read when somebody
+// asks: a picture that was changed since the scan is another one, and not given for the old.
+import { dirname } from 'node:path';
+import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
+import { isCompanion } from '../../lib/music/sidecars.ts';
+import type { FileId } from '../../lib/ids.ts';
+import { firstToRead, diskSource, type Race } from './first-to-read.ts';
+import { gateOf } from '../gate/gates.ts';
+import type { LocalIndex } from '../local-files.ts';
+import { FolderCovers } from '../scanner/covers/folder-covers.ts';
+import { artistFilesNear } from '../scanner/folders/artist-files-near.ts';
+import type { ArtistFile } from '../scanner/folders/artist-files.ts';
+import { lyricsFor, namesIn, readUpTo } from '../scanner/tags/beside-music.ts';
+import { lyricsAmong } from '../scanner/tags/companion-names.ts';
+
+export class CompanionFiles {
+  readonly #index: Pick<LocalIndex, 'pathsOfFile'>;
+
+  constructor(index: Pick<LocalIndex, 'pathsOfFile'>) {
+    this.#index = index;
+  }
+
+  /** @returns null where nothing of that id lies beside that file here */
+  async read(id: string, file: FileId, race?: Race): Promise<Uint8Array | null> {
+    const sources = (await this.#index.pathsOfFile(file)).map(({ path }) =>
+      diskSource(path, async () => {
+        for await (const bytes of besides(path)) if (isCompanion(id, bytes)) return bytes;
+        return null;
+      }),
+    );
+    return firstToRead(sources, race);
+  }
+}
+
+/** The artist pictures that a song may name. Folders outside the music folders have no deadlines, and are skipped. */
+export const artistFilesOf = (song: string): AsyncGenerator<ArtistFile> =>
+  artistFilesNear(song, (folder) => !gateOf(song) || gateOf(folder) !== undefined);
+
+/** The lyrics and the pictures that may belong to a file, the smallest first. */
+async function* besides(path: string): AsyncGenerator<Uint8Array> {
+  const folder = dirname(path);
+  const names = await namesIn(folder);
+  const lyrics = await lyricsFor(path, lyricsAmong(names));
+  if (lyrics !== undefined) yield lyrics;
+  yield* new FolderCovers(folder, names).picturesOf(path);
+  for await (const file of artistFilesOf(path)) {
+    const picture = await readUpTo(file.path, TAG_READ_BYTES_MAX);
+    if (picture !== undefined) yield picture;
+  }
+}

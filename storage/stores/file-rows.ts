@@ -1,0 +1,112 @@
+// Encodes and decodes the rows of storage/file-store.ts, which describes their layout.
+import { checker } from '../../lib/check.ts';
+import { decode, encode } from '../../lib/codec.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { type FileId, idToBytes, type SongId } from '../../lib/ids.ts';
+import { CUE_SHEETS_PER_FOLDER_MAX, CUE_TRACKS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { decodeHolding, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import type { CueTracks } from '../scanner/cue/cue-tracks.ts';
+import type { KnownFile } from '../scanner/known-file.ts';
+
+const check = checker('BAD_FILE');
+const ROW_BYTES_MAX = VALUE_BYTES_MAX + 8_192;
+const CUE_ROW_BYTES_MAX = (CUE_TRACKS_MAX + CUE_SHEETS_PER_FOLDER_MAX) * ROW_BYTES_MAX;
+
+export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, description, ...file }: KnownFile): Buffer =>
+  encode([
+    sizeBytes,
+    mtimeMs,
+    inode,
+    problem,
+    description && [idToBytes(description.song), idToBytes(description.file), encodeHolding(description)],
+    ctimeMs,
+    file.readAs,
+    file.disk,
+    file.sheetStamp ?? null,
+    file.cue !== undefined,
+    file.isDamaged === true,
+    file.companionStamp ?? null,
+    ...(file.audioHash ? [idToBytes(file.audioHash)] : []),
+  ]);
+
+export const encodeCue = ({ tracks, problems }: CueTracks): Buffer =>
+  encode([tracks.map(encodeHolding), problems.map(({ path, reason }) => [Buffer.from(path, 'utf16le'), reason])]);
+
+export function decodeCue(whole: FileDescription, row: Uint8Array): CueTracks {
+  const [tracks, problems] = check.list(decode(row, { bytesMax: CUE_ROW_BYTES_MAX, code: 'BAD_FILE' }), 2);
+  return {
+    tracks: check.list(tracks).map((value) => decodeHolding(whole, check.bytes(value, { atMost: VALUE_BYTES_MAX }))),
+    problems: check.list(problems).map((problem) => {
+      const [path, reason] = check.list(problem, 2);
+      // UTF-16 preserves the lone surrogates that stand for the bytes of a name that is not UTF-8.
+      const name = Buffer.from(check.bytes(path, { atMost: ROW_BYTES_MAX })).toString('utf16le');
+      return { path: name, reason: String(reason) };
+    }),
+  };
+}
+
+interface FileRow {
+  readonly file: KnownFile;
+  readonly hasCue: boolean;
+}
+
+export function decodeFile(path: string, row: Uint8Array): FileRow {
+  const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = '', ...later] = check.list(
+    decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }),
+    5,
+  );
+  const [sheetStamp, hasCue, isDamaged, companionStamp, audioHash] = later;
+  const description = described === null ? null : decodeDescription(described);
+  const file = {
+    path,
+    sizeBytes: check.count(sizeBytes),
+    mtimeMs: Number(mtimeMs),
+    ctimeMs: Number(ctimeMs),
+    inode: Number(inode),
+    readAs: String(readAs),
+    disk: String(disk),
+    problem: description ? null : String(problem),
+    description,
+    ...(typeof sheetStamp === 'number' && { sheetStamp }),
+    ...(typeof companionStamp === 'number' && { companionStamp }),
+    ...(isDamaged === true && { isDamaged }),
+    ...(audioHash !== undefined && { audioHash: check.id<string>(audioHash) }),
+  };
+  return { file, hasCue: hasCue === true };
+}
+
+export interface EncodedDescription {
+  readonly song: SongId;
+  readonly file: FileId;
+  readonly value: Uint8Array;
+}
+
+function splitDescription(described: unknown): EncodedDescription {
+  const [song, file, value] = check.list(described, 3);
+  return {
+    song: check.id<SongId>(song),
+    file: check.id<FileId>(file),
+    value: check.bytes(value, { atMost: VALUE_BYTES_MAX }),
+  };
+}
+
+function decodeDescription(described: unknown): FileDescription {
+  const encoded = splitDescription(described);
+  return decodeHolding(encoded, encoded.value);
+}
+
+/** Finds the description in a row without decoding it. @returns undefined if the file is not a song */
+export function descriptionIn(row: Uint8Array): EncodedDescription | undefined {
+  const described = check.list(decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }), 5)[4];
+  return described === null ? undefined : splitDescription(described);
+}
+
+/** @returns undefined for a row that a damaged disk or another version wrote */
+export function ifReadable<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof PeerError) return undefined;
+    throw error;
+  }
+}

@@ -6,6 +6,7 @@ import { InterfaceWatcher } from '../discovery/interfaces.ts';
 import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { LanWatcher } from '../discovery/lan-watcher.ts';
 import { unrestricted } from '../lib/async/background.ts';
+import { Tasks } from '../lib/async/tasks.ts';
 import type { Network } from '../lib/crypto/network-key.ts';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { type Role, ROLES } from '../lib/protocol/roles.ts';
@@ -67,6 +68,7 @@ export class Peer {
   readonly #resources: Shutdown;
   /** Background work, which stops first. */
   readonly #services: Shutdown;
+  readonly #tasks: Tasks;
 
   /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
   static async start(options: PeerOptions): Promise<Peer> {
@@ -85,12 +87,14 @@ export class Peer {
   }
 
   private constructor(options: PeerOptions, machine: Machine, shutdown: Shutdown) {
+    const { data, graceMs, log, clock = systemClock, background = unrestricted } = options;
     this.#shutdown = shutdown;
+    this.#tasks = new Tasks({ clock, background, shutdown });
+    shutdown.add(() => this.#tasks.ended());
     this.#resources = shutdown.nested();
     shutdown.add(() => this.#handOver());
     this.#services = shutdown.nested();
     shutdown.addFirst(() => unlink(join(options.data, RUNNING_FILE)).catch(() => undefined));
-    const { data, graceMs, log, clock = systemClock, background = unrestricted } = options;
     const { database, settings, former, plan, cacheBytes } = machine;
     const { folders } = plan;
     const cacheLocation = new CacheLocation({ data, settings, cacheBytes, log });
@@ -143,6 +147,7 @@ export class Peer {
       cacheLocation,
       log,
       shutdown: this.#services,
+      tasks: this.#tasks.within(this.#services),
       defaultFolder: options.defaultFolder ?? (async () => undefined),
       isOnBattery: options.isOnBattery ?? createBatteryCheck(),
       isInAppMenu: options.isInAppMenu === true,
@@ -342,6 +347,7 @@ export class Peer {
       machine: this.#music,
       isPlaying: (people) => this.#music.guard.isPlaying || this.core.house.isSounding(people),
       clock: this.#clock,
+      tasks: this.#tasks,
       log,
       emit: (what, changes) => {
         if (what === 'network') this.#migration.lookForMore(this.#current);

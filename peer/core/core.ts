@@ -5,6 +5,7 @@ import type { DemoControl } from '../../lib/api/demo.ts';
 import type { SpeakerLogJson } from '../../lib/api/computer.ts';
 import type { ApiEvent, ApiEventKind } from '../../lib/api/events.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/system/home-path.ts';
@@ -95,6 +96,7 @@ export interface CoreOptions {
   readonly current: CurrentNetwork;
   readonly lans: TrustedLans;
   readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
 }
 
 export class Core {

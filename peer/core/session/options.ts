@@ -3,6 +3,7 @@ import type { Address } from '../../../discovery/address.ts';
 import type { InterfaceWatcher } from '../../../discovery/interfaces.ts';
 import type { Unicast } from '../../../discovery/unicast.ts';
 import type { ApiEventKind, UserDataChange } from '../../../lib/api/events.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import type { NetworkId, PeerId } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
@@ -72,6 +73,7 @@ export interface SessionOptions {
   readonly lans: TrustedLans;
   readonly ownNames: OwnNames;
   readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly log: Log;
   readonly allowedRoles: readonly Role[];
   readonly programs?: Programs | undefined;

@@ -71,6 +71,7 @@ export async function openStores(
   const trouble: Trouble = (what) => (error) => {
     if (!shutdown.hasBegun) log('trouble', { what, why: messageOf(error) });
   };
+  const tasks = options.tasks.within(shutdown);
   const stores = { cache, store, replica, claims, seenDeletions, stored, written };
-  return { ...options, ...stores, identity, self, keys, bootId, random, shutdown, afterReplica, trouble };
+  return { ...options, ...stores, identity, self, keys, bootId, random, shutdown, afterReplica, tasks, trouble };
 }

@@ -1,8 +1,10 @@
 // Connects the playlists that follow files to the scanner, the library and the network.
 import type { ApiEvent } from '../../lib/api/events.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
+import type { Clock } from '../../lib/time.ts';
 import { FollowedFiles } from '../imports/followed-files.ts';
 import type { PlaylistFiles } from '../library/playlist-files.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -21,11 +23,13 @@ interface Host {
 
 interface Options {
   readonly music: OwnMusic;
+  readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly log: Log;
   readonly shutdown: Shutdown;
 }
 
-export function openFollowedFiles(core: Host, { music, log, shutdown }: Options): FollowedFiles {
+export function openFollowedFiles(core: Host, { music, clock, tasks, log, shutdown }: Options): FollowedFiles {
   const session = async (): Promise<Session> => {
     if (shutdown.hasBegun) throw new PeerError('CLOSED', 'this computer is stopping');
     return core.session();
@@ -34,6 +38,8 @@ export function openFollowedFiles(core: Host, { music, log, shutdown }: Options)
   const startedAt = performance.now();
   let synced: Promise<boolean> | undefined;
   const followed = new FollowedFiles({
+    clock,
+    tasks,
     roots: music.roots,
     folders: () => core.folders.paths,
     secret: () => core.token,
@@ -52,6 +58,5 @@ export function openFollowedFiles(core: Host, { music, log, shutdown }: Options)
     if (kind === 'catalog') follower.libraryChanged();
     if (kind === 'userData' && (changes?.some((change) => change.kind === 'playlists') ?? true)) follower.check();
   });
-  shutdown.addFirst(() => follower.stop());
   return followed;
 }

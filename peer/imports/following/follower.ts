@@ -1,10 +1,10 @@
 // Keeps playlists the same as their files in this computer's music folders. It reads a file again whenever the scanner
 // has looked at its folder. A file that can't be read changes nothing.
 import { dirname } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import type { PlaylistId, SongId } from '../../../lib/ids.ts';
-import { SerialQueue } from '../../../lib/async/serial-queue.ts';
-import { type Millis, restAfter } from '../../../lib/time.ts';
+import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
 import { isWithin } from '../../../storage/scanner/folders/folder-look.ts';
 import { type PlaylistEntry, resolvedIn } from '../../user-data/playlists/files/entries.ts';
 import type { People } from '../../user-data/user-data.ts';
@@ -14,10 +14,10 @@ import type { FollowableFiles, ReadFile } from './files.ts';
 const DELAY_MS: Millis = 200;
 /** A changed file counts once it has stayed the same for this long, because its writer may not have finished. */
 const SETTLE_MS: Millis = 1_000;
-/** During a long scan, looking for missing songs takes no more than this share of the time. */
-const BUSY_SHARE = 1 / 20;
 
 export interface FollowerOptions {
+  readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly files: FollowableFiles;
   readonly people: () => Promise<People>;
   /** Whether the changes of the other computers have arrived. They may have detached a playlist. */
@@ -37,7 +37,7 @@ type Looked = Set<string> | 'all';
 
 export class Follower {
   readonly #options: FollowerOptions;
-  readonly #queue = new SerialQueue();
+  readonly #task: Task;
   /** The last complete version of each followed file. */
   #read = new Map<string, ReadFile>();
   #compared = new Map<PlaylistId, Compared>();
@@ -45,12 +45,13 @@ export class Follower {
   #paths = new Map<PlaylistId, string | undefined>();
   #looked: Looked = 'all';
   #hasLibraryChanged = false;
-  #delayMs = DELAY_MS;
-  #timer: NodeJS.Timeout | undefined;
-  #isStopped = false;
 
   constructor(options: FollowerOptions) {
     this.#options = options;
+    const { tasks, onError } = options;
+    this.#task = tasks.add('followed playlists', { delayMs: DELAY_MS, mayHang: true, onError }, (signal) =>
+      this.#update(signal),
+    );
   }
 
   /** @param folders undefined for all music folders */
@@ -66,28 +67,15 @@ export class Follower {
   }
 
   check(): void {
-    if (this.#isStopped) return;
-    this.#timer ??= setTimeout(() => void this.checkNow(), this.#delayMs).unref();
+    this.#task.request();
   }
 
   /** Never rejects. */
   checkNow(): Promise<void> {
-    return this.#queue
-      .run(() => {
-        clearTimeout(this.#timer);
-        this.#timer = undefined;
-        return this.#isStopped ? undefined : this.#update();
-      })
-      .catch((error: unknown) => void (this.#isStopped || this.#options.onError(error)));
+    return this.#task.runNow();
   }
 
-  /** A check in progress isn't awaited, because it may be waiting for a disk, and writes nothing after this. */
-  stop(): void {
-    this.#isStopped = true;
-    clearTimeout(this.#timer);
-  }
-
-  async #update(): Promise<void> {
+  async #update(signal: AbortSignal): Promise<void> {
     const people = await this.#options.people();
     if (people.playlists.following.all().length === 0) {
       this.#looked = 'all';
@@ -98,8 +86,8 @@ export class Follower {
     this.#looked = new Set();
     await people.settled();
     await this.#findFiles(people, looked);
-    await this.#readFiles(people, looked);
-    await this.#compare(people);
+    await this.#readFiles(people, looked, signal);
+    await this.#compare(people, signal);
   }
 
   async #findFiles({ playlists: { following } }: People, looked: Looked): Promise<void> {
@@ -136,8 +124,8 @@ export class Follower {
     this.#paths = paths;
   }
 
-  async #readFiles({ playlists: { following } }: People, looked: Looked): Promise<void> {
-    const { files } = this.#options;
+  async #readFiles({ playlists: { following } }: People, looked: Looked, signal: AbortSignal): Promise<void> {
+    const { clock, files } = this.#options;
     const read = new Map<string, ReadFile>();
     const changed = new Map<string, ReadFile>();
     for (const [id, path] of this.#paths) {
@@ -148,7 +136,7 @@ export class Follower {
       const file = isKept ? kept : await files.tryRead(path);
       if (file) (following.isNews(id, file.source) ? changed : read).set(path, file);
     }
-    if (changed.size > 0) await sleep(SETTLE_MS, undefined, { ref: false });
+    if (changed.size > 0) await sleep(clock, SETTLE_MS, signal);
     for (const [path, { source, mtimeMs }] of changed) {
       const file = await files.tryRead(path);
       if (file?.source.content === source.content && file.mtimeMs === mtimeMs) read.set(path, file);
@@ -157,7 +145,7 @@ export class Follower {
     this.#read = read;
   }
 
-  async #compare({ playlists }: People): Promise<void> {
+  async #compare({ playlists }: People, signal: AbortSignal): Promise<void> {
     const { following } = playlists;
     const hasLibraryChanged = this.#hasLibraryChanged;
     this.#hasLibraryChanged = false;
@@ -180,9 +168,9 @@ export class Follower {
     );
     const startedAt = performance.now();
     const found = (wanted.length === 0 ? [] : await this.#options.match(wanted)).values();
-    this.#delayMs = Math.max(DELAY_MS, restAfter(performance.now() - startedAt, BUSY_SHARE));
+    this.#task.restAfter(performance.now() - startedAt);
     for (const { id, file, revision, present } of due) {
-      if (this.#isStopped) return;
+      if (signal.aborted) return;
       const songs = file.entries.map((_, i) => (present[i] ? undefined : found.next().value));
       await following.update(id, { ...file, songs });
       const lacksSongs = songs.some((song, i) => !song && !present[i]);

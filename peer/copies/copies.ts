@@ -3,6 +3,7 @@
 // concerns, and what holders and people ask for is answered from them.
 import type { DistantLink, OffsiteJson } from '../../lib/api/copies.ts';
 import type { Background } from '../../lib/async/background.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
@@ -113,6 +114,7 @@ export interface CopiesOptions {
   readonly contentsOf: OfflineOptions['contentsOf'];
   readonly onRoomChange: () => void;
   readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
   readonly trouble: Trouble;
 }
 
@@ -350,7 +352,7 @@ export class Copies {
     this.machines.stop();
     this.#mending.stop();
     this.#spares.stop();
-    await Promise.all([this.offline.stop(), this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
+    await Promise.all([this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
     await this.keeping.settled();
   }
 

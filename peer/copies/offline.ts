@@ -2,13 +2,14 @@
 // If it keeps the off-site backup, it also downloads the songs of other LANs.
 // Downloads are queued a few at a time, and the queue is topped up as they finish.
 import type { Collection, PinnedCollectionJson } from '../../lib/api/copies.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import { formatBytes } from '../../lib/text/bytes-text.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { PINNED_COLLECTIONS_MAX } from '../../lib/limits.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import { type Millis, restAfter } from '../../lib/time.ts';
+import type { Millis } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -27,8 +28,6 @@ const QUEUED_MAX = 64;
 /** With a full disk, a pass gives up after this many songs that don't fit. */
 const SKIPPED_MAX = 1_000;
 const DELAY_MS: Millis = 200;
-/** With large collections, passes take no more than this share of the time. */
-const BUSY_SHARE = 1 / 20;
 /** Nothing announces that a disk has space again, so incomplete downloads are retried. */
 const RETRY_MS: Millis = 60_000;
 
@@ -37,6 +36,7 @@ export type FullCopy = 'off' | 'others' | 'all';
 
 export interface OfflineOptions {
   readonly self: PeerId;
+  readonly tasks: Tasks;
   readonly store: Pick<PinStore, 'collections' | 'setCollection'>;
   readonly cache: Pick<ChunkCache, 'bytesMax' | 'has' | 'roomFor' | 'unusedBytes'>;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
@@ -63,14 +63,12 @@ export class Offline {
   #resolved: readonly Resolved[] = [];
   #kept: ReadonlySet<SongId> = new Set();
   readonly #requested = new Map<SongId, PayloadId>();
-  readonly #queue = new SerialQueue();
-  #timer: NodeJS.Timeout | undefined;
-  #retry: NodeJS.Timeout | undefined;
-  #delayMs = DELAY_MS;
-  #isStopped = false;
+  readonly #task: Task;
 
   constructor(options: OfflineOptions) {
     this.#options = options;
+    const { tasks, onError } = options;
+    this.#task = tasks.add('kept albums and playlists', { delayMs: DELAY_MS, onError }, () => this.#update());
   }
 
   /** Whether an encoding belongs to a pinned collection. Await `update` once before relying on this. */
@@ -80,22 +78,11 @@ export class Offline {
 
   /** Songs, user data or computers have changed. */
   changed(): void {
-    if (this.#isIdle) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.update().catch(this.#options.onError);
-    }, this.#delayMs).unref();
+    if (!this.#isIdle) this.#task.request();
   }
 
   update(): Promise<void> {
-    return this.#queue.run(() => this.#update());
-  }
-
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    clearTimeout(this.#timer);
-    clearTimeout(this.#retry);
-    await this.#queue.settled();
+    return this.#task.exclusive(() => this.#update());
   }
 
   /** A deleted album or playlist is not listed. It stays pinned in case it is restored. */
@@ -110,7 +97,7 @@ export class Offline {
   /** @throws PeerError NOT_FOUND, TOO_LARGE, DISK_FULL */
   set(asked: Collection, isPinned: boolean): Promise<void> {
     const { store, catalog } = this.#options;
-    return this.#queue.run(async () => {
+    return this.#task.exclusive(async () => {
       await this.#update();
       const { contents, audios } = await this.#resolve(asked);
       const id = contents?.id ?? asked.id;
@@ -133,7 +120,7 @@ export class Offline {
   get #isIdle(): boolean {
     const { store, fullCopy, offsiteRate } = this.#options;
     const keepsMore = fullCopy() !== 'off' || offsiteRate() !== undefined;
-    return this.#isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !keepsMore);
+    return this.#task.isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !keepsMore);
   }
 
   async #checkCount(): Promise<void> {
@@ -231,9 +218,8 @@ export class Offline {
     const isCopying = fullCopy() !== 'off' && this.#enqueue('copy', library.encodings(isUncopied));
     const isBackingUp =
       this.#options.offsiteRate() !== undefined && this.#enqueue('offsite', library.encodings(isOffsite));
-    clearTimeout(this.#retry);
-    if (isWaiting || isCopying || isBackingUp) this.#retry = setTimeout(() => this.changed(), RETRY_MS).unref();
-    this.#delayMs = Math.max(DELAY_MS, restAfter(performance.now() - startedAt, BUSY_SHARE));
+    if (isWaiting || isCopying || isBackingUp) this.#task.runWithin(RETRY_MS);
+    this.#task.restAfter(performance.now() - startedAt);
   }
 
   /** Queues the first songs that fit. @returns whether there were any songs */

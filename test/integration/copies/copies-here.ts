@@ -35,6 +35,7 @@ import { describeFile } from '../../fixtures/description.ts';
 import { fillCache, type MadeSong, madeSong, tagged } from '../../fixtures/made-song.ts';
 import { operationOf } from '../../fixtures/registers.ts';
 import { openReplica, type OpenReplica } from '../../fixtures/replica.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 import { until } from '../../lab/until.ts';
 import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
@@ -130,6 +131,7 @@ async function machine(
   const copies = new Copies({
     places: { present, recent: present },
     isBackup: () => false,
+    tasks: testTasks({ clock, background, shutdown }),
     self,
     clock: { now: () => clock.now() + it.aheadMs, wall: () => clock.wall(), after: (...timer) => clock.after(...timer) },
     log: () => undefined,

@@ -149,7 +149,7 @@ export class Copies {
 
   constructor(options: CopiesOptions) {
     this.#options = options;
-    const { self, clock, log, machine, catalog, cache, replica, members, roles, shutdown, trouble } = options;
+    const { self, clock, log, machine, catalog, cache, replica, members, roles, shutdown, tasks, trouble } = options;
     const { background, fullCopy, offsiteRate } = machine;
     const { sources, payloads, edges, companions } = options.sharing;
     const { isOnline, isDistant, distantLinks, ask } = members;
@@ -277,7 +277,7 @@ export class Copies {
     this.#spares = new Spares({
       ...planning,
       self,
-      background,
+      tasks,
       copying: this.#copying,
       recent: options.places.recent,
       present: options.places.present,
@@ -351,7 +351,6 @@ export class Copies {
     this.#announcer.flush();
     this.machines.stop();
     this.#mending.stop();
-    this.#spares.stop();
     await Promise.all([this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
     await this.keeping.settled();
   }

@@ -3,10 +3,11 @@
 //
 // Each computer works out for itself whether it is the one to store them, because the role `music` may be held by a
 // release that knows nothing about disks. If two decide that they are, one of the spares is merely surplus.
-import type { Background } from '../../lib/async/background.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
 import { misleadsOlderRelease } from './double-counted-spares.ts';
@@ -28,8 +29,7 @@ const RETRY_MS: Millis = 60_000;
 
 export interface SparesOptions {
   readonly self: PeerId;
-  readonly clock: Clock;
-  readonly background: Background;
+  readonly tasks: Tasks;
   readonly catalog: Pick<Catalog, 'holderCounts' | 'library'>;
   readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
   readonly copying: Pick<Copying, 'jobs' | 'takes' | 'want'>;
@@ -48,34 +48,17 @@ export interface SparesOptions {
 
 export class Spares {
   readonly #options: SparesOptions;
-  #next: { readonly at: Millis; readonly cancel: () => void } | undefined;
-  readonly #stop = new AbortController();
+  readonly #task: Task;
 
   constructor(options: SparesOptions) {
     this.#options = options;
+    const { tasks, delayMs, onError } = options;
+    this.#task = tasks.add('spares', { kind: 'copy-planning', delayMs, mayHang: true, onError }, () => this.#plan());
   }
 
   /** Songs, computers, disks or settings have changed. */
   changed(): void {
-    this.#planWithin(this.#options.delayMs);
-  }
-
-  stop(): void {
-    this.#stop.abort();
-    this.#next?.cancel();
-  }
-
-  #planWithin(ms: Millis): void {
-    const { clock, background, onError } = this.#options;
-    const { signal } = this.#stop;
-    const at = clock.now() + ms;
-    if (signal.aborted || (this.#next && this.#next.at <= at)) return;
-    this.#next?.cancel();
-    const plan = (): void => {
-      this.#next = undefined;
-      background.run('copy-planning', () => this.#plan(), signal).catch(onError);
-    };
-    this.#next = { at, cancel: clock.after(ms, plan, { ref: false }) };
+    this.#task.request();
   }
 
   async #plan(): Promise<void> {
@@ -85,13 +68,13 @@ export class Spares {
       ([holders]) => isCopiedHere(holders, machines) && this.#takersOf(holders, [self]).length > 0,
     );
     if (lacking.length === 0) return;
-    this.#planWithin(RETRY_MS);
-    if (copying.jobs.length > QUEUED_MAX / 2) return this.#planWithin(REFILL_MS);
+    this.#task.runWithin(RETRY_MS);
+    if (copying.jobs.length > QUEUED_MAX / 2) return this.#task.runWithin(REFILL_MS);
     const rooms = new Map(await Promise.all(staying().map(async (peer) => [peer, await roomOf(peer)] as const)));
     const ours = lacking.filter(([holders, songs, bytes]) => this.#isOurTurn(holders, bytes / songs, rooms));
-    if (ours.length === 0 || this.#stop.signal.aborted) return;
+    if (ours.length === 0 || this.#task.isStopped) return;
     await this.#enqueue(new Set(ours.map(([holders]) => holders)), rooms.get(self)?.surplusBytes ?? 0);
-    if (copying.jobs.some(({ why }) => why === 'spare')) this.#planWithin(REFILL_MS);
+    if (copying.jobs.some(({ why }) => why === 'spare')) this.#task.runWithin(REFILL_MS);
   }
 
   #takersOf(holders: Holders, candidates: readonly PeerId[]): PeerId[] {
@@ -106,7 +89,7 @@ export class Spares {
     if (!catalog.holderCounts || fullCopy() === 'all') return;
     const misleads = (holders: Holders): boolean => misleadsOlderRelease(self, holders, present, wanted());
     for (const song of (await catalog.library()).encodings(misleads)) {
-      if (this.#stop.signal.aborted || !misleads(song)) return;
+      if (this.#task.isStopped || !misleads(song)) return;
       for (const payload of song.copies.keys()) await giveUp(payload);
     }
   }
@@ -129,7 +112,7 @@ export class Spares {
     let leftBytes = copying.jobs.reduce((left, { bytes }) => left - bytes - OVERHEAD_BYTES, roomBytes);
     let [slots, skips] = [QUEUED_MAX - underWay.size, SKIPPED_MAX];
     for (const { id, shown, files, owners } of library.encodings((holders) => groups.has(holders))) {
-      if (slots <= 0 || skips <= 0 || this.#stop.signal.aborted) break;
+      if (slots <= 0 || skips <= 0 || this.#task.isStopped) break;
       const { description } =
         [shown, ...files].find((file) =>
           owners.includes(self) ? file.owners.includes(self) : file.providers.some(machines.lives),

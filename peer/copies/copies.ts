@@ -182,7 +182,7 @@ export class Copies {
       trouble: trouble('cannot look up which other computers have the songs that are copied here'),
     });
     this.#missingCompanions = new MissingCompanions({
-      background,
+      tasks,
       cache,
       edges,
       companions,
@@ -351,7 +351,7 @@ export class Copies {
     this.#announcer.flush();
     this.machines.stop();
     this.#mending.stop();
-    await Promise.all([this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
+    await Promise.all([this.#director.stop(), this.#copying.stop()]);
     await this.keeping.settled();
   }
 

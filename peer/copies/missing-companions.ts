@@ -1,7 +1,8 @@
 // Completes copied songs with what is needed to restore all their files: covers and lyrics that were unavailable or
 // were added later, and the tags of further files with the same audio. Each is fetched when an owner is online.
 import { LRUCache } from 'lru-cache';
-import type { Background } from '../../lib/async/background.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
 import { COPY_FILES_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
@@ -25,7 +26,7 @@ interface Missing {
 }
 
 export interface MissingCompanionsOptions {
-  readonly background: Background;
+  readonly tasks: Tasks;
   readonly cache: Pick<ChunkCache, 'filesOf' | 'fits' | 'keepEdges'>;
   readonly edges: Pick<EdgeReader, 'read'>;
   readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
@@ -39,11 +40,12 @@ export class MissingCompanions {
   readonly #options: MissingCompanionsOptions;
   /** Files whose machine is gone for good make room for others. */
   readonly #missing = new LRUCache<FileId, Missing>({ max: HEALS_QUEUED_MAX });
-  readonly #stop = new AbortController();
-  #work: Promise<void> | undefined;
+  readonly #task: Task;
 
   constructor(options: MissingCompanionsOptions) {
     this.#options = options;
+    const { tasks, trouble: onError } = options;
+    this.#task = tasks.add('covers and lyrics', { kind: 'copies', onError }, (signal) => this.#fetchNext(signal));
   }
 
   /** The catalog says this now of a song that is cached here. */
@@ -53,24 +55,19 @@ export class MissingCompanions {
       const missing = { song, file, owners, due: true };
       this.#missing.set(file.file, missing);
       // A start looks at thousands of songs, and most of them may wait for a machine that is away.
-      if (this.#canAsk(missing)) this.#begin();
+      if (this.#canAsk(missing)) this.#task.request();
     }
   }
 
   /** A machine is here that was not. */
   came(peer: PeerId): void {
     for (const missing of this.#missing.values()) if (missing.owners.includes(peer)) missing.due = true;
-    this.#begin();
+    this.#task.request();
   }
 
   /** Connections came or went. A machine that came has its first one a moment later. */
   linksChanged(): void {
-    this.#begin();
-  }
-
-  async stop(): Promise<void> {
-    this.#stop.abort();
-    await this.#work;
+    this.#task.request();
   }
 
   #canAsk({ song, file, owners }: Missing): boolean {
@@ -85,37 +82,24 @@ export class MissingCompanions {
     return copied.includes(file.file) ? companions.lacks(file) : copied.length > 0 && copied.length < COPY_FILES_MAX;
   }
 
-  #begin(): void {
-    if (this.#work !== undefined || this.#stop.signal.aborted) return;
+  async #fetchNext(signal: AbortSignal): Promise<void> {
     const next = this.#missing.find((missing) => missing.due && this.#canAsk(missing));
     if (next === undefined) return;
     next.due = false;
-    // The fetch begins a moment later: what it sets off may call this again, and has to find it under way.
-    this.#work = Promise.resolve()
-      .then(() => this.#options.background.run('copies', () => this.#fetch(next), this.#stop.signal))
-      .catch((error: unknown) => {
-        if (!this.#stop.signal.aborted) this.#options.trouble(error);
-      })
-      .finally(() => {
-        this.#work = undefined;
-        this.#begin();
-      });
-  }
-
-  async #fetch({ song, file }: Missing): Promise<void> {
+    this.#task.request();
+    const { song, file } = next;
     const { sources } = this.#options;
     if (this.#lacks(file)) {
       const letGo = sources.want(song, { lingers: false });
-      await this.#bring(file, this.#options.reachOf(song, file.payload)).finally(letGo);
+      await this.#bring(file, this.#options.reachOf(song, file.payload), signal).finally(letGo);
     }
     // The album may have got another picture meanwhile.
     const latest = this.#missing.peek(file.file);
     if (latest !== undefined && !this.#lacks(latest.file)) this.#missing.delete(file.file);
   }
 
-  async #bring(file: FileDescription, reach: Reach): Promise<void> {
+  async #bring(file: FileDescription, reach: Reach, signal: AbortSignal): Promise<void> {
     const { cache, companions, edges } = this.#options;
-    const { signal } = this.#stop;
     await companions.bring(file, signal, reach);
     const hasRoom = cache.fits(SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes), 'free');
     if (!hasRoom || cache.filesOf(file.payload).includes(file.file)) return;

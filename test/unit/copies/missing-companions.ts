@@ -1,6 +1,6 @@
 // Covers of copied songs that are fetched later: when, how often, and of whom.
 import t, { type Test } from 'tap';
-import { unrestricted } from '../../../lib/async/background.ts';
+import { Shutdown } from '../../../lib/async/shutdown.ts';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { HEALS_QUEUED_MAX } from '../../../lib/limits.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
@@ -8,6 +8,7 @@ import { MissingCompanions } from '../../../peer/copies/missing-companions.ts';
 import { ANYWHERE } from '../../../peer/sharing/reach.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 
 const [SELF, ANN, BEN] = ['0', 'a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId];
 
@@ -26,6 +27,7 @@ function world(t: Test) {
   const kept = new Set<FileId>();
   const asked: FileId[] = [];
   const copied = new Map<PayloadId, FileId[]>();
+  const shutdown = new Shutdown();
   const it = {
     here,
     linked,
@@ -37,7 +39,7 @@ function world(t: Test) {
       kept.add(file);
     },
     missing: new MissingCompanions({
-      background: unrestricted,
+      tasks: testTasks({ shutdown }),
       reachOf: () => ANYWHERE,
       cache: {
         filesOf: (payload) => copied.get(payload) ?? [],
@@ -70,7 +72,7 @@ function world(t: Test) {
       it.missing.came(peer);
     },
   };
-  t.teardown(() => it.missing.stop());
+  t.teardown(() => shutdown.run());
   return it;
 }
 

@@ -1,6 +1,7 @@
 // Logs when many songs have been deleted at once, and when there isn't enough space for copies.
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { Log, Trouble } from '../../lib/log.ts';
-import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
@@ -20,30 +21,27 @@ export interface CopyWarningsOptions {
   readonly onChange: () => void;
   readonly catalog: Catalog;
   readonly members: Members;
-  readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
   readonly trouble: Trouble;
 }
 
 export class CopyWarnings {
   readonly #options: CopyWarningsOptions;
-  #timer: NodeJS.Timeout | undefined;
+  readonly #task: Task;
   #reportedMs = 0;
   #missingBytes: number | undefined;
   #shortfallAt: Millis = -Infinity;
 
   constructor(options: CopyWarningsOptions) {
     this.#options = options;
+    const onError = options.trouble('cannot check the copies');
+    this.#task = options.tasks.add('warnings', { delayMs: DELAY_MS, mayHang: true, onError }, () => this.#check());
     options.catalog.onChange(() => this.changed());
     options.members.on('change', () => this.changed());
-    options.shutdown.addFirst(() => clearTimeout(this.#timer));
   }
 
   changed(): void {
-    if (this.#options.shutdown.hasBegun) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.#check().catch(this.#options.trouble('cannot check the copies'));
-    }, DELAY_MS).unref();
+    this.#task.request();
   }
 
   async #check(): Promise<void> {
@@ -57,7 +55,7 @@ export class CopyWarnings {
     const shortfall = await copies.shortfall();
     if (shortfall?.bytes !== this.#missingBytes) onChange();
     this.#missingBytes = shortfall?.bytes;
-    if (!shortfall || this.#options.shutdown.hasBegun || clock.now() - this.#shortfallAt < REPEAT_MS) return;
+    if (!shortfall || this.#task.isStopped || clock.now() - this.#shortfallAt < REPEAT_MS) return;
     this.#shortfallAt = clock.now();
     log('shortfall', { ...shortfall });
   }

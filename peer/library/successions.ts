@@ -1,71 +1,54 @@
 // Records which song replaced a deleted one. User data stays under the deleted file's id and finds the replacement by
 // its tags, so without this record, retagging the replacement later would cut it off from its likes and playlists.
 import { setImmediate } from 'node:timers/promises';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
 import { descriptionKey, encodeHolding } from '../../lib/music/song.ts';
-import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import type { Shutdown } from '../../lib/async/shutdown.ts';
-import { type Clock, type Millis, restAfter } from '../../lib/time.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { Change } from '../replication/transaction.ts';
 
 const DELAY_MS: Millis = 1_000;
-/** With very many deleted songs, looking takes no more than this share of the time. */
-const BUSY_SHARE = 1 / 20;
 const SONGS_PER_TURN = 256;
 
 export interface SuccessionsOptions {
   readonly clock: Clock;
   readonly catalog: Pick<Catalog, 'library' | 'deleted' | 'onChange'>;
   readonly replica: Pick<Replica, 'write'>;
-  readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
   readonly trouble: Trouble;
 }
 
 export class Successions {
   readonly #options: SuccessionsOptions;
-  #timer: NodeJS.Timeout | undefined;
-  readonly #queue = new SerialQueue();
-  #delayMs = DELAY_MS;
-  #isStopped = false;
+  readonly #task: Task;
   #version = 0;
   /** Replacements on other computers. Their owner gets one round to record them, but may run a release before 0.3. */
   #waiting = new Set<SongId>();
 
   constructor(options: SuccessionsOptions) {
     this.#options = options;
+    const onError = options.trouble('cannot record replaced songs');
+    this.#task = options.tasks.add('replaced songs', { delayMs: DELAY_MS, onError }, (signal) => this.#record(signal));
   }
 
   start(): void {
-    const { catalog, shutdown } = this.#options;
-    catalog.onChange(() => this.#schedule());
-    shutdown.add(() => {
-      this.#isStopped = true;
-      clearTimeout(this.#timer);
-      return this.#queue.settled();
-    });
+    this.#options.catalog.onChange(() => this.#task.request());
   }
 
-  #schedule(): void {
-    if (this.#isStopped) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.#queue.run(() => this.#record()).catch(this.#options.trouble('cannot record replaced songs'));
-    }, this.#delayMs).unref();
-  }
-
-  async #record(): Promise<void> {
+  async #record(signal: AbortSignal): Promise<void> {
     const { clock, catalog, replica } = this.#options;
     const library = await catalog.library();
     if (library.version === this.#version && this.#waiting.size === 0) return;
     this.#version = library.version;
-    const startedAt = clock.now();
+    const startedAt = performance.now();
     const waited = this.#waiting;
     this.#waiting = new Set();
     const songs = [...library.unreplaced];
-    for (let i = 0; i < songs.length && !this.#isStopped; i += SONGS_PER_TURN) {
+    for (let i = 0; i < songs.length && !signal.aborted; i += SONGS_PER_TURN) {
       const changes: Change[] = [];
       for (const song of songs.slice(i, i + SONGS_PER_TURN)) {
         const { id, audio, storedId } = song;
@@ -80,7 +63,7 @@ export class Successions {
       }
       await (changes.length > 0 ? replica.write(changes) : setImmediate());
     }
-    this.#delayMs = Math.max(DELAY_MS, restAfter(clock.now() - startedAt, BUSY_SHARE));
-    if (this.#waiting.size > 0) this.#schedule();
+    this.#task.restAfter(performance.now() - startedAt);
+    if (this.#waiting.size > 0) this.#task.request();
   }
 }

@@ -1,11 +1,12 @@
 // Keeps track of the disks that each computer uses, and of when it was last seen.
 import { EventEmitter } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { SEEN_RECENTLY_MS } from '../../../lib/limits.ts';
 import type { Trouble } from '../../../lib/log.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { Shutdown } from '../../../lib/async/shutdown.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
@@ -32,6 +33,7 @@ export interface PlacesOptions {
   readonly members: Pick<Members, 'isOnline'>;
   readonly known: Pick<Known, 'offlineSince'>;
   readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
   readonly trouble: Trouble;
 }
 
@@ -46,15 +48,16 @@ export class Places extends EventEmitter<{ change: [] }> {
   readonly recent: View;
   readonly #options: PlacesOptions;
   readonly #published = new Map<PeerId, DatedLayout>();
-  readonly #queue = new SerialQueue();
+  readonly #task: Task;
   #own: Layout | undefined;
   #hasSongs = false;
-  #cancelTimer: (() => void) | undefined;
 
   constructor(options: PlacesOptions) {
     super();
     this.#options = options;
-    const { self, clock, replica, catalog, members, shutdown } = options;
+    const { self, clock, replica, catalog, members, shutdown, tasks } = options;
+    const onError = options.trouble("cannot identify this computer's disks");
+    this.#task = tasks.add('disks', { repeatMs: CHECK_MS, mayHang: true, onError }, (signal) => this.#publish(signal));
     const layoutOf: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
     const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
     this.present = { layoutOf, counts: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
@@ -72,7 +75,6 @@ export class Places extends EventEmitter<{ change: [] }> {
       void this.refresh();
     });
     shutdown.addFirst(stopListening);
-    shutdown.addFirst(() => this.#cancelTimer?.());
   }
 
   /** Call this before going online. It doesn't wait for the disks, because a dead share may never answer. */
@@ -89,17 +91,14 @@ export class Places extends EventEmitter<{ change: [] }> {
   }
 
   /** Looks at this computer's disks again, and publishes any change. Never rejects. */
-  async refresh(): Promise<void> {
-    const { clock, shutdown, trouble } = this.#options;
-    await this.#queue.run(() => this.#publish()).catch(trouble("cannot identify this computer's disks"));
-    this.#cancelTimer?.();
-    if (!shutdown.hasBegun) this.#cancelTimer = clock.after(CHECK_MS, () => void this.refresh(), { ref: false });
+  refresh(): Promise<void> {
+    return this.#task.runNow();
   }
 
-  async #publish(): Promise<void> {
-    const { self, clock, machine, replica, shutdown } = this.#options;
+  async #publish(signal: AbortSignal): Promise<void> {
+    const { self, clock, machine, replica } = this.#options;
     const layout = opaque(await machine.layout());
-    if (shutdown.hasBegun) return;
+    if (signal.aborted) return;
     const hasChanged = !isDeepStrictEqual(layout, this.#own);
     this.#own = layout;
     if (hasChanged) this.emit('change');

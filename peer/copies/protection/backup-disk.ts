@@ -2,6 +2,7 @@
 // announced, so that nobody relies on them, but this computer's reports still count them.
 import { setImmediate } from 'node:timers/promises';
 import type { BackupDiskJson } from '../../../lib/api/protection.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import { checker } from '../../../lib/check.ts';
 import type { PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
@@ -40,6 +41,7 @@ export interface BackupDiskOptions {
   readonly catalog: Pick<Catalog, 'complete' | 'leaves' | 'library' | 'onChange'>;
   readonly places: Pick<Places, 'present'>;
   readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
 }
 
 export class BackupDisk {
@@ -54,7 +56,6 @@ export class BackupDisk {
   #onlyThere = 0;
   #isCounted = false;
   #isListSaved = false;
-  #cancelTimer: (() => void) | undefined;
 
   constructor(options: BackupDiskOptions) {
     this.#options = options;
@@ -62,7 +63,7 @@ export class BackupDisk {
   }
 
   async load(): Promise<void> {
-    const { folder, cache, catalog, shutdown } = this.#options;
+    const { folder, cache, catalog, shutdown, tasks } = this.#options;
     if (!folder) return;
     if (folder.isMissing) {
       shutdown.addFirst(catalog.onChange(() => (this.#isCounted = false)));
@@ -72,11 +73,12 @@ export class BackupDisk {
     const changed = (): void => void (this.#isListSaved = false);
     cache.listen({ completed: changed, edges: changed, lost: changed, damaged: changed });
     this.#seenAtMs = this.#options.clock.wall();
-    this.#saveLater(folder);
-    shutdown.add(() => {
-      this.#cancelTimer?.();
-      return this.#save(folder);
-    });
+    // The check only fails while the disk is being unplugged, which ends the session.
+    const onError = (): void => undefined;
+    tasks
+      .add('backup disk', { repeatMs: SAVE_MS, mayHang: true, onError }, (signal) => this.#check(folder, signal))
+      .runWithin(SAVE_MS);
+    shutdown.add(() => this.#save(folder));
   }
 
   get json(): BackupDiskJson | null {
@@ -149,18 +151,10 @@ export class BackupDisk {
     this.#unplugged = { disk: parseDisk(disk), wasSameDisk: wasSameDisk === true, payloads: Buffer.from(payloads) };
   }
 
-  #saveLater(folder: ChosenFolder): void {
-    const { clock, shutdown } = this.#options;
-    const save = async (): Promise<void> => {
-      await access(folder.path).then(
-        () => (this.#seenAtMs = clock.wall()),
-        () => undefined,
-      );
-      if (shutdown.hasBegun) return;
-      this.#saveLater(folder);
-      await this.#save(folder);
-    };
-    this.#cancelTimer = clock.after(SAVE_MS, () => void save(), { ref: false });
+  async #check(folder: ChosenFolder, signal: AbortSignal): Promise<void> {
+    await access(folder.path);
+    this.#seenAtMs = this.#options.clock.wall();
+    if (!signal.aborted) await this.#save(folder);
   }
 
   /** A failure is ignored, because the database reports its own. */

@@ -1,6 +1,8 @@
 // Tells the network which of this computer's files can't be read, because they are damaged, in a missing folder or in iCloud.
 // Their songs stay in the library, but no computer counts on these files until they are back.
 import { basename, dirname } from 'node:path';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
@@ -14,9 +16,8 @@ import {
   UNREADABLE_PREFIX,
   unreadableKey,
 } from '../../lib/protocol/unreadable.ts';
-import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Replica } from '../replication/replica.ts';
@@ -32,7 +33,7 @@ const REST_MS_PER_FILE: Millis = 0.05;
 const RETRY_MS: Millis = 60_000;
 
 export interface UnreadableFilesOptions {
-  readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly replica: Pick<Replica, 'listen' | 'self' | 'write'>;
   readonly store: Pick<OperationStore, 'registers'>;
   readonly files: Pick<FileStore, 'all' | 'getMany' | 'pathsOfFile'>;
@@ -60,15 +61,14 @@ export class UnreadableFiles {
   #moved = new Map<FileId, SongId>();
   /** This computer's registers; undefined until they have been read. */
   #announced: Map<string, Value> | undefined;
-  readonly #queue = new SerialQueue();
-  #isQueued = false;
-  #cancelTimer: (() => void) | undefined;
+  readonly #task: Task;
   #restMs: Millis = 0;
-  #stopped = false;
 
   constructor(options: UnreadableFilesOptions) {
     this.#options = options;
-    const { replica, originals, shutdown } = options;
+    const { replica, originals, shutdown, tasks } = options;
+    const onError = (error: unknown): void => this.#failed(error);
+    this.#task = tasks.add('unreadable files', { retryMs: RETRY_MS, onError }, () => this.#update());
     replica.listen({
       prefix: UNREADABLE_PREFIX,
       changed: (_, winners) => {
@@ -79,25 +79,17 @@ export class UnreadableFiles {
       dropped: () => this.#announceAgain(),
     });
     shutdown.addFirst(originals.onChange(() => this.changed()));
-    shutdown.add(() => {
-      this.#stopped = true;
-      this.#cancelTimer?.();
-      return this.#queue.settled();
-    });
   }
 
   /** These files have gained or lost a path. */
   scanned(files: readonly FileIds[]): void {
     for (const { file, song } of files) this.#moved.set(file, song);
-    if (this.#restMs === 0) this.changed();
-    else this.#changeAfter(this.#restMs);
+    this.#task.request(this.#restMs);
   }
 
   /** A folder has gone or returned, or damage was found or repaired. */
   changed(): void {
-    if (this.#isQueued || this.#stopped) return;
-    this.#isQueued = true;
-    this.#queue.run(() => this.#update()).catch((error: unknown) => this.#failed(error));
+    this.#task.request();
   }
 
   #announceAgain(): void {
@@ -106,10 +98,9 @@ export class UnreadableFiles {
   }
 
   async #update(): Promise<void> {
-    this.#isQueued = false;
     const folders = this.#options.folders();
     // Until the first look, the registers of the previous run are the best that is known.
-    if (!folders || this.#stopped) return;
+    if (!folders || this.#task.isStopped) return;
     const truth = new Map<string, Value>();
     // Paths never leave a computer. The names go first, because they start the grace period for making new copies.
     const names = folders.map((folder) => displayPath(basename(folder) || folder));
@@ -123,7 +114,7 @@ export class UnreadableFiles {
       groups.get(key)?.push(markOf({ song, file }));
     }
     for (const [key, marks] of groups) truth.set(key, encodeMarks(marks));
-    if (!this.#stopped) await this.#announce(truth);
+    if (!this.#task.isStopped) await this.#announce(truth);
   }
 
   /** A file is readable as long as one of its paths is. */
@@ -143,7 +134,7 @@ export class UnreadableFiles {
     for await (const { file, song } of this.#updateStubs()) moved.set(file, song);
     const isAway = (path: string): boolean => this.#stubs.has(path) || isInside(path, folders);
     for (const [file, song] of folders.size + this.#stubs.size + this.#away.files.size > 0 ? moved : []) {
-      if (this.#stopped) break;
+      if (this.#task.isStopped) break;
       if (await isEvery(file, isAway)) this.#away.files.set(file, song);
       else this.#away.files.delete(file);
     }
@@ -160,7 +151,7 @@ export class UnreadableFiles {
     const [before, now] = [this.#stubs, this.#options.stubs()];
     this.#stubs = now;
     const paths = before === now ? [] : [...before, ...now].filter((path) => before.has(path) !== now.has(path));
-    while (paths.length > 0 && !this.#stopped)
+    while (paths.length > 0 && !this.#task.isStopped)
       for (const file of await this.#options.files.getMany(paths.splice(-FILES_PER_READ)))
         if (file?.description) yield file.description;
   }
@@ -170,7 +161,7 @@ export class UnreadableFiles {
     if (folders.size === 0) return inside;
     const outside: FileId[] = [];
     for await (const { path, description } of this.#options.files.all()) {
-      if (this.#stopped) break;
+      if (this.#task.isStopped) break;
       if (description && isInside(path, folders)) inside.set(description.file, description.song);
       else if (description) outside.push(description.file);
     }
@@ -190,7 +181,7 @@ export class UnreadableFiles {
       .map((key) => ({ key, value: truth.get(key) ?? null }))
       .filter(({ key, value }) => !this.#isAnnounced(key, value));
     this.#announced = new Map(truth);
-    for (let i = 0; i < changes.length && !this.#stopped; i += CHANGES_MAX)
+    for (let i = 0; i < changes.length && !this.#task.isStopped; i += CHANGES_MAX)
       await replica.write(changes.slice(i, i + CHANGES_MAX));
   }
 
@@ -200,18 +191,8 @@ export class UnreadableFiles {
   }
 
   #failed(error: unknown): void {
-    if (this.#stopped) return;
     this.#options.trouble("cannot tell the other computers which files can't be read")(error);
     this.#announced = undefined;
     this.#away = { folders: '', files: new Map() };
-    this.#changeAfter(RETRY_MS);
-  }
-
-  #changeAfter(ms: Millis): void {
-    const due = (): void => {
-      this.#cancelTimer = undefined;
-      this.changed();
-    };
-    if (!this.#stopped) this.#cancelTimer ??= this.#options.clock.after(ms, due, { ref: false });
   }
 }

@@ -1,16 +1,17 @@
 // Works through changed payloads in batches. A review of all payloads runs behind them, at a gentle pace.
-import { setTimeout } from 'node:timers/promises';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import type { PayloadId } from '../../../lib/ids.ts';
-import { type Clock, type Millis, restAfter } from '../../../lib/time.ts';
+import { type Millis, restAfter } from '../../../lib/time.ts';
 
 const BATCH = 32;
 const REVIEW_SHARE = 0.2;
 const RETRY_MS: Millis = 60_000;
-/** How long a stop goes on with recent changes. The review at the next start finds the rest. */
+/** How long a shutdown keeps processing recent changes. The review at the next start finds the rest. */
 const FINISH_MS: Millis = 2_000;
 
 export interface BacklogOptions {
-  readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly all: () => Promise<Iterable<PayloadId>>;
   /** If this rejects, the batch is tried again later. */
   readonly work: (payloads: readonly PayloadId[]) => Promise<void>;
@@ -20,19 +21,19 @@ export interface BacklogOptions {
 export class Backlog {
   readonly #options: BacklogOptions;
   readonly #changed = new Set<PayloadId>();
-  readonly #stop = new AbortController();
+  readonly #task: Task;
   #review: Iterator<PayloadId> | 'due' | undefined;
-  #running: Promise<void> | undefined;
-  #cancelRetry: (() => void) | undefined;
-  #deadline = Infinity;
+  #hasFailed = false;
 
   constructor(options: BacklogOptions) {
     this.#options = options;
+    const { tasks, onError } = options;
+    this.#task = tasks.add('file names', { retryMs: RETRY_MS, mayHang: true, onError }, () => this.#run());
   }
 
   add(payload: PayloadId): void {
     this.#changed.add(payload);
-    if (!this.#cancelRetry) this.resume();
+    if (!this.#hasFailed) this.resume();
   }
 
   reviewAll(): void {
@@ -41,40 +42,38 @@ export class Backlog {
   }
 
   resume(): void {
-    if (this.#running || this.#stop.signal.aborted) return;
-    this.#cancelRetry?.();
-    this.#cancelRetry = undefined;
-    this.#running = Promise.resolve().then(() => this.#run());
+    this.#task.request();
   }
 
-  async stop(): Promise<void> {
-    this.#deadline = performance.now() + FINISH_MS;
-    this.#stop.abort();
-    await this.#running;
-    this.#cancelRetry?.();
+  stop(): Promise<void> {
+    return this.#options.tasks.remove(this.#task);
+  }
+
+  /** Stops, but works through the recent changes first. */
+  async finish(): Promise<void> {
+    const deadline = performance.now() + FINISH_MS;
+    await this.stop();
+    this.#review = undefined;
+    while (this.#changed.size > 0 && !this.#hasFailed && performance.now() < deadline)
+      await this.#run().catch(this.#options.onError);
   }
 
   async #run(): Promise<void> {
-    const { clock, all, work, onError } = this.#options;
-    const { signal } = this.#stop;
+    const { all, work } = this.#options;
     let batch: PayloadId[] = [];
+    this.#hasFailed = false;
     try {
-      while (performance.now() < this.#deadline) {
-        if (signal.aborted) this.#review = undefined;
-        if (this.#review === 'due') this.#review = (await all())[Symbol.iterator]();
-        batch = this.#nextBatch();
-        if (batch.length === 0) return;
-        const startedAt = performance.now();
-        await work(batch);
-        const restMs = restAfter(performance.now() - startedAt, REVIEW_SHARE);
-        if (this.#review && this.#changed.size === 0) await setTimeout(restMs, null, { signal }).catch(() => undefined);
-      }
+      if (this.#review === 'due') this.#review = (await all())[Symbol.iterator]();
+      batch = this.#nextBatch();
+      if (batch.length === 0) return;
+      const startedAt = performance.now();
+      await work(batch);
+      if (this.#changed.size > 0) this.#task.request();
+      else if (this.#review) this.#task.request(restAfter(performance.now() - startedAt, REVIEW_SHARE));
     } catch (error) {
       for (const payload of batch) this.#changed.add(payload);
-      this.#cancelRetry = clock.after(RETRY_MS, () => this.resume(), { ref: false });
-      onError(error);
-    } finally {
-      this.#running = undefined;
+      this.#hasFailed = true;
+      throw error;
     }
   }
 

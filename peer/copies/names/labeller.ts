@@ -1,11 +1,11 @@
 // Keeps the labels of this computer's copies up to date with the catalog and with the owners' file names.
 import { isDeepStrictEqual } from 'node:util';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import { codeOf } from '../../../lib/errors.ts';
 import type { PayloadId, SongId } from '../../../lib/ids.ts';
 import { KeyedQueue } from '../../../lib/async/keyed-queue.ts';
 import { type FileDescription, parseDescriptionKey } from '../../../lib/music/song.ts';
 import type { Shutdown } from '../../../lib/async/shutdown.ts';
-import type { Clock } from '../../../lib/time.ts';
 import { eachOf } from '../../../storage/cache/folder.ts';
 import { type LabelledFile, readLabel, removeLabel, writeLabel } from '../../../storage/cache/labels.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
@@ -22,12 +22,12 @@ import type { OwnFileNames } from './own-names.ts';
 const REPORTED_ELSEWHERE = ['ENOENT', 'ENODEV', 'ETIMEDOUT', 'ENOSPC', 'EDQUOT', 'EROFS', 'CLOSED'];
 
 export interface LabellerOptions {
-  readonly clock: Clock;
   readonly cache: Pick<NetworkCache, 'chunks' | 'folder' | 'isOnChosenDisk'>;
   readonly catalog: Pick<Catalog, 'audiosOf' | 'complete' | 'current' | 'holdingsOf'>;
   readonly replica: Pick<Replica, 'listen'>;
   readonly fileNames: OwnFileNames;
   readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
   readonly trouble: Trouble;
 }
 
@@ -43,9 +43,9 @@ export class Labeller {
 
   constructor(options: LabellerOptions) {
     this.#options = options;
-    const { clock, cache, catalog, shutdown, trouble } = options;
+    const { cache, catalog, shutdown, tasks, trouble } = options;
     this.#backlog = new Backlog({
-      clock,
+      tasks,
       all: async () => cache.chunks.payloads(),
       work: (payloads) => eachOf(payloads, (payload) => this.#update(payload)),
       onError: (error) => {
@@ -55,9 +55,8 @@ export class Labeller {
       },
     });
     shutdown.add(async () => {
-      const stopping = this.#backlog.stop();
       // Work that is waiting for the catalog to load only ends when the catalog closes.
-      if (catalog.current) await Promise.all([stopping, this.#turns.settled()]);
+      if (catalog.current) await Promise.all([this.#backlog.finish(), this.#turns.settled()]);
     });
   }
 

@@ -1,8 +1,7 @@
 // Sends the names of this computer's files to the computers that have copies of them, and to no others.
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
 import { parseCopyKey } from '../../../lib/music/song.ts';
-import type { Shutdown } from '../../../lib/async/shutdown.ts';
-import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Members } from '../../members/members.ts';
 import type { Replica } from '../../replication/replica.ts';
@@ -13,12 +12,11 @@ import type { OwnFileNames } from './own-names.ts';
 
 export interface NameSenderOptions {
   readonly self: PeerId;
-  readonly clock: Clock;
   readonly catalog: Pick<Catalog, 'complete' | 'current' | 'library'>;
   readonly members: Members;
   readonly replica: Pick<Replica, 'listen'>;
   readonly fileNames: OwnFileNames;
-  readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
 }
 
 export class NameSender {
@@ -29,7 +27,7 @@ export class NameSender {
 
   constructor(options: NameSenderOptions) {
     this.#options = options;
-    const { members, replica, shutdown } = options;
+    const { members, replica } = options;
     members.on('online', (peer) => {
       this.#unsupported.delete(peer);
       this.#backlogOf(peer)?.resume();
@@ -46,8 +44,6 @@ export class NameSender {
         }
       },
     });
-    // A request may be waiting for a computer that has gone, which must not delay the shutdown.
-    shutdown.addFirst(() => this.#backlogs.forEach((backlog) => void backlog.stop()));
   }
 
   changed(payload: PayloadId): void {
@@ -61,11 +57,11 @@ export class NameSender {
   }
 
   #backlogOf(peer: PeerId): Backlog | undefined {
-    const { self, clock, shutdown } = this.#options;
+    const { self, tasks } = this.#options;
     const known = this.#backlogs.get(peer);
-    if (known || peer === self || this.#unsupported.has(peer) || shutdown.hasBegun) return known;
+    if (known || peer === self || this.#unsupported.has(peer)) return known;
     const backlog: Backlog = new Backlog({
-      clock,
+      tasks,
       all: () => this.#ownPayloads(),
       work: (payloads) => this.#send(peer, payloads),
       onError: (error) => {

@@ -148,7 +148,7 @@ export class Core {
 
   constructor(options: CoreOptions) {
     this.#options = options;
-    const { clock, machine, music, migration, leftBehind, current, lans, log, shutdown } = options;
+    const { clock, machine, music, migration, leftBehind, current, lans, log, shutdown, tasks } = options;
     const session = this.session;
     const nameOf = this.nameOf;
     const folders = (): readonly string[] => this.folders.paths;
@@ -291,6 +291,7 @@ export class Core {
       location: options.cacheLocation,
       settings: machine.settings,
       current,
+      tasks,
       log,
       onChange: () => this.emit('cache'),
       onVerifyChange: async () => {
@@ -298,7 +299,6 @@ export class Core {
         await (await session()).announceVerification();
       },
     });
-    shutdown.add(() => this.storage.stop());
     this.house = new House({
       self: () => this.id,
       session,

@@ -2,12 +2,13 @@
 import { dirname, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StorageJson } from '../../../lib/api/copies.ts';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import { formatBytes } from '../../../lib/text/bytes-text.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
-import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { Millis } from '../../../lib/time.ts';
 import {
   DiskError,
@@ -43,6 +44,7 @@ export interface StorageSettingsOptions {
   readonly location: CacheLocation;
   readonly settings: Pick<Settings, 'changeStart' | 'copies' | 'identity' | 'saveCopies'>;
   readonly current: Pick<CurrentNetwork, 'restart' | 'session'>;
+  readonly tasks: Tasks;
   readonly log: Log;
   readonly onChange: () => void;
   /** Called after the monthly check for damage has been turned on or off. */
@@ -51,34 +53,27 @@ export interface StorageSettingsOptions {
 
 export class StorageSettings {
   readonly #options: StorageSettingsOptions;
-  readonly #queue = new SerialQueue();
-  #timer: NodeJS.Timeout | undefined;
-  #isStopped = false;
+  readonly #task: Task;
   #reloadAt: Millis = 0;
   #freeBytes = 0;
 
   constructor(options: StorageSettingsOptions) {
     this.#options = options;
+    const onError = (error: unknown): void =>
+      options.log('trouble', { what: 'cannot switch the folder for copies', why: messageOf(error) });
+    this.#task = options.tasks.add('folder for copies', { mayHang: true, onError }, () =>
+      this.#followDisk().finally(() => this.watch()),
+    );
   }
 
   /** Switches folders when a chosen disk is connected or disconnected. */
   watch(): void {
-    const { location, log } = this.#options;
-    clearTimeout(this.#timer);
-    if (!location.isChosen || this.#isStopped) return;
-    this.#timer = setTimeout(() => {
-      this.#queue
-        .run(() => this.#followDisk())
-        .catch((error: unknown) =>
-          log('trouble', { what: 'cannot switch the folder for copies', why: messageOf(error) }),
-        )
-        .finally(() => this.watch());
-    }, CHECK_MS).unref();
+    if (this.#options.location.isChosen) this.#task.runWithin(CHECK_MS);
   }
 
   /** Doesn't wait for the next check, because people retry as soon as they have connected the disk. */
   async noticeDisk(): Promise<void> {
-    if (this.#options.location.isMissing) await this.#queue.run(() => this.#followDisk());
+    if (this.#options.location.isMissing) await this.#task.exclusive(() => this.#followDisk());
   }
 
   async #followDisk(): Promise<void> {
@@ -87,13 +82,8 @@ export class StorageSettings {
     const needsLoading = (location.isMissing || location.wasInterrupted) && performance.now() >= this.#reloadAt;
     if (isConnected ? !needsLoading : location.isMissing) return;
     await current.restart();
-    if (!this.#isStopped && location.wasInterrupted && !(await current.session()).cache.chunks.isLoaded)
+    if (!this.#task.isStopped && location.wasInterrupted && !(await current.session()).cache.chunks.isLoaded)
       this.#reloadAt = performance.now() + RELOAD_MS;
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    clearTimeout(this.#timer);
   }
 
   async describe(): Promise<StorageJson> {
@@ -217,7 +207,7 @@ export class StorageSettings {
   }
 
   async #change(work: () => Promise<void>): Promise<StorageJson> {
-    await this.#queue.run(work);
+    await this.#task.exclusive(work);
     this.#options.onChange();
     return this.describe();
   }

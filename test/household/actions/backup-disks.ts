@@ -13,7 +13,7 @@ import { switchOn, unusedComputers } from './computers.ts';
 import { discard } from './departures.ts';
 import { finished } from './recovery.ts';
 
-/** A running peer looks for its disk every five seconds of real time. */
+/** A running peer looks for its disk every five seconds, and then restarts its session in real time. */
 const NOTICING_POLLS_MIN = 300;
 
 const chooseDisk = (weight: number, places: readonly Computer['backupPlace'][]) =>

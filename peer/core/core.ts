@@ -244,12 +244,11 @@ export class Core {
       uploads,
       health: machine.health,
       clock,
-      background: music.background,
+      tasks,
       log,
       session,
       match: (entries) => this.playlistFiles.match(entries),
     });
-    shutdown.add(() => this.backups.automatic.stop());
     this.diskBackups = new DiskBackups({
       ...machine,
       location: options.cacheLocation,

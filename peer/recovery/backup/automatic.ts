@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { BackupsJson } from '../../../lib/api/recovery.ts';
-import type { Background } from '../../../lib/async/background.ts';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
@@ -62,7 +63,7 @@ export async function saveDated(
 export interface AutomaticBackupsOptions {
   readonly folder: string;
   readonly clock: Clock;
-  readonly background: Background;
+  readonly tasks: Tasks;
   /** Resolves to undefined if there is no user data, or if it can't be trusted. */
   readonly create: () => Promise<Readable | undefined>;
   /** The name of a backup that must stay, however old it is. */
@@ -72,30 +73,18 @@ export interface AutomaticBackupsOptions {
 
 export class AutomaticBackups {
   readonly #options: AutomaticBackupsOptions;
-  #cancel: (() => void) | undefined;
-  #isStopped = false;
+  readonly #task: Task;
 
   constructor(options: AutomaticBackupsOptions) {
     this.#options = options;
+    const { tasks, onError } = options;
+    this.#task = tasks.add('daily backup', { kind: 'backups', repeatMs: CHECK_MS, mayHang: true, onError }, () =>
+      this.saveToday(),
+    );
   }
 
-  start(delayMs = FIRST_MS): void {
-    if (this.#isStopped) return;
-    const { clock, background, onError } = this.#options;
-    const save = async (): Promise<void> => {
-      try {
-        if (!this.#isStopped) await this.saveToday();
-      } catch (error) {
-        if (!this.#isStopped) onError(error);
-      }
-      this.start(CHECK_MS);
-    };
-    this.#cancel = clock.after(delayMs, () => void background.run('backups', save), { ref: false });
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    this.#cancel?.();
+  start(): void {
+    this.#task.runWithin(FIRST_MS);
   }
 
   /** Does nothing if today's backup exists. */

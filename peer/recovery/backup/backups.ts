@@ -1,7 +1,7 @@
 // Makes and merges backups of the current network's user data.
 import type { Readable } from 'node:stream';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
-import type { Background } from '../../../lib/async/background.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import { command } from '../../../lib/system/command.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
@@ -33,7 +33,7 @@ export interface BackupsOptions {
   readonly uploads: Uploads;
   readonly health: { readonly damage: string | undefined; readonly loss: { readonly backup: string | null } | null };
   readonly clock: Clock;
-  readonly background: Background;
+  readonly tasks: Tasks;
   readonly log: Log;
   readonly session: () => Promise<BackupSession>;
   readonly match: MergeOptions['match'];
@@ -66,12 +66,12 @@ export class Backups {
   readonly #merges = new SerialQueue();
 
   constructor(options: BackupsOptions) {
-    const { data, clock, background, log, session, health } = options;
+    const { data, clock, tasks, log, session, health } = options;
     this.#options = options;
     this.automatic = new AutomaticBackups({
       folder: backupsFolder(data),
       clock,
-      background,
+      tasks,
       create: async () => {
         const { people } = await userDataOf(await session());
         // Backups of a damaged database may be incomplete, and would push the good ones out.

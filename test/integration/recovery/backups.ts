@@ -4,7 +4,6 @@ import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
-import { unrestricted } from '../../../lib/async/background.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
@@ -12,6 +11,7 @@ import { AutomaticBackups } from '../../../peer/recovery/backup/automatic.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const REEDS = { artist: 'Ida Marsh', album: 'Reeds', year: 2003, titles: ['Heron', 'Punt', 'Sluice'] };
@@ -249,7 +249,7 @@ t.test('automatic backups can be restored, and are thinned out to a few', async 
   const backups = new AutomaticBackups({
     folder: t.testdir(),
     clock,
-    background: unrestricted,
+    tasks: testTasks(),
     create: async () => Readable.from(['x']),
     onError: t.error,
   });

@@ -254,7 +254,7 @@ export class Core {
       location: options.cacheLocation,
       session,
       clock,
-      background: music.background,
+      tasks,
       log,
       onChange: () => this.emit('cache'),
     });

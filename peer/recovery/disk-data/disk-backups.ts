@@ -6,12 +6,12 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
-import type { Background } from '../../../lib/async/background.ts';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import { type Network, networkHash } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
-import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
 import { type Database, type Section, section, written } from '../../../storage/database.ts';
 import { exists } from '../../../storage/files/durable.ts';
@@ -34,7 +34,7 @@ export interface DiskBackupsOptions {
   readonly health: Pick<DatabaseHealth, 'damage' | 'loss'>;
   readonly session: () => Promise<BackupSession>;
   readonly clock: Clock;
-  readonly background: Background;
+  readonly tasks: Tasks;
   readonly log: Log;
   readonly onChange: () => void;
 }
@@ -62,11 +62,11 @@ async function* withoutSecrets(data: UserData): AsyncGenerator<BackupRecord> {
 
 export class DiskBackups {
   readonly #options: DiskBackupsOptions;
-  readonly #queue = new SerialQueue();
+  readonly #task: Task;
   readonly #rows: Section;
-  #cancel: (() => void) | undefined;
   #writing: Readable | undefined;
-  #isStopped = false;
+  /** Whether the next run saves a backup even if `#saved` still describes the house. */
+  #mustReplace = false;
   /** The latest backup's path, accounts and privacy settings. A rebuilt house would undo any later change to those, so
    *  such a change doesn't wait for the next day. */
   #saved = '';
@@ -74,7 +74,12 @@ export class DiskBackups {
 
   constructor(options: DiskBackupsOptions) {
     this.#options = options;
-    const { database } = options;
+    const { database, tasks, location } = options;
+    const onError = (error: unknown): void => this.#ended(failureText(error, location.chosenFolder));
+    this.#task = tasks.add('backup on the disk', { kind: 'backups', mayHang: true, onError }, async () => {
+      await this.#write();
+      this.#ended(null);
+    });
     this.#rows = section(database, 'disk-backups');
   }
 
@@ -86,13 +91,12 @@ export class DiskBackups {
 
   /** Call this when a session starts, which it also does when the disk returns. */
   refresh({ replace } = { replace: true }): void {
-    if (!this.#isOn || this.#isStopped) return;
-    void this.#options.background.run('backups', () => this.#save({ replace }));
+    if (!this.#isOn) return;
+    this.#mustReplace ||= replace;
+    this.#task.request();
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#cancel?.();
     this.#writing?.destroy();
   }
 
@@ -101,7 +105,8 @@ export class DiskBackups {
     const { location, settings } = this.#options;
     if (withData && !location.isChosen) throw new PeerError('BAD_USAGE', 'choose a folder on the backup disk first');
     await settings.saveCopies({ withDataIn: withData ? location.chosenFolder : undefined });
-    await this.#save({ replace: true });
+    this.#mustReplace = true;
+    await this.#task.runNow();
     return this.describe();
   }
 
@@ -137,26 +142,21 @@ export class DiskBackups {
     return series;
   }
 
-  /** Never rejects: a failure is logged, shown and tried again. */
-  async #save({ replace }: { readonly replace: boolean }): Promise<void> {
-    const { clock, location, log, onChange } = this.#options;
-    const why = await this.#queue
-      .run(() => this.#write({ replace }))
-      .then(
-        () => null,
-        (error: unknown) => failureText(error, location.chosenFolder),
-      );
-    if (this.#isStopped) return;
+  /** @param why the reason for a failure, which is logged, shown and tried again */
+  #ended(why: string | null): void {
+    const { log, onChange } = this.#options;
+    if (this.#task.isStopped) return;
     if (why !== null && why !== this.#error) log('trouble', { what: 'cannot save a backup on the backup disk', why });
     this.#error = why;
-    this.#cancel?.();
-    this.#cancel = clock.after(CHECK_MS, () => this.refresh({ replace: why !== null }), { ref: false });
+    if (this.#isOn) this.#task.runWithin(CHECK_MS);
     onChange();
   }
 
-  async #write({ replace }: { readonly replace: boolean }): Promise<void> {
+  async #write(): Promise<void> {
     const { location, health, clock } = this.#options;
-    if (!this.#isOn || this.#isStopped) return;
+    const replace = this.#mustReplace || this.#error !== null;
+    this.#mustReplace = false;
+    if (!this.#isOn) return;
     const session = await this.#options.session();
     const data = await userDataOf(session);
     if (health.damage !== undefined) throw new PeerError('DATA_FOLDER_UNUSABLE', "this computer's database is damaged");
@@ -167,7 +167,7 @@ export class DiskBackups {
     const summary = JSON.stringify([folder, name, accounts, restrictionsOf(data.people)]);
     if (!replace && summary === this.#saved) return;
     // A disk that was just pulled must not be recreated in its mount point.
-    if (location.isMissing || !(await exists(location.chosenFolder)) || !this.#isOn || this.#isStopped) return;
+    if (location.isMissing || !(await exists(location.chosenFolder)) || !this.#isOn || this.#task.isStopped) return;
     const privateHouse = session.network.open ? undefined : { accounts };
     this.#writing = encodeBackup(withoutSecrets(data), Math.round(clock.wall()), { privateHouse });
     await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));

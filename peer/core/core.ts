@@ -218,7 +218,7 @@ export class Core {
     const uploads = new Uploads(music.caches.data);
     this.verification = new Verification({
       clock,
-      background: music.background,
+      tasks,
       store: new ProgressStore(machine.database),
       isOn: () => this.#verifies,
       busyWith: () => (music.scanning() ? 'scan' : music.isPlaying() ? 'music' : undefined),
@@ -238,7 +238,7 @@ export class Core {
         },
       }),
     });
-    shutdown.add(() => this.verification.stop());
+    shutdown.add(() => this.verification.cancel());
     this.backups = new Backups({
       data: music.caches.data,
       uploads,

@@ -1,6 +1,7 @@
 // Verifies all files slowly in the background, about once a month. It gives way to anything that people are doing,
 // and continues with the same file later, also after a restart.
-import type { Background } from '../../lib/async/background.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import { unlessAborted } from '../sharing/waiting.ts';
 import type { Progress, ProgressStore } from './progress-store.ts';
@@ -22,7 +23,7 @@ export type PauseReason = 'music' | 'scan' | 'battery';
 
 export interface MonthlyCheckOptions {
   readonly clock: Clock;
-  readonly background: Background;
+  readonly tasks: Tasks;
   readonly audio: Pick<StoredAudio, 'after' | 'verify'>;
   readonly store: Pick<ProgressStore, 'load' | 'save'>;
   readonly isOn: () => boolean;
@@ -34,16 +35,18 @@ export interface MonthlyCheckOptions {
 
 export class MonthlyCheck {
   readonly #options: MonthlyCheckOptions;
+  readonly #task: Task;
   #progress: Progress = {};
   #state: 'idle' | 'running' | PauseReason = 'idle';
-  #abort = new AbortController();
-  #work: Promise<void> = Promise.resolve();
-  #cancelTimer: (() => void) | undefined;
   #awayWaits = 0;
   #batteryCheckedAt: Millis = -Infinity;
 
   constructor(options: MonthlyCheckOptions) {
     this.#options = options;
+    const { tasks, onError } = options;
+    this.#task = tasks.add('verification', { kind: 'verification', repeatMs: IDLE_MS, onError }, (signal) =>
+      this.#run(signal),
+    );
   }
 
   get state(): 'idle' | 'running' | PauseReason {
@@ -60,15 +63,12 @@ export class MonthlyCheck {
 
   /** Does nothing while the check is turned off. */
   start(): void {
-    if (this.#abort.signal.aborted) this.#abort = new AbortController();
-    if (this.#state !== 'running') this.#schedule(DELAY_MS, this.#abort.signal);
+    if (this.#options.isOn()) this.#task.runWithin(DELAY_MS);
   }
 
   async stop(): Promise<void> {
-    this.#abort.abort();
-    this.#cancelTimer?.();
     this.#state = 'idle';
-    await this.#work;
+    await this.#task.cancel();
   }
 
   /** All files have just been verified, so the next pass is due in a month. */
@@ -78,27 +78,16 @@ export class MonthlyCheck {
     return this.#save({ finished: { atMs: Math.round(this.#options.clock.wall()), skipped } });
   }
 
-  #schedule(delayMs: Millis, signal: AbortSignal): void {
-    const { clock, isOn } = this.#options;
-    this.#cancelTimer?.();
-    if (signal.aborted || !isOn()) return;
-    this.#cancelTimer = clock.after(delayMs, () => (this.#work = this.#wake(signal)), { ref: false });
-  }
-
-  async #wake(signal: AbortSignal): Promise<void> {
-    const { background, onError } = this.#options;
+  async #run(signal: AbortSignal): Promise<void> {
     let pause: PauseReason | 'away' | undefined;
     try {
-      if (this.#isDue) {
-        this.#state = 'running';
-        pause = await background.run('verification', () => this.#pass(signal), signal);
-      }
-    } catch (error) {
-      if (!signal.aborted) onError(error);
+      if (!this.#isDue) return;
+      this.#state = 'running';
+      pause = await this.#pass(signal);
+      if (pause && !signal.aborted) this.#task.runWithin(DELAY_MS);
+    } finally {
+      this.#state = pause === undefined || pause === 'away' || signal.aborted ? 'idle' : pause;
     }
-    if (signal.aborted) return;
-    this.#state = pause === undefined || pause === 'away' ? 'idle' : pause;
-    this.#schedule(pause ? DELAY_MS : IDLE_MS, signal);
   }
 
   /** A time far in the future was recorded by a wrong clock, and must not put the check off. */

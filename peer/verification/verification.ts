@@ -14,7 +14,6 @@ export class Verification {
   readonly #options: VerificationOptions;
   readonly #monthly: MonthlyCheck;
   #job: VerifyJob | undefined;
-  #isStopped = false;
 
   constructor(options: VerificationOptions) {
     this.#options = options;
@@ -29,15 +28,10 @@ export class Verification {
     this.#monthly.start();
   }
 
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    await Promise.all([this.cancel(), this.#monthly.stop()]);
-  }
-
   /** Call this after the monthly check has been turned on or off. */
   async settingChanged(): Promise<void> {
     await this.#monthly.stop();
-    if (!this.#isStopped) this.#monthly.start();
+    this.#monthly.start();
   }
 
   get monthly(): Pick<MonthlyCheck, 'finished' | 'state'> {

@@ -1,10 +1,10 @@
 // When the background check runs, pauses and continues.
 import t from 'tap';
-import { unrestricted } from '../../../lib/async/background.ts';
 import { DELAY_MS, IDLE_MS, MonthlyCheck, PERIOD_MS } from '../../../peer/verification/monthly-check.ts';
 import type { Progress } from '../../../peer/verification/progress-store.ts';
 import type { Item } from '../../../peer/verification/stored-audio.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 
 const PATHS = ['a', 'b', 'c'];
 /** Each file has two blocks, which take a second each. */
@@ -25,7 +25,7 @@ class Computer {
   async start(): Promise<MonthlyCheck> {
     const check = new MonthlyCheck({
       clock: this.clock,
-      background: unrestricted,
+      tasks: testTasks({ clock: this.clock }),
       audio: {
         async *after(last?: Item): AsyncGenerator<Item> {
           for (const path of PATHS) if (last?.kind !== 'original' || path > last.path) yield { kind: 'original', path };

@@ -174,13 +174,13 @@ export class Core {
       onChange: () => this.emit('scan'),
     });
     this.requestedScans = new RequestedScans({
-      rescan: () =>
-        this.folders.rescan().catch((error) => log('trouble', { what: 'cannot scan', why: messageOf(error) })),
+      rescan: () => this.folders.rescan(),
       isReadingFiles: music.scanning,
       members: async () => (await session()).members,
       clock,
+      tasks,
+      onError: (error) => log('trouble', { what: 'cannot scan', why: messageOf(error) }),
     });
-    shutdown.add(() => this.requestedScans.stop());
     this.#startedAt = clock.now();
     this.eventLog = new EventLogApi({ session, nameOf });
     this.songs = new SongLookup(session);

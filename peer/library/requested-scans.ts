@@ -2,6 +2,8 @@
 // limits its own rate, because some apps ask whenever they sync.
 //
 // `scan` true to request a scan, or false only to ask -> whether the responder is scanning, or waiting to. Since 0.5.
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Members } from '../members/members.ts';
@@ -13,23 +15,28 @@ const SCAN_METHOD = 'scan';
 const ANSWER_MS: Millis = 2_000;
 
 export interface RequestedScansOptions {
-  /** Resolves when the changes have been found. Never rejects. */
+  /** Resolves when the changes have been found. */
   readonly rescan: () => Promise<void>;
   readonly isReadingFiles: () => boolean;
   readonly members: () => Promise<Pick<Members, 'ask' | 'online'>>;
   readonly clock: Clock;
+  readonly tasks: Tasks;
+  readonly onError: (error: unknown) => void;
 }
 
 export class RequestedScans {
   readonly #options: RequestedScansOptions;
   /** The computers that were asked from here, until they have finished. */
   readonly #scanning = new Set<PeerId>();
-  #state: 'idle' | 'scanning' | 'pausing' = 'idle';
+  readonly #task: Task;
+  #pausedUntil: Millis = -Infinity;
+  #isUnderWay = false;
   #isRequested = false;
-  #isStopped = false;
 
   constructor(options: RequestedScansOptions) {
     this.#options = options;
+    const { tasks, onError } = options;
+    this.#task = tasks.add('requested scan', { mayHang: true, onError }, () => this.#scan());
   }
 
   async start(): Promise<void> {
@@ -51,29 +58,26 @@ export class RequestedScans {
     return new Map([[SCAN_METHOD, answer]]);
   }
 
-  stop(): void {
-    this.#isStopped = true;
-  }
-
   get #isScanningHere(): boolean {
-    return this.#isRequested || this.#state === 'scanning' || this.#options.isReadingFiles();
+    return this.#isRequested || this.#isUnderWay || this.#options.isReadingFiles();
   }
 
   #request(): void {
     this.#isRequested = true;
-    if (this.#state === 'idle') void this.#scanWhileRequested();
+    if (!this.#isUnderWay) this.#task.request(this.#pausedUntil - this.#options.clock.now());
   }
 
-  async #scanWhileRequested(): Promise<void> {
+  async #scan(): Promise<void> {
     const { rescan, clock } = this.#options;
-    while (this.#isRequested && !this.#isStopped) {
-      this.#isRequested = false;
-      this.#state = 'scanning';
+    this.#isRequested = false;
+    this.#isUnderWay = true;
+    try {
       await rescan();
-      this.#state = 'pausing';
-      await new Promise<void>((resolve) => clock.after(SCAN_PAUSE_MS, resolve, { ref: false }));
+    } finally {
+      this.#isUnderWay = false;
+      this.#pausedUntil = clock.now() + SCAN_PAUSE_MS;
+      if (this.#isRequested) this.#request();
     }
-    this.#state = 'idle';
   }
 
   async #ask(peers: Iterable<PeerId>, { start }: { readonly start: boolean }): Promise<void> {

@@ -11,7 +11,7 @@ export const STAYING_AWAKE: readonly Mutation[] = [
   {
     name: 'apps-scan-without-limit',
     why: 'Every startScan from a music app walks all music folders.',
-    patches: [{ file: 'peer/library/requested-scans.js', find: "this.#state === 'idle'", replace: 'true' }],
+    patches: [{ file: 'peer/library/requested-scans.js', find: 'clock.now() + SCAN_PAUSE_MS', replace: '0' }],
     trace: {
       file: 'library/requested-scans',
       claim: 'requests during the pause share one later scan, and the status waits for other computers',

@@ -2,6 +2,7 @@ import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { RequestedScans, SCAN_PAUSE_MS } from '../../../peer/library/requested-scans.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 
 t.test('requests during the pause share one later scan, and the status waits for other computers', async (t) => {
   const clock = new ManualClock();
@@ -14,6 +15,8 @@ t.test('requests during the pause share one later scan, and the status waits for
       ask: async (peer) => (peer === 'nas' ? isNasScanning : Promise.reject(new Error('unsupported'))),
     }),
     clock,
+    tasks: testTasks({ clock }),
+    onError: t.error,
   });
   const state = async () => [count, await scans.isScanning()];
   for (let i = 0; i < 20; i++) await scans.start();

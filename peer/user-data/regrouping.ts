@@ -1,6 +1,9 @@
 // Notices when a change of the catalog changes likes or hidden songs although nobody edited them, as when a
 // better file takes over a liked song. Pages reload all their likes when told, so other changes must not tell them.
 import { createHash } from 'node:crypto';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
+import type { Trouble } from '../../lib/log.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { SongRelations } from './base/song-relations.ts';
 import type { People } from './user-data.ts';
@@ -8,19 +11,28 @@ import type { People } from './user-data.ts';
 /** A check reads everybody's likes, and a scan changes the catalog many times a second. */
 const CHECK_MS: Millis = 1_000;
 
+export interface RegroupingOptions {
+  readonly people: People;
+  readonly tasks: Tasks;
+  readonly trouble: Trouble;
+  readonly onChange: () => void;
+}
+
 export class Regrouping {
   readonly #people: People;
   readonly #onChange: () => void;
+  readonly #task: Task;
   /** Digest of the ids that pages were last told about; undefined if likes or hidden songs have changed since. */
   #told: string | undefined;
   #seen: { readonly recordings: SongRelations; readonly version: number } | undefined;
   /** The digest of the songs alone, which most new songs leave as it is. */
   #songs: { readonly recordings: SongRelations; readonly linksVersion: number; readonly digest: string } | undefined;
-  #isCheckDue = false;
 
-  constructor(people: People, onChange: () => void) {
+  constructor({ people, tasks, trouble, onChange }: RegroupingOptions) {
     this.#people = people;
     this.#onChange = onChange;
+    const onError = trouble('cannot check likes for changes');
+    this.#task = tasks.add('regrouped likes', { delayMs: CHECK_MS, onError }, () => this.#check());
   }
 
   userDataChanged(): void {
@@ -31,13 +43,10 @@ export class Regrouping {
     const recordings = this.#people.recordings();
     if (recordings === this.#seen?.recordings && recordings.version === this.#seen.version) return;
     this.#seen = { recordings, version: recordings.version };
-    if (this.#isCheckDue) return;
-    this.#isCheckDue = true;
-    setTimeout(() => this.#check(), CHECK_MS).unref();
+    this.#task.request();
   }
 
   #check(): void {
-    this.#isCheckDue = false;
     const recordings = this.#people.recordings();
     const { linksVersion } = recordings;
     if (this.#songs?.recordings !== recordings || this.#songs.linksVersion !== linksVersion)

@@ -108,7 +108,11 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       emit('userData', changes);
     },
   });
-  const regrouping = new Regrouping(people, () => emit('userData', [{ kind: 'stars' }, { kind: 'hidden' }]));
+  const regrouping = new Regrouping({
+    ...context,
+    people,
+    onChange: () => emit('userData', [{ kind: 'stars' }, { kind: 'hidden' }]),
+  });
   const smartLists = new SmartLists({ people, catalog, wall });
   const songList = new SongList({ catalog, people, isOnline: members.isOnline });
   catalog.onChange(() => {

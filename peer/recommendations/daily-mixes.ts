@@ -1,6 +1,7 @@
 // Everybody's mixes of today. The holder of the role `recommendations` makes them each morning, or when another
 // computer asks for them. While no holder can, the computer that needs them makes them itself.
 import { LRUCache } from 'lru-cache';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
@@ -11,6 +12,7 @@ import { encodeMix, mixesOf, mixKey, mixPrefix } from './mix-records.ts';
 import type { Mix } from './mixes.ts';
 
 export interface DailyMixesOptions {
+  readonly tasks: Tasks;
   readonly store: Pick<OperationStore, 'registers'>;
   readonly write: (changes: readonly Change[]) => Promise<unknown>;
   readonly people: Pick<People, 'settled'> & {
@@ -53,26 +55,24 @@ export class DailyMixes {
   readonly #options: DailyMixesOptions;
   /** The latest mixes of each person, since empty and early ones are not stored. */
   readonly #kept = new LRUCache<Profile, { state: string; mixes: Promise<readonly Mix[]> }>({ max: PEOPLE_KEPT });
-  #timer: NodeJS.Timeout | undefined;
 
   constructor(options: DailyMixesOptions) {
     this.#options = options;
   }
 
   start(): void {
-    this.#timer = setInterval(() => void this.look(), LOOK_MS).unref();
-  }
-
-  stop(): void {
-    clearInterval(this.#timer);
+    const { tasks, onError } = this.#options;
+    tasks
+      .add('daily mixes', { repeatMs: LOOK_MS, mayHang: true, onError }, (signal) => this.look(signal))
+      .runWithin(LOOK_MS);
   }
 
   /** Makes what is missing, if that is this machine's job. */
-  async look(): Promise<void> {
+  async look(signal?: AbortSignal): Promise<void> {
     const { people, holdsRole, onError } = this.#options;
     if (!holdsRole()) return;
     await people.settled();
-    for (const { profile } of people.profiles.all()) await this.of(profile).catch(onError);
+    for (const { profile } of people.profiles.all()) if (!signal?.aborted) await this.of(profile).catch(onError);
   }
 
   async of(profile: Profile): Promise<{ readonly day: string; readonly mixes: readonly Mix[] }> {

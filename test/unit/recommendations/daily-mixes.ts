@@ -5,6 +5,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { DailyMixes, type DailyMixesOptions } from '../../../peer/recommendations/daily-mixes.ts';
 import type { Mix } from '../../../peer/recommendations/mixes.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 
 const ANNA = 'anna' as Profile;
 const [ATTIC, KITCHEN] = ['attic', 'kitchen'].map((name) => contentId<PeerId>(name)) as [PeerId, PeerId];
@@ -25,6 +26,7 @@ function houseOf() {
     { holdsRole = false, holder = undefined as DailyMixes | undefined } = {},
   ): DailyMixes => {
     const options: DailyMixesOptions = {
+      tasks: testTasks(),
       store: {
         async *registers(prefix: string) {
           yield [...registers.values()].filter(({ key }) => key.startsWith(prefix));

@@ -15,6 +15,7 @@ import { stateOf } from '../../storage/stores/network-states.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
 import { SoundStore } from '../../storage/stores/sound-store.ts';
 import { replicaOptions } from '../../test/fixtures/replica.ts';
+import { testTasks } from '../../test/fixtures/tasks.ts';
 
 async function ownerOfFiles(store: OperationStore): Promise<PeerId> {
   for await (const operations of store.registers('holding/'))
@@ -49,6 +50,7 @@ export async function analyseInstantly(
     const before = process.cpuUsage();
     await new Promise<void>((resolve, reject) => {
       const analysis: AudioAnalysis = new AudioAnalysis({
+        tasks: testTasks(),
         self,
         catalog,
         sounds,

@@ -1,5 +1,6 @@
 // Measures the songs that have no ReplayGain tags, once for the whole house. The next songs of each queue are measured
 // at once, even while music plays. All others wait until this computer is idle. Both pause on battery.
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { MEASURED_AHEAD_SONGS, MEASURED_AHEAD_SONG_MS_MAX } from '../../lib/limits.ts';
 import type { Trouble } from '../../lib/log.ts';
@@ -56,6 +57,7 @@ export interface LoudnessMeterOptions extends SongSources {
   readonly onMeasured: () => void;
   readonly tuning: LoudnessTuning | undefined;
   readonly shutdown: Shutdown;
+  readonly tasks: Tasks;
   readonly trouble: Trouble;
 }
 
@@ -87,7 +89,7 @@ export class LoudnessMeter {
 
   constructor(options: LoudnessMeterOptions) {
     this.#options = options;
-    const { self, catalog, replica, members, sources, isBusy, tuning, shutdown } = options;
+    const { self, catalog, replica, members, sources, isBusy, tuning, shutdown, tasks } = options;
     const delayMs = tuning?.delayMs ?? DELAY_MS;
     const onError = (this.#onError = options.trouble('cannot measure loudness'));
     this.#register = new FeatureRegister('loudness', options);
@@ -101,7 +103,7 @@ export class LoudnessMeter {
       onGraceOver: () => this.#look(),
     });
     const analysis = this.#analysis();
-    const shared = { self, catalog, onError, write: (changes: readonly Change[]) => replica.write(changes) };
+    const shared = { self, tasks, catalog, onError, write: (changes: readonly Change[]) => replica.write(changes) };
     this.#all = new AnalysisPasses(analysis, {
       ...shared,
       delayMs,

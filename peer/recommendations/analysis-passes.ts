@@ -1,10 +1,12 @@
 // Schedules an analysis of songs, such as their audio features or their loudness, for times when this computer is idle.
 // Each song is analysed once for the house, by the first online computer in an order that differs from song to song.
 import { setImmediate } from 'node:timers/promises';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { mix } from '../../lib/mix.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, systemClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Change } from '../replication/transaction.ts';
@@ -43,6 +45,7 @@ export interface Analysis<Item extends Job, Result, Reader extends Closable> {
 
 export interface PassOptions {
   readonly self: PeerId;
+  readonly tasks: Tasks;
   readonly catalog: Pick<Catalog, 'library'>;
   readonly write: (changes: readonly Change[]) => Promise<unknown>;
   readonly idle: IdleDetector;
@@ -72,6 +75,7 @@ const WRITTEN_AT_ONCE = 256;
 
 /** The state of a pass over the files, shared by all readers. */
 interface Pass<Item> {
+  readonly signal: AbortSignal;
   readonly library: Library;
   readonly items: Iterator<Item | undefined>;
   /** The songs that the readers are working on. */
@@ -83,25 +87,38 @@ interface Pass<Item> {
 export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
   readonly #analysis: Analysis<Item, Result, Reader>;
   readonly #options: PassOptions;
-  readonly #stop = new AbortController();
+  readonly #task: Task;
+  readonly #announcing: Task;
   /** Songs that this computer has no decoder for. Somebody may install ffmpeg before the next start. */
   readonly #unsupported = new Set<SongId>();
   /** The files for the next pass: new ones, unreadable ones, and those that were the turn of others. */
   #due: Item[] | 'all' = 'all';
   /** Results that are stored here. If the program ends before they are announced, the next start finds them. */
   readonly #unannounced = new Map<SongId, Result>();
-  #timer: NodeJS.Timeout | undefined;
-  #work: Promise<void> | undefined;
+  #isWorking = false;
   #progressAt = performance.now();
 
   constructor(analysis: Analysis<Item, Result, Reader>, options: PassOptions) {
     this.#analysis = analysis;
     this.#options = options;
+    const { tasks, delayMs = DELAY_MS, announceEveryMs: repeatMs = ANNOUNCE_EVERY_MS, onError, onProgress } = options;
+    // The analysis waits until the real processor is idle, so a test's clock doesn't hurry it.
+    const shared = { clock: systemClock, onError };
+    this.#announcing = tasks.add('analysis', { ...shared, repeatMs }, () => this.#announce().finally(onProgress));
+    this.#task = tasks.add('analysis', { ...shared, delayMs }, async (signal) => {
+      this.#isWorking = true;
+      this.#announcing.runWithin(repeatMs);
+      await this.#analyseAll(signal).finally(() => {
+        void this.#announcing.cancel();
+        this.#isWorking = false;
+        onProgress?.();
+      });
+    });
   }
 
   /** Whether songs are being analysed here. */
   get isWorking(): boolean {
-    return this.#work !== undefined;
+    return this.#isWorking;
   }
 
   /** Number of songs that ffmpeg could decode, if it were installed here. */
@@ -112,13 +129,13 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
   /** Any song may need analysing: this computer has started, or another one went. */
   look(): void {
     this.#due = 'all';
-    this.#schedule();
+    this.#task.debounce();
   }
 
   /** These songs may need analysing. */
   lookAt(items: readonly Item[]): void {
     for (const item of items) this.#remember(item);
-    if (items.length > 0) this.#schedule();
+    if (items.length > 0) this.#task.debounce();
   }
 
   /** Somebody analysed a song. */
@@ -126,64 +143,43 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     this.#progressAt = performance.now();
   }
 
-  async stop(): Promise<void> {
-    clearTimeout(this.#timer);
-    this.#stop.abort();
-    await this.#work;
+  stop(): Promise<void> {
+    return this.#task.stop();
   }
 
   #remember(item: Item): void {
     if (this.#due !== 'all' && this.#due.push(item) > DUE_MAX) this.#due = 'all';
   }
 
-  #schedule(afterMs: Millis = this.#options.delayMs ?? DELAY_MS): void {
-    clearTimeout(this.#timer);
-    if (this.#stop.signal.aborted) return;
-    this.#timer = setTimeout(() => this.#begin(), afterMs).unref();
-  }
-
-  #begin(): void {
-    if (this.#work) return this.#schedule();
-    const { onError, onProgress, announceEveryMs = ANNOUNCE_EVERY_MS } = this.#options;
-    const timer = setInterval(() => void this.#announce().catch(onError).then(onProgress), announceEveryMs).unref();
-    this.#work = this.#analyseAll()
-      .catch(onError)
-      .finally(() => {
-        clearInterval(timer);
-        this.#work = undefined;
-        onProgress?.();
-      });
-  }
-
-  async #analyseAll(): Promise<void> {
+  async #analyseAll(signal: AbortSignal): Promise<void> {
     const { catalog, delayMs = DELAY_MS } = this.#options;
     const analysis = this.#analysis;
     await analysis.loaded?.();
     const readers = Array.from({ length: analysis.readers }, analysis.makeReader);
     const closed = (): Promise<unknown> => Promise.all(readers.map((reader) => reader.close()));
-    this.#stop.signal.addEventListener('abort', closed, { once: true });
+    signal.addEventListener('abort', closed, { once: true });
     try {
       const due = this.#due;
       this.#due = [];
       const library = await catalog.library();
       const items = analysis.items(library, due);
-      const pass: Pass<Item> = { library, items, current: new Set(), seen: 0, leftToOthers: 0 };
+      const pass: Pass<Item> = { signal, library, items, current: new Set(), seen: 0, leftToOthers: 0 };
       const results = await Promise.allSettled(readers.map((reader) => this.#workThrough(pass, reader)));
       for (const result of results) if (result.status === 'rejected') throw result.reason;
       await this.#announce();
       const pauseMs = Math.max(LOOK_AGAIN_MS, pass.leftToOthers * LOOK_AGAIN_MS_PER_SONG);
-      if (pass.leftToOthers > 0) this.#schedule(delayMs < DELAY_MS ? delayMs : pauseMs);
+      if (pass.leftToOthers > 0) this.#task.debounce(delayMs < DELAY_MS ? delayMs : pauseMs);
     } catch (error) {
       this.#due = 'all';
       throw error;
     } finally {
-      this.#stop.signal.removeEventListener('abort', closed);
+      signal.removeEventListener('abort', closed);
       await closed();
     }
   }
 
   async #workThrough(pass: Pass<Item>, reader: Reader): Promise<void> {
-    for (let next = pass.items.next(); !next.done && !this.#stop.signal.aborted; next = pass.items.next()) {
+    for (let next = pass.items.next(); !next.done && !pass.signal.aborted; next = pass.items.next()) {
       if (++pass.seen % FILES_PER_TURN === 0) await setImmediate();
       if (!next.value) continue;
       const { id } = next.value;
@@ -208,7 +204,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
   async #analyse(item: Item, pass: Pass<Item>, reader: Reader): Promise<void> {
     const { idle, onError } = this.#options;
     const { store, has, analyse } = this.#analysis;
-    const { signal } = this.#stop;
+    const { signal } = pass;
     const { id } = item;
     if (this.#turnOf(item, pass.library) === 'never') return;
     const known = await store.get(id);

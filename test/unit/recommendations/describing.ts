@@ -10,6 +10,7 @@ import type { Change } from '../../../peer/replication/transaction.ts';
 import { AudioAnalysis, type AudioAnalysisOptions } from '../../../peer/recommendations/describing.ts';
 import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { Sounds } from '../../../peer/recommendations/sounds.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 
 const MACHINES = ['attic', 'kitchen', 'study'].map((name) => contentId<PeerId>(name));
 const SONGS = Array.from({ length: 30 }, (_, i) => contentId<SongId>(`song ${i}`));
@@ -50,6 +51,7 @@ function machine(t: Test, self: PeerId, house: House, options: Partial<AudioAnal
   const stored = new Map<SongId, Sound | null>();
   const description = { codec: 'mp3', suffix: 'mp3', durationMs: 1, prefixBytes: 0, payloadBytes: 1, suffixBytes: 0 };
   const describing = new AudioAnalysis({
+    tasks: testTasks(),
     self,
     files: { copiesOf: async (file) => [{ path: file, description } as never] },
     catalog: libraryOf(SONGS),

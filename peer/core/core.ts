@@ -282,6 +282,7 @@ export class Core {
       data: music.caches.data,
       tagEncoding: machine.settings.tagEncoding,
       clock,
+      tasks,
       onError: (error) => log('trouble', { what: 'upload', why: messageOf(error) }),
     });
     shutdown.add(() => this.uploads.stop());

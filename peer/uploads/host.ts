@@ -1,4 +1,5 @@
 // The parts of a peer that uploads use.
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock } from '../../lib/time.ts';
@@ -48,5 +49,6 @@ export interface UploadHost {
   readonly data: string;
   readonly tagEncoding: CodePage | undefined;
   readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly onError: (error: unknown) => void;
 }

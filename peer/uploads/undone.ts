@@ -2,6 +2,7 @@
 // An upload's record is the journal. A file is only removed after its verified copy is recorded as `leaving`, and an
 // undo that doesn't reach `kept` is rolled back, also after a crash.
 import { dirname, extname } from 'node:path';
+import type { Task } from '../../lib/async/task.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -35,20 +36,22 @@ const songsAmong = (files: readonly Result[]): Result[] => files.filter(({ audio
 export class UndoneUploads {
   readonly #options: UndoneOptions;
   readonly #files: KeptFiles;
-  #cancelSweep: (() => void) | undefined;
+  readonly #sweeping: Task;
 
   constructor(options: UndoneOptions) {
     this.#options = options;
     this.#files = new KeptFiles(options.host.data);
-    options.signal.addEventListener('abort', () => this.#cancelSweep?.());
+    const { tasks, onError } = options.host;
+    this.#sweeping = tasks.add('undone uploads', { repeatMs: SWEEP_MS, mayHang: true, onError }, () => this.#sweep());
   }
 
   /** Rolls back interrupted undos, and deletes what has expired or was emptied. It then repeats every hour. */
-  async sweep(): Promise<void> {
-    const { host, signal } = this.#options;
-    if (signal.aborted) return;
-    this.#cancelSweep?.();
-    this.#cancelSweep = host.clock.after(SWEEP_MS, () => void this.sweep().catch(host.onError), { ref: false });
+  sweep(): Promise<void> {
+    return this.#sweeping.runNow();
+  }
+
+  async #sweep(): Promise<void> {
+    const { host } = this.#options;
     await this.#change(async () => {
       for (const upload of await this.#uploads()) await this.#rollBack(upload).catch(host.onError);
     });

@@ -98,7 +98,7 @@ export class MusicUploads {
 
   start(): void {
     const report = (error: unknown): void => void (this.#stop.signal.aborted || this.#host.onError(error));
-    this.undone.sweep().then(() => this.trashed.refresh(), report);
+    void this.undone.sweep().then(() => this.#stop.signal.aborted || this.trashed.refresh());
     // Emptying the trash is announced as a change of the cache.
     this.#host.core.onEvent(({ kind }) => void (kind === 'cache' && this.undone.dropOverdue().catch(report)));
   }

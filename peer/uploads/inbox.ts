@@ -7,6 +7,8 @@ import {
   UPLOADS_KEPT_MAX,
   UPLOADS_OPEN_MAX,
 } from '../../lib/api/upload-limits.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
 import { formatBytes } from '../../lib/text/bytes-text.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
@@ -25,6 +27,7 @@ const MEASURED_MS = 60_000;
 export interface InboxOptions {
   readonly data: string;
   readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly library: () => Promise<Pick<PlanOptions, 'catalog' | 'isOnline' | 'tagEncoding' | 'verify'>>;
   readonly areOneHouse: (one: string, other: string) => boolean;
   readonly onStored: () => void;
@@ -41,7 +44,7 @@ export class Inbox {
   /** Uploads are stored one at a time, so that two never plan the same path. */
   readonly #storing = new SerialQueue();
   #measured: { readonly atMs: number; readonly bytes: Promise<number> } | undefined;
-  #cancelSweep: (() => void) | undefined;
+  readonly #sweeping: Task;
   #held: HeldGate | undefined;
   /** Whether no temporary files are left over, so that the hourly sweep needn't wake the disk. */
   #isClean = false;
@@ -51,6 +54,8 @@ export class Inbox {
   constructor(options: InboxOptions) {
     this.#options = options;
     this.#saved = new Records(options.data);
+    const { tasks, onError } = options;
+    this.#sweeping = tasks.add('abandoned uploads', { onError }, () => this.#changes.run(() => this.#sweep()));
   }
 
   load(): Promise<void> {
@@ -75,7 +80,6 @@ export class Inbox {
 
   async stop(): Promise<void> {
     await this.#changes.settled();
-    this.#cancelSweep?.();
     await Promise.all([...this.#open.values()].map((staging) => staging.close()));
     await this.#storing.settled();
     this.#held?.release();
@@ -276,11 +280,9 @@ export class Inbox {
 
   /** Deletes abandoned uploads, old reports, and temporary files that belong to no upload. */
   async #sweep(): Promise<void> {
-    const { clock, onError } = this.#options;
-    this.#cancelSweep?.();
+    const { onError } = this.#options;
     if (this.setting.path === null) return;
-    const again = (): void => void this.#changes.run(() => this.#sweep()).catch(onError);
-    this.#cancelSweep = clock.after(SWEEP_MS, again, { ref: false });
+    this.#sweeping.runWithin(SWEEP_MS);
     for (const record of this.#open.keys())
       if (record.state === 'receiving' && this.#now() - record.atMs > UPLOAD_IDLE_MS) await this.cancel(record);
     const ended = [...this.records.values()].filter((record) => !this.#open.has(record));

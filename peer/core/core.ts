@@ -360,6 +360,7 @@ export class Core {
       core: this,
       files: new TokenFiles(music.caches.data),
       clock,
+      tasks,
       onError: (error) => log('trouble', { what: 'cannot scrobble', why: messageOf(error) }),
     });
     shutdown.add(() => this.scrobbling.stop());

@@ -1,4 +1,5 @@
 // The parts of a peer that scrobbling uses.
+import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -25,6 +26,7 @@ export interface ScrobblingOptions {
   };
   readonly files: TokenFiles;
   readonly clock: Clock;
+  readonly tasks: Tasks;
   readonly onError: (error: unknown) => void;
 }
 

@@ -1,8 +1,10 @@
 // Sends one person's plays to one service, one request at a time, and deletes the token when its link has ended.
+import { once } from 'node:events';
+import type { Task } from '../../lib/async/task.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { SCROBBLE_UNKNOWN_SONG_MS_MAX, SCROBBLE_WAIT_MS_MAX } from '../../lib/limits.ts';
-import type { Millis } from '../../lib/time.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Link, Receipt } from '../user-data/scrobbling-links.ts';
 import type { People } from '../user-data/user-data.ts';
 import { FailedPlays } from './failed-plays.ts';
@@ -32,6 +34,7 @@ export class Sender {
   readonly #options: ScrobblingOptions;
   readonly #service: Service;
   readonly #stopping = new AbortController();
+  readonly #task: Task;
   readonly #failed = new FailedPlays();
   #session: ScrobblingSession | undefined;
   #syncBy: Millis = 0;
@@ -39,8 +42,7 @@ export class Sender {
   #notBefore: Millis = 0;
   #failures = 0;
   #playing: readonly SongId[] = [];
-  #isWanted = false;
-  #resume: (() => void) | undefined;
+  #pausedAt: WallClock | undefined;
 
   /** @param session the session in which the person has just connected */
   constructor(options: ScrobblingOptions, file: TokenFile, session?: ScrobblingSession) {
@@ -49,38 +51,30 @@ export class Sender {
     this.#session = session;
     this.#networks = networksOf(session);
     this.#service = SERVICES[file.link.service];
-    this.ended = this.#run();
+    const onError = (error: unknown): void => {
+      if (!this.#stopping.signal.aborted && codeOf(error) !== 'CLOSED') options.onError(error);
+      this.#backOff({ problem: 'unreachable' });
+    };
+    this.#task = options.tasks.add('scrobbling', { repeatMs: POLL_MS, mayHang: true, onError }, () => this.#run());
+    this.ended = once(this.#stopping.signal, 'abort').then(() => options.tasks.remove(this.#task));
+    this.#task.request();
   }
 
   wake(): void {
-    if (!this.#isWanted) this.#options.clock.after(SOON_MS, () => this.#resume?.(), { ref: false });
-    this.#isWanted = true;
+    this.#task.request(SOON_MS);
   }
 
   stop(): Promise<void> {
     this.#stopping.abort();
-    this.#resume?.();
     return this.ended;
   }
 
   async #run(): Promise<void> {
-    const [{ clock, onError }, { signal }] = [this.#options, this.#stopping];
-    while (!signal.aborted) {
-      this.#isWanted = false;
-      const wantedMs = await this.#step().catch((error: unknown) => {
-        if (!signal.aborted && codeOf(error) !== 'CLOSED') onError(error);
-        this.#backOff({ problem: 'unreachable' });
-        return POLL_MS;
-      });
-      if (signal.aborted) return;
-      const pausedAt = clock.wall();
-      await new Promise<void>((resolve) => {
-        const cancel = clock.after(Math.min(wantedMs, this.#isWanted ? SOON_MS : POLL_MS), resolve, { ref: false });
-        this.#resume = () => resolve(cancel());
-      });
-      // A computer that was asleep has to sync again.
-      if (clock.wall() - pausedAt > 2 * POLL_MS) this.#session = undefined;
-    }
+    const { clock } = this.#options;
+    if (this.#stopping.signal.aborted) return;
+    // A computer that was asleep has to sync again.
+    if (this.#pausedAt !== undefined && clock.wall() - this.#pausedAt > 2 * POLL_MS) this.#session = undefined;
+    this.#task.runWithin(await this.#step().finally(() => (this.#pausedAt = clock.wall())));
   }
 
   /** @returns the time until the next step */

@@ -58,7 +58,33 @@ const noWaitForString = {
   }),
 };
 
+const TIMER = /^set(Timeout|Interval)$/;
+
+/** A test's clock doesn't reach Node's own timers, and a shutdown doesn't know of them. */
+const noBareTimer = {
+  /** @param {Context} context */
+  create(context) {
+    const message = 'Add a task (lib/async/tasks.ts) for background work, or use the Clock for a single wait.';
+    return {
+      /** @param {Node} call */
+      CallExpression({ callee }) {
+        const name = callee.object?.name === 'globalThis' ? callee.property.name : callee.name;
+        if (TIMER.test(name)) context.report({ node: callee, message });
+      },
+      /** @param {Node} declaration */
+      ImportDeclaration({ source, specifiers }) {
+        if (!/^(node:)?timers(\/promises)?$/.test(source.value)) return;
+        for (const node of specifiers) if (node.imported?.name !== 'setImmediate') context.report({ node, message });
+      },
+    };
+  },
+};
+
 export default {
-  meta: { name: 'tap' },
-  rules: { 'no-empty-array-pattern': noEmptyArrayPattern, 'no-wait-for-string': noWaitForString },
+  meta: { name: 'project' },
+  rules: {
+    'no-bare-timer': noBareTimer,
+    'no-empty-array-pattern': noEmptyArrayPattern,
+    'no-wait-for-string': noWaitForString,
+  },
 };

@@ -1,4 +1,4 @@
-// Runs oxlint with the project's configuration on a sample test file.
+// Runs oxlint with the project's configuration on a sample file.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,18 +30,30 @@ const RULES = [
     forbidden: ["page.waitForFunction('done');", 'page.waitForFunction(`count > ${count}`);'],
     allowed: ['page.waitForFunction(() => done);', "page.evaluate('done');"],
   },
+  {
+    rule: 'no-bare-timer',
+    mistake: 'a timer in a new file of the peer',
+    folder: 'peer',
+    forbidden: [
+      "import { setTimeout as pause } from 'node:timers/promises';",
+      "import timers from 'node:timers';",
+      'setTimeout(work, 1);',
+      'globalThis.setInterval(work, 1).unref();',
+    ],
+    allowed: ["import { setImmediate } from 'node:timers/promises';", 'clock.after(1, work);', 'socket.setTimeout(1);'],
+  },
 ];
 
-for (const { rule, mistake, forbidden, allowed } of RULES)
+for (const { rule, mistake, folder = 'test', forbidden, allowed } of RULES)
   t.test(`the linter reports ${mistake}`, async (t) => {
     const lines = [...forbidden, ...allowed];
     const cwd = t.testdir({
       '.oxlintrc.json': readFileSync(join(ROOT, '.oxlintrc.json')),
       scripts: { 'lint-rules.mjs': readFileSync(join(ROOT, 'scripts/lint-rules.mjs')) },
-      test: { 'sample.ts': lines.join('\n') },
+      [folder]: { 'sample.ts': lines.join('\n') },
     });
     const oxlint = join(ROOT, 'node_modules/oxlint/bin/oxlint');
-    const { status, stdout } = spawnSync(process.execPath, [oxlint, '--format=unix', 'test/sample.ts'], {
+    const { status, stdout } = spawnSync(process.execPath, [oxlint, '--format=unix', `${folder}/sample.ts`], {
       cwd,
       encoding: 'utf8',
     });

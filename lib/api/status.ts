@@ -394,6 +394,14 @@ export type RoleJson = Infer<typeof RolesSchema>[number];
 export const FilesSchema = array(object({ path: text, reason: text }), { maxItems: FILE_PROBLEMS_MAX });
 export type FileProblem = Infer<typeof FilesSchema>[number];
 
+const WorkSchema = object({
+  busy: array(text, {
+    description:
+      'Kinds of work that are under way or about to start, such as `scan` or `copies`; empty when the computer is idle. The names may change between versions.',
+  }),
+});
+export type WorkJson = Infer<typeof WorkSchema>;
+
 export const statusRoutes = {
   'GET /healthz': {
     summary: 'Check that this computer is responding',
@@ -414,6 +422,11 @@ export const statusRoutes = {
     summary: 'List all roles with their holders on this local network, checking the health of each service',
     audience: 'listener',
     response: RolesSchema,
+  },
+  'GET /api/work': {
+    summary: "List this computer's unfinished background work",
+    audience: 'listener',
+    response: WorkSchema,
   },
   'GET /api/files': {
     summary: 'List the files on this computer that cannot be shared, with the reasons',

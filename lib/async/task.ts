@@ -33,7 +33,7 @@ export class Task {
   #queued: Promise<void> | undefined;
   #restMs: Millis = 0;
   #isRequested = false;
-  #isRunning = false;
+  #state: 'idle' | 'held' | 'running' = 'idle';
   #isStopped = false;
 
   constructor(options: TaskOptions & { readonly clock: Clock; readonly background: Background }, work: Work) {
@@ -41,13 +41,9 @@ export class Task {
     this.#work = work;
   }
 
-  get isRunning(): boolean {
-    return this.#isRunning;
-  }
-
-  /** Whether a requested run hasn't started yet. Retries and repeats don't count. */
-  get isRequested(): boolean {
-    return this.#isRequested;
+  /** Whether it is running or has been requested. Retries, repeats and a task that is held back don't count. */
+  get isBusy(): boolean {
+    return this.#state === 'running' || (this.#state === 'idle' && this.#isRequested);
   }
 
   get isStopped(): boolean {
@@ -117,10 +113,12 @@ export class Task {
     this.#clearTimer();
     this.#queued = undefined;
     this.#isRequested = false;
+    this.#state = 'held';
     const work = (): Promise<void> => this.#whileRunning(async () => this.#work(signal));
     try {
       await (kind ? background.run(kind, work, signal) : work());
     } catch (error) {
+      this.#state = 'idle';
       if (signal.aborted) return;
       if (retryMs !== undefined) this.runWithin(retryMs);
       onError(error);
@@ -129,11 +127,11 @@ export class Task {
   }
 
   async #whileRunning<T>(work: () => Promise<T>): Promise<T> {
-    this.#isRunning = true;
+    this.#state = 'running';
     try {
       return await work();
     } finally {
-      this.#isRunning = false;
+      this.#state = 'idle';
     }
   }
 

@@ -35,7 +35,7 @@ export class Tasks {
 
   /** The names of the tasks that are running or have been requested. */
   get busy(): string[] {
-    return [...this.#all].flatMap(([task, name]) => (task.isRunning || task.isRequested ? name : []));
+    return [...this.#all].flatMap(([task, name]) => (task.isBusy ? name : []));
   }
 
   /** Tasks for a part that may stop before the peer does. */

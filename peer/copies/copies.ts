@@ -515,6 +515,11 @@ export class Copies {
     return this.#mending.repair(payload);
   }
 
+  /** Whether copies are being planned, made or announced. */
+  get isWorking(): boolean {
+    return this.#director.isWorking || this.#copying.isWorking || this.#announcer.isGathering;
+  }
+
   /** Whether a download is under way or queued, and has neither failed nor been held up by playback. */
   isFetching(payload: PayloadId): boolean {
     return this.#copying.comes(payload) && this.#copying.reasonOf(payload) === undefined;

@@ -31,6 +31,10 @@ export class CopyAnnouncer {
     });
   }
 
+  get isGathering(): boolean {
+    return this.#gathered.size > 0;
+  }
+
   flush(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;

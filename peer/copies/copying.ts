@@ -55,6 +55,8 @@ export class Copying {
   readonly #running = new Set<Promise<void>>();
   #refill: { readonly why: Why; readonly atJobs: number; readonly ask: () => void } | undefined;
   #why = '';
+  /** Whether `background` keeps the next download from starting. */
+  #isHeld = false;
   /** Of those that have failed and are tried again. */
   readonly #reasons = new Map<PayloadId, string>();
   readonly #lately = new Map<PayloadId, Millis>();
@@ -102,6 +104,12 @@ export class Copying {
   /** Under way or waiting. */
   get jobs(): readonly Job[] {
     return this.#driver.state.jobs;
+  }
+
+  /** Whether a song is being copied, or is queued with nothing in its way. */
+  get isWorking(): boolean {
+    const { state } = this.#driver;
+    return !this.#isHeld && this.jobs.some(({ payload }) => !state.waits(payload) && !state.waitsForMusic(payload));
   }
 
   /** Is music read here for so long that nothing is copied? */
@@ -181,8 +189,13 @@ export class Copying {
     const { payload } = job;
     this.#stop = new AbortController();
     const { signal } = this.#stop;
+    const bring = (): Promise<void> => {
+      this.#isHeld = false;
+      return this.#bring(job, signal);
+    };
     try {
-      await this.#options.background.run('copies', () => this.#bring(job, signal), signal);
+      this.#isHeld = true;
+      await this.#options.background.run('copies', bring, signal);
       this.#lately.set(payload, clock.now());
       this.#reasons.delete(payload);
       this.#driver.feed({ kind: 'fetched', payload });

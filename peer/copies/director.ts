@@ -98,6 +98,8 @@ export class Director {
   /** Distant computers that are leaving, and have nobody on their own LAN to take their songs. */
   #stranded: ReadonlySet<PeerId> = new Set();
   #defers = false;
+  /** Whether the last round handed out songs, so that the next one may have more. */
+  #hasHandedOut = false;
   readonly #stop = new AbortController();
   readonly #songs: LackingSongs;
 
@@ -113,6 +115,12 @@ export class Director {
 
   get plans(): boolean {
     return this.#options.token() !== undefined && !this.#defers;
+  }
+
+  /** Whether a round is under way, or will soon follow a change. */
+  get isWorking(): boolean {
+    const { held, looking, changed, low } = this.#driver.state;
+    return looking || (held && (changed !== undefined || low || this.#hasHandedOut));
   }
 
   held(): void {
@@ -151,6 +159,7 @@ export class Director {
 
   async #run(): Promise<void> {
     let left: Left = 'later';
+    this.#hasHandedOut = false;
     let walkedMs: Millis = 0;
     try {
       ({ left, walkedMs } = await this.#options.background.run('copy-planning', () => this.#look()));
@@ -186,8 +195,8 @@ export class Director {
     if (this.#stop.signal.aborted) return idle;
     const walkedMs = clock.now() - startedAt;
     if (candidates.length === 0) return { left: underWay ? 'soon' : blocked || silent ? 'later' : 'nothing', walkedMs };
-    const goesOn = await this.#give(pageOf(candidates), usable);
-    return { left: goesOn || underWay || silent ? 'soon' : 'later', walkedMs };
+    this.#hasHandedOut = await this.#give(pageOf(candidates), usable);
+    return { left: this.#hasHandedOut || underWay || silent ? 'soon' : 'later', walkedMs };
   }
 
   /** Who can be asked to fetch; one of a version without copies is none. `silent`: somebody did not answer, and may the next time. */

@@ -52,13 +52,13 @@ export class Spares {
 
   constructor(options: SparesOptions) {
     this.#options = options;
-    const { tasks, delayMs, onError } = options;
-    this.#task = tasks.add('spares', { kind: 'copy-planning', delayMs, mayHang: true, onError }, () => this.#plan());
+    const { tasks, onError } = options;
+    this.#task = tasks.add('spares', { kind: 'copy-planning', mayHang: true, onError }, () => this.#plan());
   }
 
   /** Songs, computers, disks or settings have changed. */
   changed(): void {
-    this.#task.request();
+    this.#task.runWithin(this.#options.delayMs);
   }
 
   async #plan(): Promise<void> {

@@ -43,6 +43,7 @@ import type { People } from '../user-data/user-data.ts';
 import { ProgressStore } from '../verification/progress-store.ts';
 import { StoredAudio } from '../verification/stored-audio.ts';
 import { Verification } from '../verification/verification.ts';
+import { backgroundWork } from './background-work.ts';
 import { openFollowedFiles } from './followed-files.ts';
 import { EventLogApi } from './event-log.ts';
 import type { OwnMusic } from './this-computer/local-music.ts';
@@ -520,6 +521,12 @@ export class Core {
       music,
       nameOf: this.nameOf,
     });
+  }
+
+  async backgroundWork(): Promise<string[]> {
+    const { tasks, music } = this.#options;
+    const { restore, verification } = this;
+    return backgroundWork({ tasks, music, restore, verification, session: await this.session() });
   }
 
   /** Every role with its holder. Each holder is asked whether its service works. */

@@ -116,6 +116,11 @@ export class ChunkCache {
     return this.#files.pathOf('');
   }
 
+  /** Whether files are being written or removed. */
+  get isChanging(): boolean {
+    return this.#writes.size + this.#removals.size > 0;
+  }
+
   get songs(): number {
     return this.#songs.all.size;
   }

@@ -157,6 +157,14 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.progress;
   }
 
+  get hasChangesToScan(): boolean {
+    return this.scanning() || this.#scanner.hasPendingLooks;
+  }
+
+  scanSettled(): Promise<void> {
+    return this.#scanner.settled();
+  }
+
   /** Files and folders that cannot be shared, and why. */
   get problems(): readonly Problem[] {
     return [...this.#scanner.folderProblems, ...this.#scanner.problems()];

@@ -26,6 +26,8 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
 
   'GET /api/roles': ({ core }) => core.roles(),
 
+  'GET /api/work': async ({ core }) => ({ busy: await core.backgroundWork() }),
+
   'GET /api/files': ({ core }) => core.files(),
 
   'GET /api/openapi.json': ({ version }) => openapiOf(version),

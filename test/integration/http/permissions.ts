@@ -139,6 +139,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /metrics': ['guest'],
   'GET /api/status': ['guest'],
   'GET /api/roles': ['guest'],
+  'GET /api/work': ['guest'],
   'GET /api/safe': ['guest'],
   'GET /api/openapi.json': ['guest'],
   'GET /api/time': ['guest'],

@@ -125,11 +125,13 @@ t.test('a cancelled task drops its runs, and takes requests again', async (t) =>
   t.strictSame(seen.events, ['aborted', 'done']);
 });
 
-t.test('a task that is held back runs when it is released', async (t) => {
-  const { clock, background, task, seen } = setUp({ kind: 'copies' });
+t.test('a task that is held back is not busy, and runs when it is released', async (t) => {
+  const { clock, background, tasks, task, seen } = setUp({ kind: 'copies' });
   background.hold('copies');
   task.request();
   await clock.advance(1_000);
+  task.request();
+  t.strictSame(tasks.busy, []);
   background.release('copies');
   await clock.advance(0);
   t.strictSame(seen.starts, [1_000]);

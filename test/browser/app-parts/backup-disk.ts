@@ -1,6 +1,5 @@
 // A new installation is set up from a backup disk, gets one of its own, and restores one playlist.
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
 import { appTest } from './app-test.ts';
 import { expand } from './sections.ts';
@@ -22,8 +21,6 @@ appTest('the first run restores a private house from its backup disk', async (t,
   for (const name of ['Anna', 'Benji']) await page.getByLabel(`New password for ${name}`).fill('a brand new password');
   await press('Restore');
   await page.locator('.restore-progress').getByText(to).waitFor();
-  // A song can be scanned while its temporary name is still there.
-  await eventually(async () => peer.core.restore.latest?.state, 'done');
   await hasSongs(fresh, 2);
   t.strictSame([peer.core.open, await hashesIn(to), await dataOn(fresh)], [false, files, data]);
 

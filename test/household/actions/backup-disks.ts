@@ -4,6 +4,7 @@ import { mkdirSync, renameSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { PayloadId } from '../../../lib/ids.ts';
 import { readLabel } from '../../../storage/cache/labels.ts';
+import { unfinishedWork } from '../../fixtures/settled.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { checkAfterStep, met, protectedCount, stuck } from '../checks.ts';
 import { NETWORKS } from '../house.ts';
@@ -90,6 +91,7 @@ async function relabelled(world: World, computer: string): Promise<void> {
     }
     return [...outdated].map((song) => ({ rule: 'loss', text: `The backup disk still calls "${song}" deleted.` }));
   };
+  await world.house.time.until(async () => (await unfinishedWork(world.house.peer(computer))).flatMap(stuck));
   await world.house.time.until(check);
   await checkAfterStep(world, { isHurried: true });
 }

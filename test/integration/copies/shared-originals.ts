@@ -11,6 +11,7 @@ import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
 import { cacheFiles, SONG_BYTES, writeSong } from '../../fixtures/damage.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { protectionIs } from '../../fixtures/protection.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { uploadTo } from '../../fixtures/uploading.ts';
 import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -107,13 +108,11 @@ t.test('an overfull cache keeps the spares of songs that went while its computer
 });
 
 t.test('such a spare gives way to the first copy of another song, but not to another spare', async (t) => {
-  const background = new BackgroundControl();
   const desk = await mirror(t, 'desk', { cacheBytes: 0 });
-  const laptop = await mirror(t, 'laptop', { cacheBytes: 1.5 * SONG_BYTES, background });
+  const laptop = await mirror(t, 'laptop', { cacheBytes: 1.5 * SONG_BYTES });
   await protectionIs(laptop, { songs: 1, withoutSpare: 1 });
-  await background.idle();
+  await settled(desk, laptop);
   const { cache, copies } = await laptop.peer.core.session();
-  await copies.keeping.settled();
   t.strictSame(
     cache.chunks.payloads().map((payload) => copies.retention.judge(payload)),
     ['spare'],
@@ -121,7 +120,8 @@ t.test('such a spare gives way to the first copy of another song, but not to ano
   await writeSong(desk, 'Hail');
   await desk.run('folders', 'rescan');
   await protectionIs(laptop, { total: 3, songs: 1, withoutSpare: 2 });
-  await eventually(async () => (await cacheFiles(laptop, '.chunks')).length, 1);
+  await settled(desk, laptop);
+  t.equal((await cacheFiles(laptop, '.chunks')).length, 1);
 });
 
 t.test('a computer whose folder another one mounts can only leave once there is a spare', async (t) => {

@@ -3,11 +3,11 @@ import { copyFile, rename, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
-import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
 import { eventually } from '../../fixtures/listener.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 
 const HOUR_MS = 3_600_000;
@@ -78,14 +78,13 @@ t.test('new copies are made if the folder stays away, even on its own computer',
   const folders = await home(t);
   await writeSong(folders, 'Rain');
   const originals = await contentsOf(folders.music);
-  const background = new BackgroundControl();
   const clocks = [new SkippingClock(), new SkippingClock()] as const;
-  const attic = await computer(t, 'attic', folders, { background, clock: clocks[0], graceMs: HOUR_MS });
-  const hall = await computer(t, 'hall', undefined, { background, clock: clocks[1], graceMs: HOUR_MS });
+  const attic = await computer(t, 'attic', folders, { clock: clocks[0], graceMs: HOUR_MS });
+  const hall = await computer(t, 'hall', undefined, { clock: clocks[1], graceMs: HOUR_MS });
   await protectedSongs(hall, 1);
   await move(attic, attic.music, `${attic.music}-away`);
   for (const one of [attic, hall]) await eventually(async () => (await countsOn(one)).copyOnly, 1);
-  await background.idle();
+  await settled(attic, hall);
   t.strictSame(await cacheFiles(attic, '.chunks'), [], 'the disk may be back in a moment');
 
   await Promise.all(clocks.map((clock) => clock.skip(HOUR_MS)));

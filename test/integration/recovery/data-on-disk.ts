@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { DatabaseHealth } from '../../../peer/recovery/database-health.ts';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
-import { BackgroundControl } from '../../fixtures/background.ts';
 import { linesOf } from '../../fixtures/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PASSWORD } from '../../fixtures/closed-house.ts';
 import { carryOut } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -20,15 +20,15 @@ const REAL_DAMAGE = Object.getOwnPropertyDescriptor(DatabaseHealth.prototype, 'd
 const backupsOn = async (disk: string) => Object.entries(await hashesIn(disk)).filter(([path]) => path.endsWith('.gz'));
 
 async function house(t: Test) {
-  const parts = { clock: new SkippingClock(), background: new BackgroundControl() };
+  const parts = { clock: new SkippingClock() };
   // Starting just after midnight keeps the date from changing by itself.
   await parts.clock.skip(DAY_MS - (parts.clock.wall() % DAY_MS) + 1_000);
   const laptop = await computer(t, 'laptop', undefined, parts);
   for (const name of ['Marsh', 'Kites']) await laptop.api.act('playlists', { name });
   const nextDay = async (): Promise<void> => {
-    await parts.background.idle();
+    await settled(laptop);
     await parts.clock.skip(DAY_MS);
-    await parts.background.idle();
+    await settled(laptop);
   };
   return { laptop, parts, nextDay, disk: (await home(t)).music };
 }
@@ -61,9 +61,9 @@ t.test('a disk that returns gets a backup', async (t) => {
   await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
   await laptop.peer.stop();
   await rename(disk, `${disk}-unplugged`);
-  const { api } = await computer(t, 'laptop', laptop, parts);
+  const { api, peer } = await computer(t, 'laptop', laptop, parts);
   await api.post('playlists', { profile: 'Ben', name: 'Later' });
-  await parts.background.idle();
+  await settled(peer);
   await t.rejects(hashesIn(disk), { code: 'ENOENT' });
   await rename(`${disk}-unplugged`, disk);
   await until(
@@ -75,14 +75,14 @@ t.test('a disk that returns gets a backup', async (t) => {
 });
 
 t.test('a new account and a private playlist reach the disk on the same day', async (t) => {
-  const { laptop, disk, parts } = await house(t);
+  const { laptop, disk } = await house(t);
   await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
   await laptop.api.post('network/close', {});
-  await parts.background.idle();
+  await settled(laptop);
   await laptop.api.post('users/add', { name: 'Anna', password: PASSWORD });
   const accounts = async () => (await readBackupDisk(disk)).backups.flatMap((backup) => backup.accounts);
   await until('Anna is on the disk', SOON_MS, accounts, (all) => all.some(({ name }) => name === 'Anna'));
-  await parts.background.idle();
+  await settled(laptop);
   await laptop.api.post('playlists', { profile: 'Anna', name: 'Presents', visibility: 'private' });
   const path = (await readBackupDisk(disk)).backups.find(({ isPrivate }) => isPrivate)?.path as string;
   const saved = async () => linesOf(await readFile(path)).find(({ name }) => name === 'Presents');

@@ -9,6 +9,7 @@ import { writeAlbum } from '../../fixtures/album-files.ts';
 import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { GROUP, type Home, home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 
 const album = ({ music }: Home, name: string, titles: readonly string[]): Promise<string> =>
@@ -73,12 +74,6 @@ t.test('a song that is deleted while the question is open stays in the trash', a
   t.strictSame(await trashOf(laptop.api), ['Scales']);
 });
 
-/** A computer's changes arrive in order, so all earlier ones have arrived once a new playlist has. */
-async function changesArrive(from: Listener, to: Listener, name: string): Promise<void> {
-  await from.act('playlists', { name, songs: [] });
-  await eventually(async () => JSON.stringify(await to.get('playlists')).includes(name), true);
-}
-
 for (const [release, left] of [
   [FOURTH, ['Heron', 'Punt']],
   [THIRD, ['Diary', 'Heron', 'Punt']],
@@ -86,16 +81,17 @@ for (const [release, left] of [
   t.test(`release ${release} keeps the rest of the trash`, { skip: releasedMissing() }, async (t) => {
     const nas = await home(t);
     const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const old = new Listener((await startProgram(t, releasedProgram(release), args)).http, nas);
+    const program = await startProgram(t, releasedProgram(release), args);
+    const old = new Listener(program.http, nas);
     const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
     // Release 0.3 may answer a deletion with a record of its own, and an emptying only covers records that have arrived.
     await eventually(() => trashOf(old), ['Diary', 'Heron', 'Punt']);
-    await changesArrive(old, laptop.api, 'Before');
+    await settled(program, laptop);
     t.match(JSON.parse((await laptop.run('empty-trash', 'diary', '--json')).stdout), {
       removed: 1,
       songs: [{ title: 'Diary' }],
     });
-    await changesArrive(laptop.api, old, 'Later');
+    await settled(program, laptop);
     t.strictSame(...(await eventually(() => trashOf(old), left)));
     t.equal(...(await eventually(() => copiesIn(nas), left.length + 1)));
     await checkAlbumRestores();

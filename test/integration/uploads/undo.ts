@@ -12,6 +12,7 @@ import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/cue.ts';
 import { failWith } from '../../fixtures/faulty-disk.ts';
 import { eventually } from '../../fixtures/listener.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { type Files, transportTo, uploadTo } from '../../fixtures/uploading.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
@@ -129,9 +130,9 @@ t.test('kept files go when they are deleted from the trash, or after 30 days', a
     const done = await upload(albumOf(album));
     await nas.api.album(album, 2);
     await undo(done);
-    // If the scan only saw the files go after the clock has skipped, their deletion would start another 30 days.
-    await nas.api.album(album, 0);
   }
+  // If the scan only saw the files go after the clock has skipped, their deletion would start another 30 days.
+  await settled(nas);
   t.match(await nas.run('empty-trash', 'hail'), { code: 0, stdout: /Removed 2 songs/ });
   t.equal(await kept(), 4);
   await clock.skip(29 * DAY_MS);

@@ -8,6 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import t from 'tap';
 import type { FolderJson } from '../../../lib/api/computer.ts';
 import type { Output } from '../../../lib/api/request.ts';
+import { settled } from '../../fixtures/settled.ts';
 import type { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { musicFolder, soundOf, wav } from '../music.ts';
@@ -84,6 +85,7 @@ t.test(
       const known = await here.catalog();
       return known.filter(({ files }) => files[0]!.providers.length > 1).length === copied.length + 2;
     });
+    await settled(here, there);
 
     await t.test('during playback, a scan and a verification', { timeout: TEST_MS }, async (t) => {
       const path = `/api/songs/${idOf('Long')}/audio`;

@@ -24,16 +24,22 @@ export const BUNDLES = {
 };
 
 /**
- * Runs a script with this Node.
- * @param {readonly string[]} command
+ * @param {string} program
+ * @param {readonly string[]} args
  * @param {NodeJS.ProcessEnv} [env] added to the environment
  * @returns {Promise<boolean>} whether it succeeded
  */
-export async function runNode(command, env = {}) {
-  const child = spawn(process.execPath, command, { stdio: 'inherit', env: { ...process.env, ...env } });
+export async function runProgram(program, args, env = {}) {
+  const child = spawn(program, args, { stdio: 'inherit', env: { ...process.env, ...env } });
   const [code] = await once(child, 'exit');
   return code === 0;
 }
+
+/**
+ * Runs a script with this Node.
+ * @type {(command: readonly string[], env?: NodeJS.ProcessEnv) => Promise<boolean>}
+ */
+export const runNode = (command, env) => runProgram(process.execPath, command, env);
 
 /**
  * Folders count too, because deleting a file changes only its folder.
@@ -48,13 +54,11 @@ function lastChangeMs(path) {
 
 /**
  * @param {readonly Output[]} outputs `program` is bundled from `modules`, so it needs them too
- * @param {{ checkTypes?: boolean }} [options]
  * @returns {Promise<boolean>} whether every step succeeded
  */
-export async function build(outputs, { checkTypes = false } = {}) {
+export async function build(outputs) {
   // The compiler keeps track of changed files by itself.
-  if (outputs.includes('modules') && !(await runNode([TSC, '-p', '.', ...(checkTypes ? [] : ['--noCheck'])])))
-    return false;
+  if (outputs.includes('modules') && !(await runNode([TSC, '-p', '.', '--noCheck']))) return false;
   const stale = Object.entries(BUNDLES).filter(
     ([output, { file, sources }]) =>
       outputs.includes(/** @type {Output} */ (output)) && Math.max(...sources.map(lastChangeMs)) >= lastChangeMs(file),

@@ -4,11 +4,11 @@
 //   --seed S                                            another start
 //   --explain                                           the smallest scenario of each, and the end of its trace
 // A mutation that no longer fits the code, or that gets away, fails.
-import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeHunt, huntAll } from '../build/test/sim/hunt.js';
 import { MUTATIONS } from '../build/test/sim/mutations.js';
 import { FAULTS } from '../build/test/sim/mutations/faults.js';
+import { SIMULATOR_PROCESSES } from './test-runner/concurrency.mjs';
 
 function asked() {
   try {
@@ -38,7 +38,7 @@ await huntAll(mutations, {
   first,
   explain,
   skipsControl,
-  workers: Math.min(2, availableParallelism()),
+  workers: SIMULATOR_PROCESSES,
   told: (hunted) => {
     if (!hunted.caught) away += 1;
     console.log(describeHunt(hunted));

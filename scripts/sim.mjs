@@ -7,8 +7,8 @@
 //   --trace                                    shows the whole trace of the first seed
 //   npm run sim -- --exhaustive                every schedule of the small worlds (test/sim/small-worlds.ts), or of --scenario NAME
 import { fork, spawnSync } from 'node:child_process';
-import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
+import { SIMULATOR_PROCESSES } from './test-runner/concurrency.mjs';
 
 const PROGRESS_EVERY_MS = 10_000;
 
@@ -40,7 +40,7 @@ if (exhaustive) {
   process.exit(status ?? 1);
 }
 const startedAt = performance.now();
-const stride = Math.min(2, availableParallelism(), seeds);
+const stride = Math.min(SIMULATOR_PROCESSES, seeds);
 const progress = Array.from({ length: stride }, () => ({ seeds: 0, virtualMs: 0, happened: 0 }));
 const total = (what) => progress.reduce((sum, part) => sum + part[what], 0);
 

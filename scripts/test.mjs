@@ -2,18 +2,20 @@
 import { build, runNode, TSC } from './build.mjs';
 import { Report } from './test-runner/report.mjs';
 import { runTogether } from './test-runner/run.mjs';
-import { filesOf, select, SUITES } from './test-runner/suites.mjs';
+import { countsOf, QUICK_SUITES, roundsOf, select, SLOW_SUITES, SUITES } from './test-runner/suites.mjs';
 
-const QUICK = ['unit', 'smoke'];
-const ALL = SUITES.filter(({ isReleaseOnly }) => !isReleaseOnly).map(({ name }) => name);
+/** @import { Selection } from './test-runner/suites.mjs' */
+
 const USAGE = `Usage: npm test [-- WORD...]
   npm test             the linter, type checks, unit tests and the smoke test
   npm test -- WORD...  only these suites, or the files whose path contains a word
-  npm run test:all     the linter, type checks and every suite but release
+  npm run test:all     the same as npm test, then every other suite but release
 Suites: ${SUITES.map(({ name }) => name).join(', ')}`;
 const STATIC_CHECKS = [
   ['node_modules/oxlint/bin/oxlint', '--quiet'],
   ['node_modules/oxfmt/bin/oxfmt', '--check', '--ignore-path=.gitignore', '--ignore-path=.oxfmtignore'],
+  // It keeps its own record of changed files, because the build skips the type check.
+  [TSC, '-p', '.', '--noEmit', '--tsBuildInfoFile', 'build/.tsbuildinfo-types'],
   [TSC, '-p', 'web'],
   [TSC, '-p', 'scripts'],
   ['scripts/layers.mjs'],
@@ -22,45 +24,45 @@ const STATIC_CHECKS = [
 const args = process.argv.slice(2);
 const words = args.filter((arg) => !arg.startsWith('-'));
 const options = args.filter((arg) => arg.startsWith('-'));
-if (options.some((option) => option !== '--all' && option !== '--no-build')) {
+if (options.some((option) => option !== '--no-build')) {
   console.error(USAGE);
   process.exit(2);
 }
 const isFiltered = words.length > 0;
-const isQuick = !isFiltered && !options.includes('--all');
-
-const startedAt = performance.now();
 const report = new Report({ forbidsSkips: Boolean(process.env['CI']) });
 
+/** @param {readonly import('./build.mjs').Output[]} outputs */
+async function tryBuild(outputs) {
+  if (options.includes('--no-build') || (await build(outputs))) return true;
+  report.fail('the build');
+  return false;
+}
+
 async function runStaticChecks() {
-  for (const command of STATIC_CHECKS) {
-    if (await runNode(command)) report.pass();
-    else report.fail(command.join(' '));
-  }
+  for (const command of STATIC_CHECKS) report.check(command.join(' '), await runNode(command));
+}
+
+/** @param {readonly Selection[]} selections */
+async function bundleAndRun(selections) {
+  const bundles = selections.flatMap(({ suite }) => suite.needs).filter((output) => output !== 'modules');
+  if (selections.length > 0 && (await tryBuild(bundles))) await runTogether(selections, report);
 }
 
 async function main() {
-  const { selected, unmatched } = select(isFiltered ? words : isQuick ? QUICK : ALL);
+  const { selected, unmatched } = select(isFiltered ? words : QUICK_SUITES);
   for (const word of unmatched) report.fail(`no test file matches "${word}"`);
-  if (unmatched.length > 0) return;
+  if (unmatched.length > 0 || !(await tryBuild(['modules']))) return;
 
-  const needs = options.includes('--no-build') ? [] : selected.flatMap(({ suite }) => suite.needs);
-  if (!(await build(needs, { checkTypes: !isFiltered }))) return report.fail('the build');
-
-  const checks = isFiltered ? undefined : runStaticChecks();
-  for (const round of [...new Set(selected.map(({ suite }) => suite.round))].sort()) {
-    const together = selected.filter(({ suite }) => suite.round === round);
-    console.log(`== ${together.map(({ suite, files }) => `${suite.name} (${files.length})`).join(', ')}`);
-    await runTogether(together, report);
-  }
-  await checks;
+  // Unit tests need no bundle, so they don't wait for the smoke test's, or for the static checks.
+  const quick = selected.filter(({ suite }) => QUICK_SUITES.includes(suite.name));
+  await Promise.all([
+    ...quick.map((selection) => bundleAndRun([selection])),
+    isFiltered ? undefined : runStaticChecks(),
+  ]);
+  for (const round of roundsOf(selected.filter((selection) => !quick.includes(selection)))) await bundleAndRun(round);
 }
 
 await main();
-if (isQuick) {
-  const rest = SUITES.filter(({ name }) => ALL.includes(name) && !QUICK.includes(name));
-  const counts = rest.map((suite) => `${suite.name} (${filesOf(suite).length} files)`).join(', ');
-  console.log(`Not run: ${counts}. To run them too: npm run test:all`);
-}
-report.print((performance.now() - startedAt) / 1_000);
+if (!isFiltered) console.log(`Not run: ${countsOf(select(SLOW_SUITES).selected)}. To run them too: npm run test:all`);
+report.print();
 process.exitCode = report.isSuccess ? 0 : 1;

@@ -1,20 +1,29 @@
-// Counts results, prints each failure as it arrives, and lists everything that was skipped.
+// Counts results, prints each failure as it arrives, and lists everything that was skipped or flaky.
 import { ALLOWED_SKIPS } from './allowed-skips.mjs';
+
+/**
+ * The result of a test file, or of another check.
+ * @typedef {object} Result
+ * @property {number} passed
+ * @property {number} failed
+ * @property {{ test: string, reason: string }[]} skips
+ * @property {number} [seconds] only for a file that has ended
+ * @property {boolean} [hasFailedBefore]
+ */
 
 /** Enough of a failed assertion to show what was expected, what was found, and where. */
 const DIAGNOSTIC_LINES = 40;
 const SLOWEST_SHOWN = 10;
 
+/** @param {string} reason */
+const isAllowedSkip = (reason) => ALLOWED_SKIPS.some((allowed) => allowed.test(reason));
+
+/** @param {Result} result */
+const isCompletePass = ({ failed, skips }) => failed === 0 && skips.every(({ reason }) => isAllowedSkip(reason));
+
 export class Report {
-  #passed = 0;
-  #failed = 0;
-  #skipped = 0;
-  /** @type {Set<string>} */
-  #skips = new Set();
-  /** @type {Set<string>} */
-  #failures = new Set();
-  /** @type {{ file: string, seconds: number }[]} */
-  #times = [];
+  /** @type {Map<string, Result>} by file or command */
+  #results = new Map();
   #forbidsSkips;
 
   /** @param {{ forbidsSkips: boolean }} options */
@@ -23,11 +32,34 @@ export class Report {
   }
 
   get isSuccess() {
-    return this.#failed === 0 && this.#passed > 0;
+    return this.#total(({ failed }) => failed) === 0 && this.#total(({ passed }) => passed) > 0;
   }
 
-  pass() {
-    this.#passed += 1;
+  /** Whether the run succeeded without skipping anything that CI requires. */
+  get isComplete() {
+    return this.isSuccess && [...this.#results.values()].every(isCompletePass);
+  }
+
+  /** The files and commands that have failed. */
+  get failures() {
+    return [...this.#results].filter(([, { failed }]) => failed > 0).map(([what]) => what);
+  }
+
+  /** @returns {import('./durations.mjs').Durations} of the files that passed without lacking a tool */
+  get durations() {
+    const passed = [...this.#results].filter(([, result]) => isCompletePass(result));
+    return Object.fromEntries(passed.flatMap(([file, { seconds }]) => (seconds ? [[file, Math.ceil(seconds)]] : [])));
+  }
+
+  /** @param {string} file */
+  hasRun(file) {
+    return this.#results.has(file);
+  }
+
+  /** @type {(command: string, hasPassed: boolean) => void} */
+  check(command, hasPassed) {
+    if (hasPassed) this.#resultOf(command).passed += 1;
+    else this.fail(command);
   }
 
   /**
@@ -35,19 +67,27 @@ export class Report {
    * @param {string} [why]
    */
   fail(what, why) {
-    this.#failed += 1;
-    this.#failures.add(what);
+    this.#resultOf(what).failed += 1;
     console.log(`FAILED ${what}${why === undefined ? '' : `: ${why}`}`);
   }
 
+  /** @type {(what: string, test: string, reason: string) => void} */
+  skip(what, test, reason) {
+    if (!this.#forbidsSkips || isAllowedSkip(reason)) this.#resultOf(what).skips.push({ test, reason });
+    else this.fail(what, `CI doesn't allow skipping "${test}" (${reason}); see scripts/test-runner/allowed-skips.mjs`);
+  }
+
   /**
-   * Follows the TAP output of one file. A to-do test counts as skipped.
+   * Follows the TAP output of one file. A to-do test counts as skipped, and a rerun replaces the first result.
    * @param {string} file
    * @returns {{ line(text: string): void, end(problem?: string): void }}
    */
   follow(file) {
+    /** @type {Result} */
+    const result = { passed: 0, failed: 0, skips: [], hasFailedBefore: this.failures.includes(file) };
+    this.#results.set(file, result);
     const startedAt = performance.now();
-    let results = 0;
+    let tests = 0;
     let linesToPrint = 0;
     return {
       line: (text) => {
@@ -57,45 +97,54 @@ export class Report {
           if (text.trim() === '...') linesToPrint = 0;
           return;
         }
-        results += 1;
+        tests += 1;
         linesToPrint = 0;
         const [, test = '', directive, reason = ''] = /^(.*?)\s*(?<!\\)# (SKIP|TODO)\s*(.*)$/i.exec(title) ?? [];
-        if (directive) this.#skip(file, test, directive.toUpperCase() === 'TODO' ? `to do: ${reason}` : reason);
+        if (directive) this.skip(file, test, directive.toUpperCase() === 'TODO' ? `to do: ${reason}` : reason);
         else if (not) {
           this.fail(file, title);
           linesToPrint = DIAGNOSTIC_LINES;
-        } else this.pass();
+        } else result.passed += 1;
       },
-      end: (problem = results === 0 ? 'it ran no test' : undefined) => {
+      end: (problem = tests === 0 ? 'it ran no test' : undefined) => {
         if (problem !== undefined) this.fail(file, problem);
-        const seconds = (performance.now() - startedAt) / 1_000;
-        this.#times.push({ file, seconds });
-        console.log(`${this.#failures.has(file) ? 'FAILED' : 'ok    '} ${seconds.toFixed(1).padStart(6)} s  ${file}`);
+        result.seconds = (performance.now() - startedAt) / 1_000;
+        console.log(`${result.failed > 0 ? 'FAILED' : 'ok    '} ${result.seconds.toFixed(1).padStart(6)} s  ${file}`);
       },
     };
   }
 
-  /** @param {number} seconds */
-  print(seconds) {
-    if (this.#times.length > SLOWEST_SHOWN) {
-      const slowest = this.#times.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_SHOWN);
+  print() {
+    const times = [...this.#results].flatMap(([file, { seconds }]) => (seconds ? [{ file, seconds }] : []));
+    if (times.length > SLOWEST_SHOWN) {
+      const slowest = times.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_SHOWN);
       console.log(`\nSlowest: ${slowest.map((one) => `${one.file} (${Math.round(one.seconds)} s)`).join(', ')}\n`);
     }
-    for (const skip of this.#skips) console.log(`skipped ${skip}`);
-    for (const failure of this.#failures) console.log(`failed ${failure}`);
-    console.log(`${Math.round(seconds)} seconds on Node ${process.versions.node}`);
-    console.log(`${this.#passed} passed, ${this.#failed} failed, ${this.#skipped} skipped`);
+    for (const [what, { skips }] of this.#results) {
+      for (const line of new Set(skips.map(({ test, reason }) => `skipped ${what}: ${test} (${reason})`))) {
+        console.log(line);
+      }
+    }
+    for (const [file, { failed, hasFailedBefore }] of this.#results) {
+      if (hasFailedBefore && failed === 0) console.log(`flaky ${file}: it failed, and then passed alone`);
+    }
+    for (const failure of this.failures) console.log(`failed ${failure}`);
+    const passed = this.#total((result) => result.passed);
+    const failed = this.#total((result) => result.failed);
+    const skipped = this.#total((result) => result.skips.length);
+    console.log(`${Math.round(process.uptime())} seconds on Node ${process.versions.node}`);
+    console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   }
 
-  /** @type {(file: string, test: string, reason: string) => void} */
-  #skip(file, test, reason) {
-    if (this.#forbidsSkips && !ALLOWED_SKIPS.some((allowed) => allowed.test(reason))) {
-      return this.fail(
-        file,
-        `CI doesn't allow skipping "${test}" (${reason}); see scripts/test-runner/allowed-skips.mjs`,
-      );
-    }
-    this.#skipped += 1;
-    this.#skips.add(`${file}: ${test} (${reason})`);
+  /** @param {string} what */
+  #resultOf(what) {
+    const result = this.#results.get(what) ?? { passed: 0, failed: 0, skips: [] };
+    this.#results.set(what, result);
+    return result;
+  }
+
+  /** @param {(result: Result) => number} count */
+  #total(count) {
+    return [...this.#results.values()].reduce((sum, result) => sum + count(result), 0);
   }
 }

@@ -4,13 +4,15 @@
 // including the peers in the lab, which would then differ from the ones users run and take twice as long to start.
 import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { delimiter, dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { PROCESSES } from './concurrency.mjs';
 import { sharesOf } from './shares.mjs';
+import { countsOf } from './suites.mjs';
 
 /** @import { Report } from './report.mjs' */
-/** @import { Selection, Suite } from './suites.mjs' */
+/** @import { Selection } from './suites.mjs' */
 
 const PRELOAD = new URL('../before-tests.mjs', import.meta.url).href;
 const SHARED_PROCESS = fileURLToPath(new URL('shared-process.mjs', import.meta.url));
@@ -29,10 +31,14 @@ const DRAIN_MS = 2_000;
 /** @param {string} file */
 const compiled = (file) => `build/${file.replace(/\.ts$/, '.js')}`;
 
-/** @param {Suite} suite */
-const environmentOf = ({ name, downloads }) => ({
+/** @param {string} file */
+export const outputPathOf = (file) => `build/results/${file.replace(/^test\/|\.ts$/g, '')}.tap`;
+
+/** @param {Selection} selection */
+const environmentOf = ({ suite: { name, downloads }, node }) => ({
   NODE_COMPILE_CACHE,
   ...process.env,
+  ...(node && { PATH: `${dirname(node)}${delimiter}${process.env['PATH']}` }),
   // Reading these certificates takes longer than the rest of Node's startup.
   ...(!downloads && { NODE_EXTRA_CA_CERTS: undefined }),
   // Keeps peers away from this computer's real router. The lab's hosts don't inherit it.
@@ -49,24 +55,20 @@ const environmentOf = ({ name, downloads }) => ({
 
 /**
  * Runs files in one process, one after another.
- * @param {readonly string[]} files
- * @param {Suite} suite
+ * @param {Selection} selection
  * @param {Report} report
  * @returns {Promise<string[]>} the files that were not reached, because one before them ended the process
  */
-async function runProcess(files, suite, report) {
+async function runProcess(selection, report) {
+  const { files, node = process.execPath } = selection;
   const waiting = [...files];
   const isShared = files.length > 1;
   const script = isShared ? [SHARED_PROCESS] : [];
   // Several test processes already share the cores, so parallel garbage collection only adds overhead.
-  const child = spawn(
-    process.execPath,
-    ['--single-threaded-gc', '--import', PRELOAD, ...script, ...files.map(compiled)],
-    {
-      stdio: ['ignore', 'pipe', 'inherit'],
-      env: environmentOf(suite),
-    },
-  );
+  const child = spawn(node, ['--single-threaded-gc', '--import', PRELOAD, ...script, ...files.map(compiled)], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+    env: environmentOf(selection),
+  });
   const deadline = setTimeout(() => child.kill('SIGKILL'), (TIMEOUT_SECONDS + GRACE_SECONDS) * 1_000);
 
   const begin = () => {
@@ -77,7 +79,7 @@ async function runProcess(files, suite, report) {
   let isUnfinished = isShared;
   /** @param {string} [problem] */
   const finish = (problem) => {
-    const path = `build/results/${current.file.replace(/^test\/|\.ts$/g, '')}.tap`;
+    const path = outputPathOf(current.file);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, current.output);
     current.results.end(problem);
@@ -119,21 +121,28 @@ async function runProcess(files, suite, report) {
  * Runs suites side by side. Each stays within its own number of processes, and together they stay within the largest.
  * @param {readonly Selection[]} selections
  * @param {Report} report
+ * @param {(share: string[]) => string[]} [admit] chooses which files to run, when their process is about to start
  */
-export async function runTogether(selections, report) {
+export async function runTogether(selections, report, admit = (share) => share) {
+  console.log(`== ${countsOf(selections)}`);
   // Suites with fewer processes go first, since they can't catch up at the end.
   const queues = selections
-    .map((selection) => ({ suite: selection.suite, shares: sharesOf(selection), running: 0 }))
-    .sort((a, b) => a.suite.processes - b.suite.processes);
+    .map((selection) => ({
+      selection,
+      limit: PROCESSES[selection.suite.name],
+      shares: sharesOf(selection),
+      running: 0,
+    }))
+    .sort((a, b) => a.limit - b.limit);
   const work = async () => {
     for (;;) {
-      const queue = queues.find(({ suite, shares, running }) => shares.length > 0 && running < suite.processes);
+      const queue = queues.find(({ limit, shares, running }) => shares.length > 0 && running < limit);
       if (queue === undefined) return;
       queue.running += 1;
-      let share = queue.shares.shift() ?? [];
-      while (share.length > 0) share = await runProcess(share, queue.suite, report);
+      let files = admit(queue.shares.shift() ?? []);
+      while (files.length > 0) files = admit(await runProcess({ ...queue.selection, files }, report));
       queue.running -= 1;
     }
   };
-  await Promise.all(Array.from({ length: Math.max(...queues.map(({ suite }) => suite.processes)) }, work));
+  await Promise.all(Array.from({ length: Math.max(...queues.map(({ limit }) => limit)) }, work));
 }

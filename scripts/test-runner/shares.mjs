@@ -1,6 +1,8 @@
-// Decides which test files share a process. It depends only on the selected files, so a run can be repeated.
+// Decides which test files share a process. It depends only on committed files, so a run can be repeated.
 import { readFileSync, statSync } from 'node:fs';
 import module from 'node:module';
+import { PROCESSES } from './concurrency.mjs';
+import { readDurations, secondsOf } from './durations.mjs';
 
 /** @typedef {{ parentURL?: string }} Importer */
 /** @typedef {(specifier: string, context: Importer, next: (specifier: string, context: Importer) => object) => object} Resolve */
@@ -33,12 +35,16 @@ export const deal = (items, count) =>
  * @param {import('./suites.mjs').Selection} selection
  * @returns {string[][]} the files of each process, in the order in which the processes start
  */
-export function sharesOf({ suite, files }) {
-  if (suite.sharing === 'all') return deal(files, suite.processes);
-  const canShare = suite.sharing === 'some' && registerHooks && files.length > suite.processes;
+export function sharesOf({ suite, files, node }) {
+  const processes = PROCESSES[suite.name];
+  if (suite.sharing === 'all') return deal(files, processes);
+  const canShare = suite.sharing === 'some' && (node || registerHooks) && files.length > processes;
   const shared = canShare ? files.filter((file) => !PROCESS_WIDE.test(readFileSync(file, 'utf8'))) : [];
-  const groups = deal(shared, Math.max(suite.processes, Math.ceil(shared.length / FILES_PER_PROCESS)));
+  const groups = deal(shared, Math.max(processes, Math.ceil(shared.length / FILES_PER_PROCESS)));
   const alone = files.filter((file) => !shared.includes(file)).map((file) => [file]);
-  // The largest tend to take longest, so they start first and the run doesn't end with one of them on its own.
-  return [...groups, ...alone].sort((a, b) => bytesOf(b) - bytesOf(a));
+  // The longest start first, so that the run doesn't end with one of them on its own. Size breaks ties between new files.
+  const durations = readDurations();
+  return [...groups, ...alone].sort(
+    (a, b) => secondsOf(b, durations) - secondsOf(a, durations) || bytesOf(b) - bytesOf(a),
+  );
 }

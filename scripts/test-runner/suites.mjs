@@ -1,23 +1,27 @@
-// The folder of a test decides how it runs. CONTRIBUTING.md says what belongs in each.
+// The folder of a test decides how it runs. docs/internals/TESTING.md says what belongs in each.
 import { existsSync, readdirSync } from 'node:fs';
 
 /**
  * @typedef {object} Suite
- * @property {string} name
+ * @property {keyof typeof import('./concurrency.mjs').PROCESSES} name
  * @property {string} folder
  * @property {boolean} [hasSubfolders] otherwise its subfolders hold parts that the tests import
  * @property {readonly import('../build.mjs').Output[]} needs
  * @property {number} round suites of the same round run side by side
- * @property {number} processes how many run at the same time
  * @property {'all' | 'some'} [sharing] which files share processes, to load modules less often; see shares.mjs
  * @property {boolean} [downloads] whether it fetches packages from the internet
- * @property {boolean} [isReleaseOnly] whether it runs only when it is asked for by name
+ * @property {boolean} [usesNewestNode] whether CI runs it on the newest Node instead of the installed one
  */
 
-/** @typedef {{ suite: Suite, files: string[] }} Selection */
+/**
+ * @typedef {object} Selection
+ * @property {Suite} suite
+ * @property {string[]} files
+ * @property {string} [node] the path of the newest Node, if the files are to run on that
+ */
 
 /** @type {Suite['needs']} */
-const EVERYTHING = ['modules', 'program', 'web'];
+export const EVERYTHING = ['modules', 'program', 'web'];
 
 /** @type {readonly Suite[]} */
 export const SUITES = [
@@ -27,40 +31,44 @@ export const SUITES = [
     hasSubfolders: true,
     needs: ['modules'],
     round: 1,
-    processes: 3,
     sharing: 'all',
+    // `npm test` has already covered the installed one.
+    usesNewestNode: true,
   },
-  { name: 'smoke', folder: 'test/smoke', needs: EVERYTHING, round: 1, processes: 1 },
+  { name: 'smoke', folder: 'test/smoke', needs: EVERYTHING, round: 1 },
   {
     name: 'integration',
     folder: 'test/integration',
     hasSubfolders: true,
     needs: EVERYTHING,
     round: 2,
-    processes: 4,
     sharing: 'some',
+    usesNewestNode: true,
   },
-  { name: 'browser', folder: 'test/browser', needs: EVERYTHING, round: 3, processes: 2 },
-  { name: 'lab', folder: 'test/lab/scenarios', hasSubfolders: true, needs: EVERYTHING, round: 4, processes: 4 },
-  { name: 'audio', folder: 'test/audio', needs: EVERYTHING, round: 5, processes: 1 },
-  { name: 'package', folder: 'test/package', needs: EVERYTHING, downloads: true, round: 4, processes: 1 },
+  { name: 'browser', folder: 'test/browser', needs: EVERYTHING, round: 3, usesNewestNode: true },
+  { name: 'lab', folder: 'test/lab/scenarios', hasSubfolders: true, needs: EVERYTHING, round: 4 },
+  { name: 'audio', folder: 'test/audio', needs: EVERYTHING, round: 5 },
+  { name: 'package', folder: 'test/package', needs: EVERYTHING, downloads: true, round: 4 },
   {
     name: 'release',
     folder: 'test/package/release',
     needs: EVERYTHING,
     round: 6,
-    processes: 1,
     downloads: true,
-    isReleaseOnly: true,
   },
 ];
+
+/** The suites that `npm test` runs. */
+export const QUICK_SUITES = ['unit', 'smoke'];
+/** The suites that `npm run test:all` adds. `release` runs only when it is named. */
+export const SLOW_SUITES = ['integration', 'browser', 'lab', 'audio', 'package'];
 
 /**
  * Searches the sources, because build/ keeps the output of files that were moved or deleted.
  * @param {Suite} suite
  * @returns {string[]} with forward slashes on every system
  */
-export function filesOf({ folder, hasSubfolders = false }) {
+function filesOf({ folder, hasSubfolders = false }) {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { recursive: hasSubfolders, encoding: 'utf8' })
     .filter((path) => path.endsWith('.ts'))
@@ -87,3 +95,19 @@ export function select(words) {
   }));
   return { selected: selected.filter(({ files }) => files.length > 0), unmatched: [...unmatched] };
 }
+
+/** @returns {string[]} every file of the slow suites */
+export const slowFiles = () => select(SLOW_SUITES).selected.flatMap(({ files }) => files);
+
+/**
+ * @param {readonly Selection[]} selections
+ * @returns {Selection[][]} those that run side by side, in the order of their rounds
+ */
+export function roundsOf(selections) {
+  const rounds = [...new Set(selections.map(({ suite }) => suite.round))].sort();
+  return rounds.map((round) => selections.filter(({ suite }) => suite.round === round));
+}
+
+/** @param {readonly Selection[]} selections */
+export const countsOf = (selections) =>
+  selections.map(({ suite, files }) => `${suite.name} (${files.length})`).join(', ');

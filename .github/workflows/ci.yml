@@ -29,10 +29,6 @@ jobs:
         shell: bash
 
   suites:
-    strategy:
-      fail-fast: false
-      matrix:
-        stages: [test mutants, integration, lab, audio]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # The tests need Debian's packages and network namespaces.
@@ -42,17 +38,18 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # Earlier releases are built from the history.
+          # The history holds the earlier releases, and shows which tests have changed.
           fetch-depth: 0
       - run: git config --system --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/run tools install ${{ matrix.stages }}
-      - if: failure()
+      - run: .ci/run
+      # A run that passes may still hold the output of a flaky test.
+      - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v5
         with:
-          name: results of ${{ matrix.stages }}
+          name: results
           path: build/results
 
   docker:

@@ -1,50 +1,56 @@
-// Runs what is too slow for every change, and resumes where it stopped. As in CI, a skipped test fails it.
+// Runs what a release needs, except for the steps whose last pass is still valid. As in CI, a skipped test fails it.
 import { build, runNode } from './build.mjs';
-import { currentCommit, forgetPass, lastPass, recordPass } from './release-check/record.mjs';
+import { currentCommit } from './git.mjs';
+import { forgetPass, hasValidPass, lastPass, recordPass } from './release-check/record.mjs';
 import { STEPS } from './release-check/steps.mjs';
+import { openFailures, printOpenFailures } from './soak/failures.mjs';
+import { EVERYTHING } from './test-runner/suites.mjs';
+
+/** @import { Step } from './release-check/steps.mjs' */
 
 const USAGE = `Usage: npm run release:check [-- STEP... | --status]
-  npm run release:check              the steps that haven't passed on this commit
-  npm run release:check -- STEP...   these steps, even if they have passed; "long" means every long-… step
-  npm run release:check -- --status  show on which commit each step passed
+  npm run release:check              the steps whose files have changed since they last passed
+  npm run release:check -- STEP...   these steps, even if they have passed
+  npm run release:check -- --status  show which steps have passed
 Steps: ${STEPS.map(({ name }) => name).join(', ')}`;
 
 const words = process.argv.slice(2);
 const commit = currentCommit();
+const remaining = () => STEPS.filter((step) => !hasValidPass(step, commit));
 
-/** @param {string} word */
-const stepsNamed = (word) => STEPS.filter(({ name }) => name === word || name.startsWith(`${word}-`));
-const remaining = () => STEPS.filter(({ name }) => commit === undefined || lastPass(name)?.commit !== commit);
-
-function printStatus() {
-  for (const { name } of STEPS) {
-    const pass = lastPass(name);
-    const result = pass ? `passed on ${pass.commit.slice(0, 8)} in ${pass.minutes} min` : 'not passed';
-    console.log(`${name.padEnd(18)} ${result}`);
-  }
-  console.log(`${STEPS.length - remaining().length} of ${STEPS.length} steps have passed on this commit.`);
+/** @param {Step} step */
+function statusOf(step) {
+  const pass = lastPass(step);
+  if (pass === undefined) return 'not passed';
+  return `passed on ${pass.commit.slice(0, 8)}${hasValidPass(step, commit) ? '' : ', but its files have changed'}`;
 }
 
-/** @param {import('./release-check/steps.mjs').Step} step */
-async function run({ name, command, env }) {
-  console.log(`==== ${name}`);
+/** @param {Step} step */
+async function run(step) {
+  console.log(`==== ${step.name}`);
   const startedAt = performance.now();
-  if (!(await runNode(command, env))) {
-    console.log(`FAILED ${name}`);
-    forgetPass(name);
+  const hasPassed = await runNode(step.command, step.env);
+  console.log(
+    `${hasPassed ? 'ok' : 'FAILED'} ${step.name}, ${Math.ceil((performance.now() - startedAt) / 60_000)} min`,
+  );
+  if (!hasPassed) {
+    // An older pass still says something about its own files, and .ci/run compares with the last full one.
+    if (hasValidPass(step, commit)) forgetPass(step);
     process.exitCode = 1;
-  } else if (commit !== undefined && commit === currentCommit()) {
-    recordPass(name, { commit, minutes: Math.ceil((performance.now() - startedAt) / 60_000) });
-  } else console.log(`${name} passed, but isn't recorded, because the files differ from the commit.`);
+  } else if (commit !== undefined && commit === currentCommit()) recordPass(step, commit);
+  else console.log("The pass isn't recorded, because the files differ from the commit.");
 }
 
 if (words.join() !== '--status') {
-  if (words.some((word) => stepsNamed(word).length === 0)) {
+  if (words.some((word) => !STEPS.some(({ name }) => name === word))) {
     console.error(USAGE);
     process.exit(2);
   }
   if (commit === undefined) console.log('Commit your changes first if you want the results to be recorded.');
-  if (!(await build(['modules', 'program', 'web']))) process.exit(1);
-  for (const step of new Set(words.length > 0 ? words.flatMap(stepsNamed) : remaining())) await run(step);
+  if (!(await build(EVERYTHING))) process.exit(1);
+  for (const step of words.length > 0 ? STEPS.filter(({ name }) => words.includes(name)) : remaining()) await run(step);
+  if (openFailures().length > 0) process.exitCode = 1;
 }
-printStatus();
+for (const step of STEPS) console.log(`${step.name.padEnd(12)} ${statusOf(step)}`);
+console.log(`${STEPS.length - remaining().length} of ${STEPS.length} steps have passed on these files.`);
+printOpenFailures();

@@ -1,36 +1,57 @@
-// The steps of the release check. Split a step when it takes over 45 minutes on two cores.
-import { deal } from '../test-runner/shares.mjs';
-import { select } from '../test-runner/suites.mjs';
-import { hasLongForm } from './long-forms.mjs';
+// The steps of the release check, which together should take an hour on two cores. Slower checks belong in the soak.
 
-/** @typedef {{ name: string, command: string[], env?: NodeJS.ProcessEnv }} Step */
+/**
+ * @typedef {object} Step
+ * @property {string} name
+ * @property {string[]} command
+ * @property {NodeJS.ProcessEnv} [env]
+ * @property {readonly string[]} covers the files and folders whose change voids a pass
+ */
 
-const HOUSEHOLD = 'build/test/household/main.js';
-const STORIES = 400;
-const STORIES_PER_STEP = 80;
-/** The number of steps for each suite's long forms. */
-const LONG_STEPS = { unit: 1, integration: 1, browser: 1, lab: 3, audio: 2 };
+export const HOUSEHOLD = 'build/test/household/main.js';
+export const MACHINES = 'build/test/package/release/machines/main.js';
 
-/** @type {(suite: string, count: number) => Step[]} */
-function longSteps(suite, count) {
-  const tests = select([suite]).selected.flatMap(({ files }) => files.filter(hasLongForm));
-  return deal(tests, Math.min(count, tests.length)).map((files, i) => ({
-    name: count > 1 ? `long-${suite}-${i + 1}` : `long-${suite}`,
-    command: ['scripts/test.mjs', ...files],
-    env: { CI: 'true', SPOTIFY_PEER_LONG: '1' },
-  }));
-}
+const BUNDLING = ['scripts/bundle.mjs', 'scripts/external.mjs', 'scripts/notices.mjs'];
+const PRODUCT = ['bin', 'discovery', 'lib', 'peer', 'storage', 'web', 'package.json', 'tsconfig.json', ...BUNDLING];
+const PACKAGING = ['scripts/package.mjs', 'scripts/package', 'bin/service', 'bin/commands/service', ...BUNDLING];
+const SHARED_TEST_CODE = ['test/fixtures', 'test/lab'];
+
+/** @type {Step} */
+export const FULL_STEP = {
+  name: 'full',
+  command: ['scripts/test-all.mjs'],
+  env: { CI: 'true' },
+  covers: [...PRODUCT, 'test', 'scripts', 'bench'],
+};
 
 /** @type {readonly Step[]} */
 export const STEPS = [
-  { name: 'emulated', command: ['scripts/test.mjs', 'release'], env: { CI: 'true', TAP_TIMEOUT: '2400' } },
-  { name: 'machines', command: ['build/test/package/release/machines/main.js'] },
-  { name: 'mutants', command: ['scripts/mutants.mjs'] },
-  ...Array.from({ length: STORIES / STORIES_PER_STEP }, (_, i) => ({
-    name: `household-${i + 1}`,
-    command: [HOUSEHOLD, String(1 + i * STORIES_PER_STEP), String(STORIES_PER_STEP)],
-  })),
-  { name: 'household-mutants', command: [HOUSEHOLD, '1', String(STORIES), '--mutants'] },
-  ...Object.entries(LONG_STEPS).flatMap(([suite, count]) => longSteps(suite, count)),
-  { name: 'speed', command: ['scripts/bench.mjs', 'worst-cases'] },
+  FULL_STEP,
+  {
+    name: 'stories',
+    command: [HOUSEHOLD, '1', '40'],
+    covers: [...PRODUCT, ...SHARED_TEST_CODE, 'test/household', 'test/sim'],
+  },
+  {
+    name: 'machines',
+    command: [MACHINES, 'pulled-disks', 'power-cut'],
+    covers: [...PRODUCT, ...PACKAGING, ...SHARED_TEST_CODE, 'test/package'],
+  },
+  {
+    name: 'phone-walk',
+    command: ['scripts/test.mjs', 'test/browser/away-walk.ts'],
+    env: { CI: 'true', SPOTIFY_PEER_LONG: '1' },
+    covers: [...PRODUCT, ...SHARED_TEST_CODE, 'test/browser'],
+  },
+  {
+    name: 'speed',
+    command: ['scripts/bench.mjs', 'worst-cases'],
+    covers: [...PRODUCT, ...SHARED_TEST_CODE, 'bench'],
+  },
+  {
+    name: 'emulated',
+    command: ['scripts/test.mjs', 'release'],
+    env: { CI: 'true', TAP_TIMEOUT: '2400' },
+    covers: [...PACKAGING, 'test/package'],
+  },
 ];

@@ -1,4 +1,4 @@
-// Everything that can happen in a story. CONTRIBUTING.md says how to add an action.
+// Everything that can happen in a story. docs/internals/TESTING.md says how to add an action.
 import type { Action } from './action.ts';
 import { BACKUP_DISK_ACTIONS } from './actions/backup-disks.ts';
 import { COMPUTER_ACTIONS } from './actions/computers.ts';

@@ -38,7 +38,7 @@ const SERVICES = {
 /** Why this renderer can't run here, in the form of tap's `skip` option; false if it can. */
 export function rendererMissing(kind: RendererKind): false | string {
   const missing = [kind, 'pulseaudio', 'pactl', 'parec', 'dbus-daemon', 'ffmpeg', 'curl'].filter((p) => !installed(p));
-  return missing.length > 0 && `${missing.join(', ')} not installed (.ci/run lists the packages)`;
+  return missing.length > 0 && `${missing.join(', ')} not installed (.ci/tools lists the packages)`;
 }
 
 export class LabRenderer {

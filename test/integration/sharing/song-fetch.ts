@@ -591,19 +591,27 @@ t.test('who begins to listen to a song that is being copied does not wait with t
   t.equal(await copied, true);
 });
 
-t.test('the rest of a song follows a player that took a piece of it, and none that left in the middle', async (t) => {
+t.test('the rest of a song is cached after a player has read a range of it', async (t) => {
   const song = makeSong(300 * CHUNK_BYTES);
-  for (const [leaves, whole] of [[true, false], [false, true]] as const) {
-    const { listener, holder } = await pair(t, song);
-    listener.crowd.links = [link(1, holder)];
-    const completed = new Promise((resolve) => listener.cache.listen({ completed: resolve }));
-    const stream = listener.payloads.open(rangeOf(song, 0, 2 * CHUNK_BYTES));
-    await stream.next();
-    if (leaves) await stream.return();
-    else while ((await stream.next()).done !== true);
-    await Promise.race([completed, new Promise((resolve) => setTimeout(resolve, whole ? 10_000 : 300))]);
-    t.equal(listener.cache.complete(song.payload), whole);
-  }
+  // A fetch outlives its last reader for a limited time, which must not run out on a busy computer.
+  const { listener, holder } = await pair(t, song, { clock: patient });
+  listener.crowd.links = [link(1, holder)];
+  const completed = new Promise((resolve) => listener.cache.listen({ completed: resolve }));
+  await collect(listener.payloads.open(rangeOf(song, 0, 2 * CHUNK_BYTES)));
+  await completed;
+  t.ok(listener.cache.complete(song.payload));
+});
+
+t.test('the rest of a song is not fetched after a player has left in the middle of a range', async (t) => {
+  const song = makeSong(300 * CHUNK_BYTES);
+  const { listener, holder } = await pair(t, song);
+  listener.crowd.links = [link(1, holder)];
+  const stream = listener.payloads.open(rangeOf(song, 0, 2 * CHUNK_BYTES));
+  await stream.next();
+  t.equal(listener.crowd.watchers, 1, 'the song is being fetched');
+  await stream.return();
+  t.equal(listener.crowd.watchers, 0, 'the fetch has ended');
+  t.notOk(listener.cache.complete(song.payload));
 });
 
 t.test('a fill that is called off before it begins fetches nothing', async (t) => {

@@ -1,4 +1,4 @@
-// The listening tasks of away.ts work at home too. Together, they would come close to the time limit of a file.
+// The listening tasks of away-table.ts work at home too.
 import tap from 'tap';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';

@@ -1,5 +1,7 @@
-// The listening tasks work on a phone that has left home, judged by the sound.
+// The listening tasks work on a phone that leaves home with the app open, judged by the sound. Only the long form
+// presses every control, because away-table.ts already does that away from home.
+import { isLong } from '../fixtures/effort.ts';
 import { testTasks } from './away-parts/tasks-chromium.ts';
-import { AWAY } from './away-parts/tasks.ts';
+import { LEFT_WITH_APP_OPEN } from './away-parts/tasks.ts';
 
-for (const state of AWAY) testTasks(state);
+for (const state of LEFT_WITH_APP_OPEN) testTasks({ ...state, isShortened: !isLong });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Test } from 'tap';
 import type { Link, LinkState } from './phone-link.ts';
-import { CONTROLS } from './tasks-controls.ts';
+import { CONTROLS, type Outcome } from './tasks-controls.ts';
 import { DEVICES, PAUSED_ELSEWHERE, pauseElsewhere } from './tasks-devices.ts';
 import { fillHouse } from './tasks-house.ts';
 import { LIKED, type Library } from './tasks-library.ts';
@@ -17,12 +17,14 @@ export interface State {
   readonly name: string;
   readonly link: LinkState;
   readonly restarts?: boolean;
+  /** Presses only the first control of each kind of outcome. All other tasks still run. */
+  readonly isShortened?: boolean;
 }
 
 export const AT_HOME: State = { name: 'at home', link: 'pass' };
-export const AWAY: readonly State[] = [
+export const OPENED_AWAY: State = { name: 'when opened with no network', link: 'refuse', restarts: true };
+export const LEFT_WITH_APP_OPEN: readonly State[] = [
   { name: 'after leaving with the app open', link: 'refuse' },
-  { name: 'when opened with no network', link: 'refuse', restarts: true },
   { name: 'while packets are silently dropped', link: 'drop' },
 ];
 
@@ -60,9 +62,14 @@ export async function runTasks(t: Test, state: State, library: Library, phone: D
   await task('Play with an empty queue', () =>
     press(scene, '/', { at: '.player button', name: 'Play', outcome: { kind: 'any' } }),
   );
-  for (const route of Object.keys(CONTROLS))
-    for (const control of controlsOf(route))
+  const checkedOutcomes = new Set<Outcome['kind']>();
+  for (const route of Object.keys(CONTROLS)) {
+    for (const control of controlsOf(route)) {
+      if (state.isShortened && checkedOutcomes.has(control.outcome.kind)) continue;
+      checkedOutcomes.add(control.outcome.kind);
       await task(`${control.name} on ${route}`, () => press(scene, route, control));
+    }
+  }
 
   await startAlbum(scene);
   await screen.pause();

@@ -112,10 +112,10 @@ export async function openPhoneAbroad(t: Test, name: string) {
     return page;
   };
 
-  /** Kills the computer that serves the page in mid-song, and restarts it afterwards. @returns the longest silence in ms */
-  const survives = async (t: Test, url: string, [killed, left]: readonly [Host, Host]): Promise<number> => {
+  /** Logs in, and checks that the page could switch to the other computer. */
+  const openWithFallback = async (t: Test, url: string, other: Host): Promise<Page> => {
     const page = await logIn(url);
-    const fallback = urlOf(sites.tunnelAddress(left));
+    const fallback = urlOf(sites.tunnelAddress(other));
     const { value: listed } = await until(
       'the page knows the other computer, which accepts its origin',
       PATIENCE_MS,
@@ -125,6 +125,13 @@ export async function openPhoneAbroad(t: Test, name: string) {
       ({ length }) => length > 1,
     );
     t.same(listed, [url, fallback]);
+    return page;
+  };
+
+  /** Kills the computer that serves the page in mid-song, and restarts it afterwards. @returns the longest silence in ms */
+  const survives = async (t: Test, url: string, [killed, left]: readonly [Host, Host]): Promise<number> => {
+    const page = await openWithFallback(t, url, left);
+    const fallback = urlOf(sites.tunnelAddress(left));
 
     await sites.lab.rate(phone, SLOW);
     await page.getByRole('link', { name: 'One Tone' }).first().tap();
@@ -155,5 +162,5 @@ export async function openPhoneAbroad(t: Test, name: string) {
     return silentMs;
   };
 
-  return { sites, study, attic, phone, browser, peerOn, makePrivate, survives };
+  return { sites, study, attic, phone, browser, peerOn, makePrivate, openWithFallback, survives };
 }

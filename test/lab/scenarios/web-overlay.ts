@@ -1,5 +1,5 @@
-// A phone away from home opens the web app over real WireGuard, and keeps playing when its computer is killed in mid-song.
-// test/audio/phone-abroad.ts listens for gaps.
+// A phone away from home opens the web app over real WireGuard, and gets addresses that it can reach.
+// test/audio/phone-abroad.ts kills its computer in mid-song.
 import { installed } from '../world.ts'; // first: it runs this file again in a world of its own
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ const noCurl = !installed('curl') && 'curl is not installed';
 
 t.setTimeout(TEST_MS);
 t.test('a phone away from home', { skip: phoneAbroadMissing() || noCurl }, async (t: Test) => {
-  const { sites, study, attic, phone, browser, peerOn, makePrivate, survives } = await openPhoneAbroad(
+  const { sites, study, attic, phone, browser, peerOn, makePrivate, openWithFallback } = await openPhoneAbroad(
     t,
     'web-overlay',
   );
@@ -36,8 +36,9 @@ t.test('a phone away from home', { skip: phoneAbroadMissing() || noCurl }, async
 
   const code = await makePrivate();
 
-  await t.test('a page opened by address keeps playing', async (t) => {
-    await survives(t, urlOf(sites.tunnelAddress(attic)), [attic, study]);
+  await t.test('a page opened by address can reach the other computer', async (t) => {
+    const page = await openWithFallback(t, urlOf(sites.tunnelAddress(attic)), study);
+    await page.close();
   });
 
   await t.test('pages on a laptop abroad and on the home LAN get addresses that work there', async (t) => {

@@ -185,6 +185,7 @@ t.test(
     );
     await browser.close();
 
+    // Every renderer is already playing its album, so none of these tests can wait for its turn.
     t.jobs = RENDERER_KINDS.length;
     await Promise.all(
       house.speakers.map((speaker) =>

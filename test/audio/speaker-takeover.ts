@@ -3,6 +3,7 @@
 import { skip } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
 import { describe, jumpsOf, type Passage } from '../lab/coded-album.ts';
+import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { effort } from '../fixtures/effort.ts';
 import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { programMissing } from '../lab/peers.ts';
@@ -36,7 +37,7 @@ function follows(before: Passage, next: Passage): boolean {
 }
 
 t.setTimeout(TEST_MS);
-t.jobs = RENDERER_KINDS.length;
+t.jobs = TESTS_AT_ONCE;
 for (const kind of RENDERER_KINDS) {
   void t.test(kind, { skip: skip || programMissing() || rendererMissing(kind), timeout: TEST_MS }, async (t) => {
     const house = await SpeakerHouse.open({ name: `takeover-${kind}`, kinds: [kind], songs: SONGS });

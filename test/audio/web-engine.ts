@@ -7,6 +7,7 @@ import { testKilledPeer, testKilledPeerWithImage, testTwentyKills } from '../bro
 import { encode, songOf, withFfmpeg } from '../browser/engine-parts/sounds.ts';
 import { type Heard, isSame, type Stepped } from '../browser/engine-parts/types.ts';
 import { wav } from '../fixtures/audio.ts';
+import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { effort, isLong } from '../fixtures/effort.ts';
 
 t.setTimeout(effort({ short: 300_000, long: 1_800_000 }));
@@ -44,8 +45,8 @@ t.test('the sound of the audio engine', withChromium, async (t) => {
     t.ok(isSame(heard), JSON.stringify(heard));
   });
 
-  // These take many seconds of sound and little processor time, so they run together.
-  await t.test('in mid-song', { jobs: 3 }, async (t) => {
+  // These take many seconds of sound and little processor time, so they overlap.
+  await t.test('in mid-song', { jobs: TESTS_AT_ONCE }, async (t) => {
     void t.test('nobody hears that machines are killed, and that a cable is pulled', (t) =>
       testKillsAndPulledCable(t, browser),
     );

@@ -2,6 +2,7 @@
 // test/audio/web-engine.ts judges how it sounds.
 import t from 'tap';
 import { wav } from '../fixtures/audio.ts';
+import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { effort, seed } from '../fixtures/effort.ts';
 import { EngineBrowser, withChromium } from './engine-parts/browser.ts';
 import { testElementFailover } from './engine-parts/dying-machines.ts';
@@ -71,8 +72,8 @@ t.test('the audio engine', withChromium, async (t) => {
     await isHeardAt(3, { userAgent: LINUX, inMs: -30 });
   });
 
-  // Sound takes its time, so these run together.
-  await t.test('playback', { jobs: 4 }, async (t) => {
+  // Sound takes its time, so these overlap.
+  await t.test('playback', { jobs: TESTS_AT_ONCE }, async (t) => {
     void t.test('an audio element goes on from another machine, with a gap', (t) => testElementFailover(t, browser));
 
     void t.test("an MP3 takes over when the FLAC's peer is killed", withFfmpeg, (t) => testKilledFlacOwner(t, browser));

@@ -4,6 +4,7 @@ import { join, parse } from 'node:path';
 import type { Browser } from 'playwright-core';
 import t, { type Test } from 'tap';
 import { findProgram } from '../../lib/programs.ts';
+import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { decoded, writeNoise } from '../fixtures/images.ts';
 import { callIn, EngineBrowser, openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
@@ -43,7 +44,7 @@ async function playInChromium(t: Test, options: TestServerOptions, userAgent?: s
   return results;
 }
 
-t.test('every format plays and seeks', { ...withFfmpeg, jobs: 5 }, async (t) => {
+t.test('every format plays and seeks', { ...withFfmpeg, jobs: TESTS_AT_ONCE }, async (t) => {
   const folder = t.testdir({ music: {} });
   const samples = SAMPLES.filter(({ skip }) => !skip);
   for (const sample of samples) await sample.write(join(folder, 'music'), folder);

@@ -3,6 +3,7 @@ import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import t, { type Test } from 'tap';
+import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { writeNoise } from '../fixtures/images.ts';
 import { until } from '../lab/until.ts';
 import { secondOf, visit, Watch } from './app-parts/visitor.ts';
@@ -47,7 +48,7 @@ const speedTests = (link: SlowLink, count: number): Promise<unknown> =>
   );
 
 t.setTimeout(900_000);
-t.test('streaming quality', { skip, jobs: 5 }, async (t) => {
+t.test('streaming quality', { skip, jobs: TESTS_AT_ONCE }, async (t) => {
   const browser = await openBrowser(shell as string);
   t.teardown(() => browser.close());
   const files = t.testdir();

@@ -7,10 +7,11 @@ import { Ringer, STEP_MS } from '../../../peer/alarms/ringer.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { head, stationServer } from '../../fixtures/station-server.ts';
 
-t.jobs = 4;
+t.jobs = TESTS_AT_ONCE;
 const test = (title: string, body: (t: Test) => Promise<void>) => t.test(title, { buffered: true }, body);
 
 /** Makes a computer answer as release 0.4 does. */

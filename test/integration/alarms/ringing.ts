@@ -14,12 +14,13 @@ import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { mpvMissing } from '../../fixtures/computers.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
 import { head, stationServer } from '../../fixtures/station-server.ts';
 import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
-t.jobs = 6;
+t.jobs = TESTS_AT_ONCE;
 const test = (title: string, body: (t: Test) => Promise<void>) => t.test(title, { buffered: true }, body);
 const profile = 'Anna';
 

@@ -31,6 +31,7 @@ import { PinStore } from '../../../storage/pin-store.ts';
 import type { Song } from '../../../storage/library/song-view.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { fillCache, type MadeSong, madeSong, tagged } from '../../fixtures/made-song.ts';
 import { operationOf } from '../../fixtures/registers.ts';
@@ -42,7 +43,7 @@ import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 const SOON_MS = 10_000;
 const [ANN, BEN] = ['a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId];
 // each has machines of its own, and waits for most of the time
-t.jobs = 4;
+t.jobs = TESTS_AT_ONCE;
 
 const TOKEN: FencingToken = { term: 5, coordinator: ANN, number: 1 };
 

@@ -24,6 +24,7 @@ import { PinStore } from '../../../storage/pin-store.ts';
 import { mp3, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Ended, PROGRAM, quickly, run } from '../../fixtures/command.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { fillCache, madeSong, type MadeSong } from '../../fixtures/made-song.ts';
 import {
   home,
@@ -38,7 +39,7 @@ import {
 import { until } from '../../lab/until.ts';
 
 // each has a network of its own, and waits for most of the time
-t.jobs = 3;
+t.jobs = TESTS_AT_ONCE;
 
 const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise<Peer> => startPeerOf(t, home, { cacheBytes: 100e6, ...options });
 

@@ -7,11 +7,12 @@ import type { Peer } from '../../../peer/peer.ts';
 import type { Account } from '../../../peer/user-data/accounts/account.ts';
 import { Logins } from '../../../peer/user-data/logins.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.jobs = 2;
+t.jobs = TESTS_AT_ONCE;
 
 const PASSWORD = 'seven red boats';
 const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise<Peer> =>

@@ -5,11 +5,12 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.jobs = 2;
+t.jobs = TESTS_AT_ONCE;
 
 const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise<Peer> =>
   startPeerOf(t, home, { roles: [], ...options });

@@ -18,11 +18,12 @@ import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import type { NewPlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { carryOut, PROGRAM } from '../../fixtures/command.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.jobs = 3;
+t.jobs = TESTS_AT_ONCE;
 
 const script = spawnSync('script', ['--version']).stdout?.includes('util-linux');
 const PASSWORD = 'seven red boats';

@@ -28,6 +28,7 @@ import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { m4a, mp3, wav } from '../../fixtures/audio.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
 import {
   bytesOf,
@@ -46,7 +47,7 @@ import { seed } from '../../fixtures/effort.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
 // each has a network of its own, and waits for most of the time
-t.jobs = 3;
+t.jobs = TESTS_AT_ONCE;
 
 /** Nobody sees to copies, by which a song would outlive its machine: they are in copies-peers.ts. */
 const WITHOUT_COPIES = ROLES.filter((role) => role !== 'music');

@@ -4,12 +4,13 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { DUSK, homeWithPlaylist, m3u, playlistsOn, save, shows } from '../../fixtures/followed-playlist.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
-t.jobs = 8;
+t.jobs = TESTS_AT_ONCE;
 
 const follow = ({ api }: Computer, path: string) => api.act('playlists/import', { path, follow: true });
 const rescan = ({ api }: Computer) => api.post('folders/rescan', {});

@@ -9,10 +9,11 @@ import { coverId } from '../../../lib/music/sidecars.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac, mp3 } from '../../fixtures/audio.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { home, type Home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.jobs = 2;
+t.jobs = TESTS_AT_ONCE;
 
 const start = (t: Test, home: Home, name: string, options: Partial<PeerOptions> = {}): Promise<Peer> =>
   startPeerOf(t, home, { name, cacheBytes: 100e6, ...options });

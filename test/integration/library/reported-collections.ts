@@ -6,11 +6,12 @@ import t, { type Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import * as collections from '../../fixtures/collections/collections.ts';
 import type { File } from '../../fixtures/collections/files.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.jobs = 2;
+t.jobs = TESTS_AT_ONCE;
 
 interface Viewer {
   readonly peer: Peer;

@@ -9,6 +9,7 @@ import { listenbrainz } from '../../../peer/scrobbling/listenbrainz.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { carryOut } from '../../fixtures/command.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { MusicApp, type Values } from '../../fixtures/music-app.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
@@ -29,7 +30,7 @@ const SONGS: Readonly<Record<string, Fields>> = {
   Duo: { ARTIST: 'Reed & Finch', ARTISTS: ['Ada Reed', 'Bo Finch'] },
 };
 const SECONDS = 660;
-t.jobs = 3;
+t.jobs = TESTS_AT_ONCE;
 
 async function homeWithMusic(t: Test): Promise<Home> {
   const where = await home(t);

@@ -7,6 +7,7 @@ import { profileKey } from '../../../peer/user-data/base/profile.ts';
 import { linesOf } from '../../fixtures/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { addPeople, asMachine, closedPeer } from '../../fixtures/closed-house.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { runImport } from '../../fixtures/imports.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { Caller, privateHouse } from '../../fixtures/private-house.ts';
@@ -16,7 +17,7 @@ import { home, type Home, networkOf, songsOf, startPeerOf, tags } from '../../fi
 
 const profile = 'Anna';
 const tokensIn = ({ data }: Home) => readdir(join(data, 'scrobbling'));
-t.jobs = 3;
+t.jobs = TESTS_AT_ONCE;
 
 async function setUp(t: Test, service = 'listenbrainz') {
   const [server, where, clock] = [await scrobbleServer(t), await home(t), new SkippingClock()];

@@ -11,6 +11,7 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { MockRenderer } from '../../fixtures/renderer.ts';
 import { head, stationServer } from '../../fixtures/station-server.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
@@ -19,7 +20,7 @@ import { until } from '../../lab/until.ts';
 const TITLES = ['Rock & <Roll>', 'Two', 'Three', 'Four'];
 const PHONE = { person: 'Anna', id: contentId<DeviceId>('phone') };
 
-t.jobs = 3;
+t.jobs = TESTS_AT_ONCE;
 
 async function start(t: Test, { seconds = 60 } = {}) {
   const folders = await home(t);

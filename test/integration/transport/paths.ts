@@ -4,11 +4,12 @@ import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { Paths } from '../../../peer/transport/paths.ts';
 import type { Connection } from '../../../peer/transport/stream/connection.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 
 const PEER = randomId<PeerId>();
 
 // most wait for two seconds of silence
-t.jobs = 8;
+t.jobs = TESTS_AT_ONCE;
 
 class FakeConnection {
   bytesIn = 0;

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';
 import type { Finding } from '../../../peer/doctor/findings.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import { examine, idsOf, type Said } from '../doctor.ts';
 import { Lab } from '../lab.ts';
@@ -19,7 +20,7 @@ const chromium = await findChromium();
 
 t.setTimeout(TEST_MS);
 // Both tests mostly wait, so they run side by side.
-t.jobs = 2;
+t.jobs = TESTS_AT_ONCE;
 t.test(
   'two machines meet where no multicast passes, and say what is wrong',
   { skip: skip || programMissing(), timeout: TEST_MS },

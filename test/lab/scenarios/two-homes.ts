@@ -2,6 +2,7 @@
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { effort, isLong } from '../../fixtures/effort.ts';
 import { type Holders, holdersAmong, nameLeadsTo, namesOf, startPrivatePeer } from '../homes.ts';
 import type { Host } from '../lab.ts';
@@ -28,7 +29,7 @@ interface Home {
 const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };
 t.setTimeout(TEST_MS);
 // Both tests mostly wait, so they run side by side.
-t.jobs = 2;
+t.jobs = TESTS_AT_ONCE;
 t.test('two homes with the same subnet and addresses', options, (t) => testTwoHomes(t, '192.168.1'));
 if (isLong) t.test('two homes with different subnets', options, (t) => testTwoHomes(t, '192.168.2'));
 

@@ -12,6 +12,7 @@ import { Links } from '../../../peer/transport/links.ts';
 import type { Connection, Handler } from '../../../peer/transport/stream/connection.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 
 const NOBODYS_PORT = 17_784;
@@ -24,7 +25,7 @@ interface Dial {
 }
 
 // most wait for what does not happen
-t.jobs = 8;
+t.jobs = TESTS_AT_ONCE;
 
 class Room {
   readonly links: Links;

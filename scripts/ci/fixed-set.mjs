@@ -34,7 +34,9 @@ export const NAMED_TESTS = [
   'test/integration/project/released-data.ts',
   'test/integration/project/released.ts',
 
-  'test/browser/away.ts',
+  'test/integration/core/background-work.ts',
+
+  'test/browser/away-table.ts',
   'test/browser/logging-in.ts',
   'test/browser/playing.ts',
   'test/browser/setup.ts',

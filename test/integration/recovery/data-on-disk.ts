@@ -25,10 +25,10 @@ async function house(t: Test) {
   await parts.clock.skip(DAY_MS - (parts.clock.wall() % DAY_MS) + 1_000);
   const laptop = await computer(t, 'laptop', undefined, parts);
   for (const name of ['Marsh', 'Kites']) await laptop.api.act('playlists', { name });
-  const nextDay = async (): Promise<void> => {
-    await settled(laptop);
+  const nextDay = async (running = laptop): Promise<void> => {
+    await settled(running);
     await parts.clock.skip(DAY_MS);
-    await settled(laptop);
+    await settled(running);
   };
   return { laptop, parts, nextDay, disk: (await home(t)).music };
 }
@@ -99,7 +99,7 @@ t.test('a new database neither replaces nor outranks the earlier backups', async
   const rebuilt = await computer(t, 'laptop', laptop, parts);
   await rebuilt.api.act('playlists', { name: 'New' });
   await rebuilt.run('storage', '--with-data');
-  for (let day = 0; day < 4; day++) await nextDay();
+  for (let day = 0; day < 4; day++) await nextDay(rebuilt);
   t.has(await hashesIn(disk), saved);
 
   await writeFile(join(disk, Object.keys(saved).sort().at(-1) as string), 'damaged');
@@ -157,7 +157,7 @@ t.test('a database that has lost changes leaves the earlier backups alone', asyn
   await cp(db, earlier, { recursive: true });
   const later = await computer(t, 'laptop', laptop, parts);
   await later.api.act('playlists', { name: 'Lost' });
-  await nextDay();
+  await nextDay(later);
   await later.peer.stop();
   const saved = Object.fromEntries(await backupsOn(disk));
   await cp(join(db, 'last-stop.json'), join(earlier, 'last-stop.json'));
@@ -166,7 +166,7 @@ t.test('a database that has lost changes leaves the earlier backups alone', asyn
 
   const again = await computer(t, 'laptop', laptop, parts);
   // This outlasts the week for which a loss is reported.
-  for (let day = 0; day < 9; day++) await nextDay();
+  for (let day = 0; day < 9; day++) await nextDay(again);
   t.has(await hashesIn(disk), saved);
   t.equal((await readBackupDisk(disk)).backups.length, 2);
   t.match((await again.run('restore', '--from', disk, '--with-data')).stdout, /Restored .*1 playlist/);

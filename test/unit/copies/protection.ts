@@ -4,6 +4,7 @@ import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { decodeLayout, encodeLayout, opaque } from '../../../peer/copies/protection/layout-register.ts';
 import {
+  hasOnlyMounts,
   isProtected,
   isSpareNeeded,
   keptWithout,
@@ -47,22 +48,60 @@ const UNPROTECTED: Case[] = [
   ['a spare beside a folder that an older release may mount', 'ab', 'a', { b: null }],
 ];
 
+/** Counts every computer, and passes each layout through its register, as other computers see it. */
+function viewOf(layouts: Case[3] = {}): View {
+  const layoutOf: View['layoutOf'] = (peer) => {
+    if (layouts[peer] === null) return undefined;
+    const layout = opaque({
+      music: [local(peer)],
+      spares: local(peer),
+      addresses: [`address of ${peer}`],
+      ...layouts[peer],
+    });
+    return decodeLayout(encodeLayout({ layout, atMs: 1 })).layout;
+  };
+  return { layoutOf, counts: () => true };
+}
+
+const holdersOf = (owners: string, copiers: string) => ({
+  owners: owners.split('') as PeerId[],
+  copiers: copiers.split('') as PeerId[],
+});
+
 t.test('a song is protected only in two independent places', async (t) => {
   for (const each of [...PROTECTED, ...UNPROTECTED]) {
-    const [claim, owners, copiers, layouts = {}] = each;
-    const layoutOf: View['layoutOf'] = (peer) => {
-      if (layouts[peer] === null) return undefined;
-      const layout = opaque({
-        music: [local(peer)],
-        spares: local(peer),
-        addresses: [`address of ${peer}`],
-        ...layouts[peer],
-      });
-      return decodeLayout(encodeLayout({ layout, atMs: 1 })).layout;
-    };
-    const holders = { owners: owners.split('') as PeerId[], copiers: copiers.split('') as PeerId[] };
-    t.equal(isProtected(holders, { layoutOf, counts: () => true }), PROTECTED.includes(each), claim);
+    const [claim, owners, copiers, layouts] = each;
+    t.equal(isProtected(holdersOf(owners, copiers), viewOf(layouts)), PROTECTED.includes(each), claim);
   }
+});
+
+t.test('a spare must be apart from every music disk, because the original may be on any of them', async (t) => {
+  // The register merges music disks of one kind, so only disks of different kinds reach the rule separately.
+  const music = [local('internal'), share('nas')];
+  const isProtectedOn = (spares: Disk) => isProtected(holdersOf('a', 'a'), viewOf({ a: { music, spares } }));
+  t.notOk(isProtectedOn(local('internal')), 'beside the local music');
+  t.notOk(isProtectedOn(share('nas')), 'beside the music on the NAS');
+  t.ok(isProtectedOn(local('usb')), 'on a third disk');
+});
+
+t.test("a computer that doesn't count protects nothing, with either an original or a spare", async (t) => {
+  const without = (absent: string): View => ({ ...viewOf(), counts: (peer) => peer !== absent });
+  t.notOk(isProtected(holdersOf('a', 'b'), without('a')));
+  t.notOk(isProtected(holdersOf('a', 'b'), without('b')));
+  t.ok(isProtected(holdersOf('a', 'b'), without('c')));
+});
+
+t.test('an unplugged backup disk counts as one place', async (t) => {
+  const backupDisk = { peer: 'a' as PeerId, disk: local('usb') };
+  t.ok(isProtected(holdersOf('a', ''), viewOf(), backupDisk), 'with an original');
+  t.notOk(isProtected(holdersOf('', ''), viewOf(), backupDisk), 'alone');
+});
+
+t.test("a mount of a leaving computer's folder is not an original of its own", async (t) => {
+  const dependsOnA = (music: Disk) =>
+    hasOnlyMounts(holdersOf('ab', ''), { ...viewOf({ b: { music: [music] } }), counts: (peer) => peer !== 'a' });
+  t.ok(dependsOnA(share('address of a')));
+  t.notOk(dependsOnA(local('b')));
 });
 
 t.test('every spare that is asked for is then kept', async (t) => {

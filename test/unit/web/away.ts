@@ -1,0 +1,124 @@
+// What a phone does to the queues at home when it returns with music of its own.
+import t, { type Test } from 'tap';
+import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/web-page.ts';
+
+const KITCHEN = 'kitchen';
+
+const openPage = await webPage(
+  'state/player/away.ts',
+  'state/player/edit-queue.ts',
+  'state/player/now.ts',
+  'state/player/player.ts',
+  'api/connection.ts',
+  'api/offline.ts',
+  'api/session.ts',
+  'api/this-device.ts',
+);
+
+const song = (id: string) => ({ id, title: id, codec: 'mp3', durationMs: 180_000, genre: [] });
+const [HERON, OTTER, WILLOW] = [song('heron'), song('otter'), song('willow')];
+
+/** Lists each queue with the last value of every field that was sent to it, and logs the updates. */
+class Computer {
+  readonly queues = new Map<string, any>();
+  updates: { readonly queue: string; readonly body: any }[] = [];
+
+  respond({ method, path, body }: PageRequest): Response {
+    if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
+    if (path === '/api/time') return Response.json({ houseMs: Date.now() });
+    if (path === '/api/queues') return Response.json([...this.queues.values()]);
+    const [, person, id] = /^\/api\/queues\/(\w+)\/(\w+)$/.exec(path) ?? [];
+    if (method !== 'POST' || id === undefined) return errorResponse(404, 'NOT_FOUND');
+    this.updates.push({ queue: id, body });
+    const before = this.queues.get(id) ?? { person, id, devices: [], placeAtMs: Date.now() };
+    this.queues.set(id, { ...before, entry: body.firstEntry ?? before.entry, ...body });
+    return Response.json({});
+  }
+
+  get changedQueues(): string[] {
+    return [...new Set(this.updates.map(({ queue }) => queue))];
+  }
+
+  /** The songs that the updates have put into a queue. */
+  get sentSongs(): string[] {
+    return this.updates.flatMap(({ body }) => body.songs ?? body.insert?.songs ?? []);
+  }
+}
+
+/** Anna's phone started Heron and Otter at home, and has left the house. It has all three songs stored. */
+async function phoneAway(t: Test) {
+  const computer = new Computer();
+  const web = await openPage(t, (request) => computer.respond(request));
+  web.engine.isSilent = true;
+  for (const { id } of [HERON, OTTER, WILLOW]) web.offline.audio.set(id, {});
+  web.setProfile('Anna');
+  await web.openSession();
+  await pass();
+  web.playSongs([HERON, OTTER]);
+  await pass();
+  web.isConnected.value = false;
+  computer.updates = [];
+  return {
+    web,
+    computer,
+    /** The queue that the phone was playing. Changes to it stand for what others do at home. */
+    homeQueue: computer.queues.get(web.device),
+    async addToQueue(added: object) {
+      web.addSongs([added], 'queue', 'Added to queue');
+      await pass();
+    },
+    async comeHome() {
+      web.isConnected.value = true;
+      await pass();
+    },
+  };
+}
+
+t.test('a returning phone sends only its edits to its own queue, which keeps those of other people', async (t) => {
+  const { computer, homeQueue, addToQueue, comeHome } = await phoneAway(t);
+  await addToQueue(WILLOW);
+  t.strictSame(computer.updates, [], 'nothing is sent while it is away');
+  await comeHome();
+  t.strictSame(computer.changedQueues, [homeQueue.id]);
+  t.strictSame(computer.sentSongs, ['willow']);
+});
+
+t.test('a returning phone leaves a queue that another device has taken over, and moves to a spare one', async (t) => {
+  for (const playing of [true, false]) {
+    await t.test(playing ? 'playing there' : 'paused there', async (t) => {
+      const { web, computer, homeQueue, addToQueue, comeHome } = await phoneAway(t);
+      await addToQueue(WILLOW);
+      Object.assign(homeQueue, { devices: [KITCHEN], playing });
+      await comeHome();
+      t.notOk(computer.changedQueues.includes(homeQueue.id), "the kitchen's queue is unchanged");
+      t.strictSame(computer.sentSongs.toSorted(), ['heron', 'otter', 'willow'], 'the spare gets the whole list');
+      t.match([...computer.queues.values()], [{ devices: [KITCHEN] }, { devices: [web.device], playing: true }]);
+    });
+  }
+});
+
+t.test("an album that was started while away doesn't replace a queue that another device is playing", async (t) => {
+  const { web, computer, homeQueue, comeHome } = await phoneAway(t);
+  web.playSongs([WILLOW]);
+  await pass();
+  homeQueue.devices = [KITCHEN];
+  await comeHome();
+  t.notOk(computer.changedQueues.includes(homeQueue.id));
+  t.strictSame(computer.sentSongs, ['willow']);
+});
+
+t.test('a returning phone sends its whole list if the queue at home has been replaced', async (t) => {
+  const { computer, homeQueue, addToQueue, comeHome } = await phoneAway(t);
+  await addToQueue(WILLOW);
+  homeQueue.entry = -1;
+  await comeHome();
+  t.strictSame(computer.sentSongs.toSorted(), ['heron', 'otter', 'willow']);
+});
+
+t.test('a phone that only played on rejoins its group without changing the queue', async (t) => {
+  const { web, computer, homeQueue, comeHome } = await phoneAway(t);
+  homeQueue.devices = [web.device, KITCHEN];
+  await pass(10_000);
+  await comeHome();
+  t.strictSame(computer.updates, []);
+});

@@ -1,0 +1,115 @@
+// Plays and likes stay in the browser until a computer of their own network has taken or refused them.
+import t, { type Test } from 'tap';
+import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/web-page.ts';
+
+const RETRY_MS = 30_000;
+const PLAY = { kind: 'plays', song: 'heron', listenedMs: 60_000, at: 1 };
+const LIKE = { kind: 'songs', ids: ['otter'], starred: true, at: 2 };
+const UNLIKE = { ...LIKE, starred: false, at: 3 };
+
+const openPage = await webPage(
+  'state/downloads/reports.ts',
+  'state/downloads/owner.ts',
+  'api/connection.ts',
+  'api/offline.ts',
+  'api/session.ts',
+);
+
+/** Anna's phone, on which these reports were made while it was away. It is back, and has yet to send them. */
+async function phoneWith(t: Test, reports: readonly object[]) {
+  const computer = {
+    networkTag: 'home',
+    /** Returns the error for a report that the computer doesn't take. */
+    refuse: (_request: PageRequest): Response | undefined => undefined,
+    received: [] as any[],
+  };
+  const web = await openPage(t, (request) => {
+    if (request.path === '/api/session') return Response.json({ open: true, networkTags: [computer.networkTag] });
+    const refusal = computer.refuse(request);
+    if (!refusal) computer.received.push(request.body);
+    return refusal ?? Response.json({});
+  });
+  web.setProfile('Anna');
+  await web.openSession();
+  const { outbox } = web.owner.value;
+  web.isConnected.value = false;
+  for (const report of reports) await web.offline.report(report);
+  await pass();
+  web.isConnected.value = true;
+  return { web, computer, waiting: () => outbox.all() };
+}
+
+t.test('waiting plays and likes are sent once, in order, with the time at which they were made', async (t) => {
+  const { computer, waiting } = await phoneWith(t, [PLAY, LIKE, UNLIKE]);
+  await pass(2 * RETRY_MS);
+  const sender = { profile: 'Anna', networkTag: 'home' };
+  t.strictSame(computer.received, [
+    { ...sender, song: 'heron', listenedMs: 60_000, at: 1, once: true },
+    { ...sender, songs: ['otter'], starred: true, at: 2 },
+    { ...sender, songs: ['otter'], starred: false, at: 3 },
+  ]);
+  t.strictSame(waiting(), []);
+});
+
+t.test('plays and likes keep waiting while the computer is busy or failing', async (t) => {
+  for (const status of [429, 500, 503]) {
+    await t.test(`status ${status}`, async (t) => {
+      const { computer, waiting } = await phoneWith(t, [PLAY, LIKE]);
+      computer.refuse = () => errorResponse(status, 'BUSY');
+      await pass(RETRY_MS);
+      t.strictSame(waiting(), [PLAY, LIKE]);
+      computer.refuse = () => undefined;
+      await pass(RETRY_MS);
+      t.match(computer.received, [{ song: 'heron' }, { songs: ['otter'] }], 'they arrive once it has recovered');
+    });
+  }
+});
+
+t.test("a report that its own network refuses is dropped, and doesn't hold up the rest", async (t) => {
+  const { computer, waiting } = await phoneWith(t, [PLAY, LIKE]);
+  computer.refuse = ({ path }) => (path === '/api/plays' ? errorResponse(404, 'NOT_FOUND') : undefined);
+  await pass(RETRY_MS);
+  t.match(computer.received, [{ songs: ['otter'] }]);
+  t.strictSame(waiting(), []);
+});
+
+t.test('another network at the same address is sent nothing', async (t) => {
+  const { computer, waiting } = await phoneWith(t, [PLAY, LIKE]);
+  computer.networkTag = 'neighbours';
+  await pass(RETRY_MS);
+  t.strictSame(computer.received, []);
+  t.strictSame(waiting(), [PLAY, LIKE]);
+});
+
+t.test('a report is kept if the refusal came from another network', async (t) => {
+  const { computer, waiting } = await phoneWith(t, [PLAY]);
+  computer.refuse = () => {
+    computer.networkTag = 'neighbours';
+    return errorResponse(403, 'FORBIDDEN');
+  };
+  await pass(RETRY_MS);
+  t.strictSame(waiting(), [PLAY]);
+});
+
+t.test("one person's reports are not sent in the name of the next person to use the browser", async (t) => {
+  const { web, computer, waiting } = await phoneWith(t, [PLAY, LIKE]);
+  web.setProfile('Ben');
+  await pass(RETRY_MS);
+  t.strictSame(computer.received, []);
+  t.strictSame(waiting(), [PLAY, LIKE]);
+});
+
+t.test('a new unlike never overtakes the like that is still waiting', async (t) => {
+  const { web, computer } = await phoneWith(t, [LIKE]);
+  await web.offline.report(UNLIKE);
+  await pass(RETRY_MS);
+  t.match(computer.received, [{ starred: true }, { starred: false }]);
+});
+
+t.test('a new play that the computer fails to save is kept', async (t) => {
+  const { web, computer, waiting } = await phoneWith(t, []);
+  computer.refuse = () => errorResponse(500, 'INTERNAL');
+  await web.offline.report(PLAY);
+  await pass();
+  t.strictSame(waiting(), [PLAY]);
+});

@@ -4,6 +4,7 @@ import type { Mutation } from '../mutation.ts';
 import { AWAY_FOLDERS } from './away-folders.ts';
 import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
+import { DATA_RULES } from './data-rules.ts';
 import { HOMECOMING_FAULTS } from './homecoming.ts';
 import { STARTUP_FAULTS } from './startup.ts';
 import { STALLED_READS } from './stalled-reads.ts';
@@ -547,6 +548,7 @@ export const FAULTS: readonly Mutation[] = [
   ...AWAY_FOLDERS,
   ...PROTECTION,
   ...BACKUP_DISK,
+  ...DATA_RULES,
   ...PRIVACY,
   ...PEOPLE,
   ...INVITATION_FAULTS,

@@ -11,6 +11,7 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { emptyLibrary } from '../../fixtures/library.ts';
 import { fillCache, madeSong, tagged } from '../../fixtures/made-song.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const self = contentId<PeerId>('peer');
@@ -44,6 +45,7 @@ async function computerWithCopiesOn(t: Test, diskId: string) {
       folder,
       cache,
       shutdown,
+      tasks: testTasks({ clock, shutdown }),
       isFullCopy: () => true,
       catalog: {
         complete: async () => undefined,

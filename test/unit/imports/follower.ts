@@ -3,12 +3,15 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { contentId, type SongId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { FollowableFiles } from '../../../peer/imports/following/files.ts';
 import { Follower } from '../../../peer/imports/following/follower.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/people.ts';
 import { replace } from '../../fixtures/replace.ts';
+import { testTasks } from '../../fixtures/tasks.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const NAMES = ['heron.mp3', 'otter.mp3', 'willow.mp3'];
@@ -17,19 +20,14 @@ const songOf = (path = '') => contentId<SongId>(basename(path));
 /** @returns a function that checks all files once, as after a scan */
 function startFollower(t: Test, files: FollowableFiles, people: People): () => Promise<void> {
   const follower = new Follower({
+    // The wait for a file's writer ends at once, and only the test starts checks.
+    clock: { ...systemClock, after: (_, wake) => systemClock.after(0, wake) },
+    tasks: testTasks({ clock: new ManualClock() }),
     files,
     people: async () => people,
     isUpToDate: async () => true,
     match: async (entries) => entries.map(({ path }) => songOf(path)),
     onError: (error) => t.error(error),
-  });
-  // Only the test starts checks.
-  replace(t, follower, 'check', () => undefined);
-  // The follower's wait for a file to settle doesn't keep the process alive.
-  const keepAlive = setInterval(() => undefined, 1_000);
-  t.teardown(() => {
-    follower.stop();
-    clearInterval(keepAlive);
   });
   return () => {
     follower.foldersChanged(undefined);

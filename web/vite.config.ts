@@ -104,7 +104,11 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             // Texts load before the app runs, so whatever they share with it belongs to the boot script.
-            { name: 'boot', test: /web[\\/](index\.html|locales[\\/]shared[\\/])|lib[\\/]command\.ts$/, priority: 4 },
+            {
+              name: 'boot',
+              test: /web[\\/](index\.html|locales[\\/]shared[\\/])|lib[\\/]system[\\/]command\.ts$/,
+              priority: 4,
+            },
             { ...textFiles('first'), priority: 3 },
             { ...textFiles('later'), priority: 2 },
             { name: 'first', test: /web[\\/](main\.tsx|pages[\\/]home[\\/](home|login)\.tsx)$/, priority: 1 },

@@ -1,9 +1,9 @@
 // A phone only replaces its stored app with a whole one that fits.
 import { readFileSync } from 'node:fs';
 import t from 'tap';
-import { webModule } from '../../fixtures/web-module.ts';
+import { webModule } from '../fixtures/web-module.ts';
 
-const script = readFileSync(new URL('../../../web/offline-player.js', import.meta.url), 'utf8');
+const script = readFileSync(new URL('../../web/offline-player.js', import.meta.url), 'utf8');
 const { fetchApp, replaceApp } = await webModule('storage/app-script.ts');
 
 /** Safari allows 5 MiB, at two bytes a character. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import t from 'tap';
 
-const ASSETS = join(import.meta.dirname, '../../../web/assets');
+const ASSETS = join(import.meta.dirname, '../../web/assets');
 const BYTES_MAX = 120_000;
 
 const read = (name: string): string => readFileSync(join(ASSETS, name), 'utf8');

@@ -44,13 +44,13 @@ t.test('a peer stops its services, hands over its roles, says goodbye, and then 
   const session = await core.session();
   const steps = [
     ['bookmarks', core.autoBookmarks, 'stop'],
-    ['backups', core.backups.automatic, 'stop'],
+    ['backups', core.diskBackups, 'stop'],
     ['handover', session, 'handOver'],
     ['membership', session.neighbours, 'rest'],
     ['roles', session.roles, 'stop'],
     ['transcoder', session.streaming.transcoder, 'close'],
     ['downloads', session.sharing.payloads, 'close'],
-    ['copies', session.copies.offline, 'stop'],
+    ['copies', session.copies.machines, 'stop'],
     ['suggestions', session.suggestions.builder, 'close'],
     ['goodbye', session.neighbours, 'leave'],
     ['replica', session.replica, 'close'],

@@ -18,6 +18,9 @@ const songs: string[] = topSongs.song.map(({ id }: { id: string }) => id.replace
 /** The last of the artist's top songs, so that plays would change the order. */
 const [song, other] = songs.slice(-2) as [string, string];
 const { albumId, artists } = await get(as.machine, 'GET /api/songs/:id', { params: { id: song } });
+// The party has no real device, so it would pause by itself after half a minute, in the middle of a comparison.
+const [party] = await get(as.machine, 'GET /api/queues');
+await get(as.machine, 'POST /api/queues/:person/:id', { params: party, body: { playing: false } });
 
 async function get(caller: Caller, route: RouteName, input?: AnyInput): Promise<any> {
   const { status, text, json } = await caller.ask(route, input);

@@ -425,7 +425,7 @@ export const statusRoutes = {
   },
   'GET /api/work': {
     summary: "List this computer's unfinished background work",
-    audience: 'listener',
+    audience: 'machine',
     response: WorkSchema,
   },
   'GET /api/files': {

@@ -52,10 +52,10 @@ t.test('a running program can be awaited too', async (t) => {
   const attic = await computer(t, 'attic', await withSongs(t));
   const nas = await home(t);
   const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const program = await startProgram(t, PROGRAM, args);
+  const program = new Listener((await startProgram(t, PROGRAM, args)).http, nas);
   await attic.api.act('playlists', { name: 'Marsh' });
   await settled(attic, program);
-  t.match(await new Listener(program.http, nas).get('playlists'), [{ name: 'Marsh' }]);
+  t.match(await program.get('playlists'), [{ name: 'Marsh' }]);
   t.equal(await countIn(nas, '.chunks'), SONGS);
 });
 

@@ -81,17 +81,16 @@ for (const [release, left] of [
   t.test(`release ${release} keeps the rest of the trash`, { skip: releasedMissing() }, async (t) => {
     const nas = await home(t);
     const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const program = await startProgram(t, releasedProgram(release), args);
-    const old = new Listener(program.http, nas);
+    const old = new Listener((await startProgram(t, releasedProgram(release), args)).http, nas);
     const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
     // Release 0.3 may answer a deletion with a record of its own, and an emptying only covers records that have arrived.
     await eventually(() => trashOf(old), ['Diary', 'Heron', 'Punt']);
-    await settled(program, laptop);
+    await settled(old, laptop);
     t.match(JSON.parse((await laptop.run('empty-trash', 'diary', '--json')).stdout), {
       removed: 1,
       songs: [{ title: 'Diary' }],
     });
-    await settled(program, laptop);
+    await settled(old, laptop);
     t.strictSame(...(await eventually(() => trashOf(old), left)));
     t.equal(...(await eventually(() => copiesIn(nas), left.length + 1)));
     await checkAlbumRestores();

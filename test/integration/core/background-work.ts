@@ -59,12 +59,17 @@ t.test('a running program can be awaited too', async (t) => {
   t.equal(await countIn(nas, '.chunks'), SONGS);
 });
 
-t.test('copies that a test holds back are not awaited', async (t) => {
+t.test('a slow copy is awaited, but not one that a test holds back', async (t) => {
   const background = new BackgroundControl().hold('copies');
   const attic = await computer(t, 'attic', await withSongs(t));
   const hall = await computer(t, 'hall', undefined, { background });
   await settled(attic, hall);
   t.equal(await countIn(hall, '.chunks'), 0);
+
+  const { payloads } = (await hall.peer.core.session()).sharing;
+  const fill = payloads.fill.bind(payloads);
+  const slowStart = sleep(3_000);
+  replace(t, payloads, 'fill', (request) => slowStart.then(() => fill(request)));
   background.release('copies');
   await settled(attic, hall);
   t.equal(await countIn(hall, '.chunks'), SONGS);
@@ -80,8 +85,8 @@ t.test('stopping a peer leaves no task running or planned, also from its earlier
       try {
         await work(signal);
       } finally {
-        // Every run is still under way for a moment when the peer stops.
-        await sleep(200);
+        // Every run is still under way when the peer stops, and those that may hang outlast the other parts.
+        await sleep(options.mayHang ? 800 : 50);
         running.delete(name);
       }
     });

@@ -8,6 +8,7 @@ import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { DUSK, homeWithPlaylist, m3u, playlistsOn, save, shows } from '../../fixtures/followed-playlist.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -115,9 +116,10 @@ t.test('two computers with one file make one playlist, and files that only share
 
   await save(nas.file, ['Fox', 'Bat', 'Owl']);
   await Promise.all([rescan(attic), rescan(hall)]);
-  await eventually(async () => String(await storedOn(attic)) === String(await storedOn(hall)), true);
+  await settled(attic, hall);
   const before = await storedOn(attic);
   await Promise.all([rescan(attic), rescan(hall)]);
+  await settled(attic, hall);
   for (const one of [attic, hall]) {
     t.same(await playlistsOn(one.api), ['Evening (follows): Fox Bat Owl']);
     t.same(await storedOn(one), before, 'neither rewrites the other');

@@ -7,6 +7,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Listener } from '../../fixtures/listener.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -158,6 +159,8 @@ appTest('a new computer offers to join the private network that it finds', async
   const session = () =>
     fetch(`${attic.httpUrl}/api/session`, { headers: { cookie } }).then((response) => response.text());
   await until('attic accepts the login', SOON_MS, session, (text) => text.includes('Nora'));
+  // The pages show a cover, which attic only has once it has copied the album.
+  await settled(kitchen, attic);
   watch.expect(UNREACHABLE);
   await kitchen.stop();
   // Cookies are shared between ports, and these computers differ in nothing else.

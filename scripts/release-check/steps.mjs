@@ -1,4 +1,4 @@
-// The steps of the release check, which together should take an hour on two cores. Slower checks belong in the soak.
+// The steps of the release check, which should take an hour beside the full pass. Slower checks belong in the soak.
 
 /**
  * @typedef {object} Step

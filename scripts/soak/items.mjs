@@ -1,4 +1,4 @@
-// What the soak runs. The time limit is checked between items, so keep each one short.
+// The soak's items. The time limit is checked between items, so keep each one short.
 import { HOUSEHOLD, MACHINES } from '../release-check/steps.mjs';
 import { deal } from '../test-runner/shares.mjs';
 import { select } from '../test-runner/suites.mjs';

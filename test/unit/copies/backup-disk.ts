@@ -1,4 +1,4 @@
-// What a computer believes is on its backup disk while the disk is unplugged.
+// Tests the record of a backup disk's songs, which counts while the disk is unplugged.
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Shutdown } from '../../../lib/async/shutdown.ts';

@@ -1,4 +1,4 @@
-// What .ci/run runs, how long that should take, and which failures get a second chance.
+// Tests the fixed set of .ci/run, its time budget, and the rules for reruns.
 import { existsSync } from 'node:fs';
 import t from 'tap';
 

@@ -1,4 +1,4 @@
-// Which files an undo removes from the music folder, and which it must leave.
+// Tests the plan of an undo: the files that it removes from the music folder, and those that it must leave.
 import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-// What a phone does to the queues at home when it returns with music of its own.
+// Tests a returning phone's changes to the queues at home.
 import t, { type Test } from 'tap';
 import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/web-page.ts';
 

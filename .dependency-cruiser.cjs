@@ -21,6 +21,7 @@ const PEER_ORDER = [
   'internet',
   'uploads',
   'imports',
+  'backup-disks',
   'recovery',
   'playback',
   'loudness',

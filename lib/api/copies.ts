@@ -1,5 +1,6 @@
 // Copies of songs, the space for them, pins, and machines that are leaving.
 import { COPIES_MAX, OFFSITE_RATE, PINS_MAX, VANISHING_SONGS_MAX } from '../limits.ts';
+import { backupDisks } from './backup-disks.ts';
 import { count, diskPath, id, peerId, songId, text } from './fields.ts';
 import { backupDisk, offlineComputers, ProtectionSchema } from './protection.ts';
 import type { Routes } from './route.ts';
@@ -222,7 +223,13 @@ const StorageSchema = object(
     songsElsewhere: count,
     bytesElsewhere: count,
   },
-  { backupDisk, offsite: OffsiteSchema, verify: monthlyCheck },
+  {
+    backupDisk,
+    backupDisks,
+    diskId: { ...id, description: 'The backup disk that the other fields describe' },
+    offsite: OffsiteSchema,
+    verify: monthlyCheck,
+  },
 );
 export type StorageJson = Infer<typeof StorageSchema>;
 

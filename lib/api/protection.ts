@@ -1,4 +1,5 @@
 // How many songs would survive the loss of a disk, and the state of a computer's backup disk.
+import { backupDisks } from './backup-disks.ts';
 import { count, id, text } from './fields.ts';
 import { array, flag, type Infer, nullable, object, oneOf } from './schema.ts';
 
@@ -21,18 +22,21 @@ export const backupDisk = {
   description: "The disk that was chosen for this computer's copies, if it keeps a full copy or is unplugged",
 };
 
-export const ProtectionSchema = object({
-  songs: {
-    ...count,
-    description:
-      'Songs in two independent places, of which all originals together are one. Computers and disks count for 30 days after they were last seen.',
+export const ProtectionSchema = object(
+  {
+    songs: {
+      ...count,
+      description:
+        'Songs in two independent places, of which all originals together are one. Computers and disks count for 30 days after they were last seen.',
+    },
+    total: count,
+    playable: { ...count, description: 'Songs that an online computer has' },
+    withoutSpare: { ...count, description: 'Unprotected songs with originals on several computers, and no spare' },
+    sameDisk: { ...count, description: 'Unprotected songs on several computers, whose spare may be on the same disk' },
+    offline: offlineComputers,
+    isOnlyComputer: { ...flag, description: 'Whether no other computer is online, or has songs and was seen recently' },
+    backupDisk,
   },
-  total: count,
-  playable: { ...count, description: 'Songs that an online computer has' },
-  withoutSpare: { ...count, description: 'Unprotected songs with originals on several computers, and no spare' },
-  sameDisk: { ...count, description: 'Unprotected songs on several computers, whose spare may be on the same disk' },
-  offline: offlineComputers,
-  isOnlyComputer: { ...flag, description: 'Whether no other computer is online, or has songs and was seen recently' },
-  backupDisk,
-});
+  { backupDisks },
+);
 export type ProtectionJson = Infer<typeof ProtectionSchema>;

@@ -8,6 +8,7 @@ import type { Role } from '../../lib/protocol/roles.ts';
 import type { Inhibit } from '../../lib/system/stay-awake.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
+import type { ListDrives } from '../../storage/disks/drives.ts';
 import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
 import type { LoudnessTuning } from '../loudness/loudness-meter.ts';
 import type { Programs } from '../services/programs.ts';
@@ -55,6 +56,8 @@ export interface PeerOptions extends StartRequest {
   readonly internet?: InternetOptions;
   /** Only tests set it. */
   readonly diskOf?: DiskOf;
+  /** Where backup disks are looked for. Default: the system's mount points. */
+  readonly listDrives?: ListDrives;
   /** Only tests set it. */
   readonly loudness?: LoudnessTuning;
 }

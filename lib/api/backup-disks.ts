@@ -1,0 +1,77 @@
+// The house's backup disks: their progress, and adding and forgetting one.
+import { count, diskPath, id, text } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, nullable, object, oneOf } from './schema.ts';
+
+export const DISK_STATES = [
+  'copying',
+  'complete',
+  'waiting',
+  'full',
+  'paused',
+  'failing',
+  'unrecognised',
+  'unplugged',
+  'overdue',
+] as const;
+
+const DiskSchema = object({
+  id,
+  name: text,
+  computer: { ...object({ id, name: text }), description: 'The computer that it is or was last connected to' },
+  state: {
+    ...oneOf(DISK_STATES),
+    description:
+      'It is waiting for songs that no computer can send now. A clone, or a disk of a previous house, is unrecognised until it is chosen. It also counts as unplugged while its computer is offline, and is overdue after 30 days.',
+  },
+  error: { ...nullable(text), description: 'Why it is failing' },
+  songs: { ...count, description: "The library's songs that it has" },
+  songsLeft: count,
+  bytesLeft: count,
+  neededBytes: { ...count, description: 'How much more free space it needs for the rest' },
+  heldSongs: { ...count, description: 'Songs of a mass deletion, which stay on it until the trash is emptied' },
+  onlyThere: { ...count, description: 'Songs that no remaining computer has' },
+  isSameDisk: { ...flag, description: "Whether it isn't known to be separate from the disk of its computer's music" },
+  canUnplug: { ...flag, description: 'Whether it is connected, and nothing is being written to it' },
+  withData: { ...flag, description: 'Whether it gets unencrypted backups of user data' },
+  seenAtMs: { ...nullable(count), description: 'When it was last seen; null if it is connected, or that is unknown' },
+  completeAtMs: { ...nullable(count), description: 'When it last had every song' },
+});
+export type DiskJson = Infer<typeof DiskSchema>;
+
+export const backupDisks = array(DiskSchema, { description: 'All backup disks of the house' });
+
+const DriveSchema = object({
+  path: text,
+  name: text,
+  freeBytes: count,
+  totalBytes: count,
+  isInUse: { ...flag, description: 'Whether it is a backup disk of this house already' },
+});
+export type DriveJson = Infer<typeof DriveSchema>;
+
+export const backupDiskRoutes = {
+  'GET /api/storage/drives': {
+    summary: 'List the disks and shares that are connected to this computer, apart from its system disk',
+    audience: 'machine',
+    response: array(DriveSchema),
+  },
+  'POST /api/storage/disks': {
+    summary: "Add a backup disk, or carry on with one. Fails with EXISTS if it has another library's backup.",
+    audience: 'machine',
+    body: input(
+      { folder: diskPath },
+      {
+        withData: { ...flag, description: 'Whether to save unencrypted user data on it. Default: as before, or no.' },
+        beside: { ...flag, description: "Whether to start a second backup beside another library's" },
+      },
+    ),
+    response: DiskSchema,
+  },
+  'POST /api/storage/disks/forget': {
+    summary: 'Stop using and counting a backup disk. Its files are left alone.',
+    audience: 'owner',
+    body: input({ id }),
+    response: backupDisks,
+  },
+} as const satisfies Routes;

@@ -1,0 +1,111 @@
+// Reads and writes the two copies of a backup's index. Each is a journal with one line for each change:
+//
+//     <CRC-32 of the rest> <number of the change> <key> <entry as JSON, or null for a removal>
+//
+// The copies are merged line by line, so an entry is only lost if it is damaged in both.
+import { dirname, join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import { BACKUP_INDEX_BYTES_MAX } from '../../lib/limits.ts';
+import { ignoreUnlessAway, readFromDisk } from '../disks/away.ts';
+import { saveFile, syncFile, syncFolder } from '../files/durable.ts';
+import { blocksOf, constants, lstat, open } from '../gate/fs.ts';
+import { type IndexEntry, parseEntry } from './entry.ts';
+import { FILE_MODE, OURS } from './layout.ts';
+
+const COPIES = [`${OURS}/index-1.txt`, `${OURS}/index-2.txt`];
+const HEAD = /^([0-9a-f]{8}) (\d{1,15}) (\w{1,32}) /;
+const HEAD_BYTES_MAX = 64;
+const CHECKSUM_BYTES = 9;
+const NEWLINE = 0x0a;
+const LINES_PER_WRITE = 512;
+
+export type IndexChange = readonly [key: string, entry: IndexEntry | null];
+
+/** Skips empty lines, and cuts overlong ones short. */
+async function eachLine(path: string, visit: (line: Buffer) => void): Promise<void> {
+  const stats = await lstat(path);
+  if (!stats.isFile() || stats.size > BACKUP_INDEX_BYTES_MAX.file) return;
+  let rest = Buffer.alloc(0);
+  for await (const block of blocksOf(path)) {
+    rest = Buffer.concat([rest.byteLength > BACKUP_INDEX_BYTES_MAX.line ? rest.subarray(0, 1) : rest, block]);
+    for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
+      if (end > 0) visit(rest.subarray(0, end));
+      rest = rest.subarray(end + 1);
+    }
+  }
+}
+
+function entryIn(json: string): IndexEntry | undefined {
+  try {
+    return parseEntry(JSON.parse(json));
+  } catch {
+    return undefined;
+  }
+}
+
+export class IndexFile {
+  readonly #paths: readonly string[];
+  #lastNumber = 0;
+  #lines = 0;
+  #isDamaged = false;
+
+  constructor(root: string) {
+    this.#paths = COPIES.map((copy) => join(root, copy));
+  }
+
+  /** Empty if the backup has no index. @throws DiskAway */
+  async read(): Promise<IndexEntry[]> {
+    const latest = new Map<string, { number: number; entry: IndexEntry | undefined }>();
+    const lengths = new Set<number>();
+    const take = (line: Buffer): void => {
+      const [head = '', checksum = '', digits, key = ''] = HEAD.exec(line.toString('latin1', 0, HEAD_BYTES_MAX)) ?? [];
+      if (Number.parseInt(checksum, 16) !== crc32(line.subarray(CHECKSUM_BYTES))) {
+        this.#isDamaged = true;
+        return;
+      }
+      const number = Number(digits);
+      this.#lines += 1;
+      this.#lastNumber = Math.max(this.#lastNumber, number);
+      if (number > (latest.get(key)?.number ?? 0))
+        latest.set(key, { number, entry: entryIn(line.toString('utf8', head.length)) });
+    };
+    for (const path of this.#paths) {
+      this.#lines = 0;
+      await readFromDisk(path, () => eachLine(path, take)).catch(ignoreUnlessAway);
+      lengths.add(this.#lines);
+    }
+    this.#isDamaged ||= lengths.size > 1;
+    return [...latest].flatMap(([key, { entry }]) => (entry?.key === key ? entry : []));
+  }
+
+  /** Resolves when both copies have the changes on the disk. */
+  async append(changes: readonly IndexChange[]): Promise<void> {
+    // The first line break ends whatever a power cut has left.
+    const text = `\n${this.#textOf(changes)}`;
+    for (const path of this.#paths) {
+      const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND | constants.O_NOFOLLOW);
+      await file.appendFile(text).finally(() => file.close());
+      await syncFile(path);
+      if (this.#lines === 0) await syncFolder(dirname(path));
+    }
+    this.#lines += changes.length;
+  }
+
+  /** Writes both copies again if one is damaged, or if most of their lines are outdated. */
+  async compact(entries: ReadonlyMap<string, IndexEntry>): Promise<void> {
+    if (!this.#isDamaged && this.#lines <= 1.5 * entries.size + LINES_PER_WRITE) return;
+    for (const path of this.#paths) await saveFile(path, this.#blocksOf([...entries]), { mode: FILE_MODE });
+    this.#lines = entries.size;
+    this.#isDamaged = false;
+  }
+
+  *#blocksOf(changes: readonly IndexChange[]): Generator<string> {
+    for (let at = 0; at < changes.length; at += LINES_PER_WRITE)
+      yield this.#textOf(changes.slice(at, at + LINES_PER_WRITE), this.#lastNumber);
+  }
+
+  #textOf(changes: readonly IndexChange[], number?: number): string {
+    const lines = changes.map(([key, entry]) => `${number ?? ++this.#lastNumber} ${key} ${JSON.stringify(entry)}`);
+    return lines.map((line) => `${crc32(line).toString(16).padStart(8, '0')} ${line}\n`).join('');
+  }
+}

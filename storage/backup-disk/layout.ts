@@ -1,0 +1,142 @@
+// The folders of a backup, and the small files that identify it. See docs/reference/backup-disk.md.
+import { basename, dirname, join } from 'node:path';
+import { codeOf } from '../../lib/errors.ts';
+import { isId } from '../../lib/ids.ts';
+import type { WallClock } from '../../lib/time.ts';
+import { COPIES_FOLDER } from '../cache/disk-note.ts';
+import { fieldsOf } from '../cache/file-name.ts';
+import { CACHE_NAME } from '../cache/move-caches.ts';
+import { exists, makeFolder, saveFile, syncFile } from '../files/durable.ts';
+import { constants, lstat, open, readdir, readFile } from '../gate/fs.ts';
+
+const ROOT = 'spotify-peer backup';
+const ROOT_NAME = /^spotify-peer backup(?: \(\d+\))?$/;
+
+/** These paths are relative to a backup's root. */
+export const MUSIC = 'Music';
+export const DELETED = 'Deleted';
+export const OURS = '.spotify-peer';
+export const INCOMING = `${OURS}/incoming`;
+export const OLD_TAGS = `${OURS}/tags`;
+export const USER_DATA = `${OURS}/backups`;
+const IDENTITY = `${OURS}/disk.json`;
+const WRITER = `${OURS}/writer.json`;
+const CONVERTED = `${OURS}/converted.json`;
+
+const SMALL_FILE_BYTES_MAX = 65_536;
+/** The writer's file has a fixed size, so that it can be overwritten on a full disk. */
+const WRITER_BYTES = 512;
+/** The folder that a person chose decides who has access. */
+export const FILE_MODE = 0o666;
+export const FOLDER_MODE = 0o777;
+
+const NOTE = `This is a backup made by spotify-peer. It is not encrypted.
+
+Music holds your songs as ordinary files. Play them, or copy them anywhere.
+Deleted holds songs that were deleted or replaced, by date.
+
+To check every file while you restore it, install spotify-peer and run:
+
+    spotify-peer restore --from THIS-FOLDER --to YOUR-MUSIC-FOLDER
+
+Add --with-data to restore playlists, likes and history, if you chose to save them.
+They are in the hidden folder ${OURS}, so keep that too.
+`;
+
+export interface DiskIdentity {
+  readonly id: string;
+  /** The same for all disks of a house, and for a house that was restored from one of them. */
+  readonly library: string;
+}
+
+/** The computer that last connected a disk. Only that one may write to it. */
+export interface DiskWriter {
+  readonly computer: string;
+  readonly name: string;
+  /** Counts the connections, so a clone falls behind its original. */
+  readonly turn: number;
+  readonly atMs: WallClock;
+}
+
+/** For `catch`: turns a missing file into undefined. */
+export function ignoreMissing(error: unknown): undefined {
+  if (['ENOENT', 'ENOTDIR'].includes(codeOf(error) ?? '')) return undefined;
+  throw error;
+}
+
+/** A missing or damaged file has no fields. @throws the errors of the disk */
+async function readFields(path: string): Promise<Readonly<Record<string, unknown>>> {
+  const stats = await lstat(path).catch(ignoreMissing);
+  if (!stats?.isFile() || stats.size > SMALL_FILE_BYTES_MAX) return {};
+  const text = await readFile(path, 'utf8');
+  try {
+    return fieldsOf(JSON.parse(text));
+  } catch {
+    return {};
+  }
+}
+
+/** The roots of the backups in a folder, or that folder if it is one. @throws the errors of the disk */
+export async function backupRootsIn(folder: string): Promise<string[]> {
+  const entries = (await readdir(folder, { withFileTypes: true }).catch(ignoreMissing)) ?? [];
+  const names = entries.flatMap((entry) => (entry.isDirectory() ? entry.name : []));
+  if (names.includes(MUSIC) && ROOT_NAME.test(basename(folder))) return [folder];
+  if (names.includes(OURS) && (await readIdentity(folder))) return [folder];
+  return names.sort().flatMap((name) => (ROOT_NAME.test(name) ? join(folder, name) : []));
+}
+
+export async function unusedRootIn(folder: string): Promise<string> {
+  for (let number = 1; ; number++) {
+    const root = join(folder, number === 1 ? ROOT : `${ROOT} (${number})`);
+    if (!(await exists(root))) return root;
+  }
+}
+
+/** Adds whatever a backup lacks of its folders and notes. */
+export async function furnish(root: string): Promise<void> {
+  for (const folder of [INCOMING, MUSIC]) await makeFolder(join(root, folder), FOLDER_MODE);
+  // The empty ignore file keeps scanners out, including those of release 0.5 and of Navidrome.
+  for (const [name, text] of Object.entries({ '.ndignore': '', 'README.txt': NOTE }))
+    if (!(await exists(join(root, name)))) await saveFile(join(root, name), text, { mode: FILE_MODE });
+}
+
+export async function readIdentity(root: string): Promise<DiskIdentity | undefined> {
+  const { id, library } = await readFields(join(root, IDENTITY));
+  return isId(id) && isId(library) ? { id, library } : undefined;
+}
+
+export const writeIdentity = (root: string, { id, library }: DiskIdentity): Promise<void> =>
+  saveFile(join(root, IDENTITY), `${JSON.stringify({ id, library })}\n`, { mode: FILE_MODE });
+
+/** When the file with the id was created, which copying a backup changes. 0 if the file system doesn't record it. */
+export const birthOf = async (root: string): Promise<number> =>
+  Math.round((await lstat(join(root, IDENTITY))).birthtimeMs);
+
+export async function readWriter(root: string): Promise<DiskWriter | undefined> {
+  const { computer, name, turn, atMs } = await readFields(join(root, WRITER));
+  if (!isId(computer) || !Number.isSafeInteger(turn)) return undefined;
+  return { computer, name: typeof name === 'string' ? name : '', turn: Number(turn), atMs: Number(atMs) || 0 };
+}
+
+export async function writeWriter(root: string, writer: DiskWriter): Promise<void> {
+  const path = join(root, WRITER);
+  const bytes = Buffer.alloc(WRITER_BYTES, ' ');
+  bytes.write(JSON.stringify(writer));
+  const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW);
+  await file.appendFile(bytes).finally(() => file.close());
+  await syncFile(path);
+}
+
+/** The folders of release 0.4 or 0.5 that this backup replaces. Whatever is still in them belongs to it. */
+export async function readConverted(root: string): Promise<string[]> {
+  const { caches } = await readFields(join(root, CONVERTED));
+  const paths = Array.isArray(caches) ? caches.map((path) => String(path).split(/[/\\]/)) : [];
+  return paths.flatMap(([computer = '', network = '']) =>
+    COPIES_FOLDER.test(computer) && CACHE_NAME.test(network) ? join(dirname(root), computer, network) : [],
+  );
+}
+
+export function writeConverted(root: string, folders: readonly string[]): Promise<void> {
+  const caches = folders.map((folder) => `${basename(dirname(folder))}/${basename(folder)}`);
+  return saveFile(join(root, CONVERTED), `${JSON.stringify({ caches })}\n`, { mode: FILE_MODE });
+}

@@ -1,0 +1,21 @@
+// Lists where disks and shares are mounted, apart from the system's own. It touches none of them.
+import { readdir } from '../gate/fs.ts';
+import { readMounts } from './linux.ts';
+
+export type ListDrives = () => Promise<readonly string[]>;
+
+const SYSTEM_FOLDER = /^\/(?:$|(?:home|tmp|var)$|(?:boot|dev|efi|etc|nix|proc|snap|sys|usr|run(?!\/media\/))(?:\/|$))/;
+const SERVICE_FOLDER = /^\/var\/(?:cache|lib|log|snap)(?:\/|$)/;
+const NOT_A_DISK = /^(?:autofs|nsfs|overlay|squashfs|iso9660)$/;
+
+/** On Windows these are all drive letters, whether or not they are in use. */
+export const systemDrives: ListDrives = async () => {
+  if (process.platform === 'win32') return [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`);
+  if (process.platform === 'darwin') {
+    // The system disk is a link there.
+    const volumes = await readdir('/Volumes', { withFileTypes: true });
+    return volumes.flatMap((one) => (one.isDirectory() && !one.name.startsWith('.') ? `/Volumes/${one.name}` : []));
+  }
+  const folders = (await readMounts('/')).flatMap(({ folder, type }) => (NOT_A_DISK.test(type) ? [] : folder));
+  return [...new Set(folders)].filter((folder) => !SYSTEM_FOLDER.test(folder) && !SERVICE_FOLDER.test(folder));
+};

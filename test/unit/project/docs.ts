@@ -222,7 +222,7 @@ t.test('the table of releases lists those that are tested and this one, and no o
   const page = 'docs/reference/releases.md';
   const { version } = JSON.parse(read('package.json')) as { readonly version: string };
   const rows = rowsOf(read(page), 'Release').map(([release, commit]) => [release, commit?.replaceAll('`', '')]);
-  t.strictSame(rows, [...Object.entries(COMMITS), [version, '']]);
+  t.strictSame(rows, Object.entries({ ...COMMITS, ...(!(version in COMMITS) && { [version]: '' }) }));
   t.strictSame(documents.filter((path) => Object.values(COMMITS).some((commit) => read(path).includes(commit))), [page]);
 });
 

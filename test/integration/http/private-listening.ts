@@ -74,7 +74,9 @@ async function everythingSeenBy(name: 'Nora' | 'Gil'): Promise<Map<string, strin
   for (const route of Object.keys(routes) as RouteName[]) {
     if (!route.startsWith('GET') || CHANGING.test(route)) continue;
     const { params } = inputOf(route, name);
-    seen.set(route, (await as[name].ask(route, { params })).text);
+    // By default, charts begin on the first of the month, which may be later than all the plays.
+    const query = route === 'GET /api/charts' ? { from: 0 } : {};
+    seen.set(route, (await as[name].ask(route, { params, query })).text);
     for (const profile of [name, 'Anna'])
       seen.set(`${route} for ${profile}`, await textOf(name, route, inputOf(route, profile)));
   }

@@ -42,6 +42,10 @@ export type FileChange = 'seen' | 'unseen' | 'away';
 /** The bytes of a file before its payload, or after it. */
 export type Edge = 'prefix' | 'suffix';
 
+export interface LocalSongs extends Pick<LocalFiles, 'read' | 'readEdge' | 'readUnverified'> {
+  manifestOf(payload: PayloadId, race?: Race): Promise<Uint8Array | null>;
+}
+
 export class LocalFiles {
   readonly #index: LocalIndex;
   readonly #files: OpenFiles;

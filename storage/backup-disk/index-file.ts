@@ -7,8 +7,8 @@ import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { BACKUP_INDEX_BYTES_MAX } from '../../lib/limits.ts';
 import { ignoreUnlessAway, readFromDisk } from '../disks/away.ts';
-import { saveFile, syncFile, syncFolder } from '../files/durable.ts';
-import { blocksOf, constants, lstat, open } from '../gate/fs.ts';
+import { appendToFile, saveFile, syncFolder } from '../files/durable.ts';
+import { blocksOf, lstat } from '../gate/fs.ts';
 import { type IndexEntry, parseEntry } from './entry.ts';
 import { FILE_MODE, OURS } from './layout.ts';
 
@@ -83,9 +83,7 @@ export class IndexFile {
     // The first line break ends whatever a power cut has left.
     const text = `\n${this.#textOf(changes)}`;
     for (const path of this.#paths) {
-      const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND | constants.O_NOFOLLOW);
-      await file.appendFile(text).finally(() => file.close());
-      await syncFile(path);
+      await appendToFile(path, text);
       if (this.#lines === 0) await syncFolder(dirname(path));
     }
     this.#lines += changes.length;

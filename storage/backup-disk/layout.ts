@@ -9,7 +9,7 @@ import { CACHE_NAME } from '../cache/move-caches.ts';
 import { exists, makeFolder, saveFile, syncFile } from '../files/durable.ts';
 import { constants, lstat, open, readdir, readFile } from '../gate/fs.ts';
 
-const ROOT = 'spotify-peer backup';
+export const BACKUP_ROOT = 'spotify-peer backup';
 const ROOT_NAME = /^spotify-peer backup(?: \(\d+\))?$/;
 
 /** These paths are relative to a backup's root. */
@@ -87,7 +87,7 @@ export async function backupRootsIn(folder: string): Promise<string[]> {
 
 export async function unusedRootIn(folder: string): Promise<string> {
   for (let number = 1; ; number++) {
-    const root = join(folder, number === 1 ? ROOT : `${ROOT} (${number})`);
+    const root = join(folder, number === 1 ? BACKUP_ROOT : `${BACKUP_ROOT} (${number})`);
     if (!(await exists(root))) return root;
   }
 }

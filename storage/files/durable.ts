@@ -2,7 +2,7 @@
 // functions have returned.
 import { dirname } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { access, link, lstat, mkdir, open, rm, writeFile } from '../gate/fs.ts';
+import { access, constants, link, lstat, mkdir, open, rm, writeFile } from '../gate/fs.ts';
 import { rename } from './rename.ts';
 
 /** A buffer holds a name that isn't valid UTF-8. */
@@ -101,4 +101,12 @@ export async function saveFile(
     await rm(temporary, { force: true }).catch(() => undefined);
     throw error;
   }
+}
+
+/** Adds to the end of a file, which is created if necessary. It follows no link. */
+export async function appendToFile(path: string, contents: string | Uint8Array): Promise<void> {
+  const { O_WRONLY, O_CREAT, O_APPEND, O_NOFOLLOW } = constants;
+  const file = await open(path, O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW);
+  await file.appendFile(contents).finally(() => file.close());
+  await syncFile(path);
 }

@@ -1,0 +1,132 @@
+// A connected backup: its index, and checks of its files against that. Only writer.ts changes the files.
+import type { Stats } from 'node:fs';
+import { join } from 'node:path';
+import { codeOf } from '../../lib/errors.ts';
+import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
+import { isCompanion } from '../../lib/music/sidecars.ts';
+import { sizeOf } from '../../lib/music/song.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
+import { eachOf } from '../cache/folder.ts';
+import type { StoredLayout } from '../cache/stored-copies.ts';
+import { ignoreUnlessAway, readFromDisk, throwIfAway } from '../disks/away.ts';
+import { isFileError, type Pace } from '../files/read-hashes.ts';
+import { blocksOf, lstat, readFile } from '../gate/fs.ts';
+import { isShortage } from '../open-files.ts';
+import { BackupIndex } from './backup-index.ts';
+import { type IndexedSidecar, type IndexEntry, isTagsOnly } from './entry.ts';
+import { type IndexChange, IndexFile } from './index-file.ts';
+import { ignoreMissing, OURS } from './layout.ts';
+import { SongHasher } from './song-hashes.ts';
+
+export const HASHES = `${OURS}/hashes`;
+
+/** What a file should contain. */
+export type Expected = (StoredLayout & { readonly kind: 'song' }) | Pick<IndexedSidecar, 'kind' | 'content'>;
+
+export const expectedOf = (entry: IndexEntry): Expected =>
+  entry.kind === 'song' && isTagsOnly(entry) ? { ...entry, payloadBytes: 0 } : entry;
+
+export class Backup {
+  readonly root: string;
+  readonly index = new BackupIndex();
+  /** Throws unless this very disk is there, and this computer may write to it. */
+  readonly check: () => Promise<void>;
+  readonly #file: IndexFile;
+
+  constructor(root: string, check: () => Promise<void>) {
+    this.root = root;
+    this.check = check;
+    this.#file = new IndexFile(root);
+  }
+
+  async load(): Promise<void> {
+    for (const entry of await this.#file.read()) this.index.apply([entry.key, entry]);
+  }
+
+  pathOf(path: string): string | Buffer {
+    return pathOnDisk(join(this.root, path));
+  }
+
+  statOf(path: string): Promise<Stats | undefined> {
+    return lstat(this.pathOf(path)).catch((error: unknown) =>
+      ['EINVAL', 'EILSEQ', 'ENAMETOOLONG'].includes(codeOf(error) ?? '') ? undefined : ignoreMissing(error),
+    );
+  }
+
+  /** The changes count once they are on the disk. */
+  async record(changes: readonly IndexChange[]): Promise<void> {
+    if (changes.length === 0) return;
+    await this.check();
+    await this.#file.append(changes);
+    for (const change of changes) this.index.apply(change);
+  }
+
+  save(entries: readonly IndexEntry[]): Promise<void> {
+    return this.record(entries.map((entry) => [entry.key, entry]));
+  }
+
+  async compact(): Promise<void> {
+    await this.check();
+    await this.#file.compact(this.index.entries);
+  }
+
+  /** Reads a whole file. @returns a song's hashes, or undefined if it has other contents @throws DiskAway */
+  async hash(path: string, expected: Expected, pace?: Pace): Promise<Buffer | undefined> {
+    const read = async (): Promise<Buffer | undefined> => {
+      const stats = await lstat(this.pathOf(path));
+      if (!stats.isFile()) return undefined;
+      if (expected.kind === 'sidecar') {
+        const bytes = stats.size <= TAG_READ_BYTES_MAX && (await readFile(this.pathOf(path)));
+        return bytes && isCompanion(expected.content, bytes) ? Buffer.alloc(0) : undefined;
+      }
+      if (stats.size !== sizeOf(expected)) return undefined;
+      const hasher = new SongHasher(expected);
+      for await (const block of blocksOf(this.pathOf(path))) {
+        hasher.update(block);
+        await pace?.(block.byteLength);
+      }
+      return hasher.finish();
+    };
+    return readFromDisk(join(this.root, path), read).catch((error: unknown) =>
+      isFileError(error) && !isShortage(error) ? ignoreUnlessAway(error) : Promise.reject(error),
+    );
+  }
+
+  async isIntact(entry: IndexEntry, pace?: Pace): Promise<boolean> {
+    return (await this.hash(entry.path, expectedOf(entry), pace)) !== undefined;
+  }
+
+  /**
+   * Brings the index in line with what has become of these files. Only those with another time are read, unless
+   * `isThorough`. @returns whether anything has changed
+   */
+  async inspect(entries: readonly IndexEntry[], { isThorough = false } = {}): Promise<boolean> {
+    const changes: IndexChange[] = [];
+    await eachOf(entries, async (entry) => {
+      const found = await this.#find(entry, isThorough);
+      if (found !== entry) changes.push([entry.key, found]);
+    });
+    await this.record(changes).catch((error: unknown) => {
+      // A loss counts even if the disk is too full, or too broken, to record it.
+      ignoreUnlessAway(error);
+      for (const change of changes) this.index.apply(change);
+    });
+    return changes.length > 0;
+  }
+
+  async #find(entry: IndexEntry, isThorough: boolean): Promise<IndexEntry | null> {
+    if (entry.movingTo !== undefined) {
+      const moved = { ...entry, path: entry.movingTo, movingTo: undefined };
+      const unmoved = { ...entry, movingTo: undefined, wantedPath: entry.wantedPath ?? entry.movingTo };
+      return this.#find((await this.isIntact(moved)) ? moved : unmoved, isThorough);
+    }
+    const stats = await this.statOf(entry.path).catch((error: unknown) => throwIfAway(this.root, error));
+    if (!stats?.isFile() || (stats.size === 0 && entry.bytes > 0)) return null;
+    if (entry.fault) return entry;
+    const isUntouched = stats.size === entry.bytes && stats.mtimeMs === entry.mtimeMs;
+    if (isUntouched && !isThorough) return entry;
+    // FAT's times change with the time zone.
+    if (await this.isIntact(entry)) return isUntouched ? entry : { ...entry, mtimeMs: stats.mtimeMs };
+    return { ...entry, fault: isUntouched ? 'damaged' : 'edited' };
+  }
+}

@@ -1,0 +1,229 @@
+// Adds, moves and removes the files of a backup. A power cut at any point loses no file that the index lists, and no
+// file is replaced, or removed unless it is still the one that was written.
+import { join, posix } from 'node:path';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { randomHalfId } from '../../lib/ids.ts';
+import { eachOf } from '../cache/folder.ts';
+import { appendToFile, CANNOT_SYNC, syncFile, syncFolder } from '../files/durable.ts';
+import { rename } from '../files/rename.ts';
+import { lstat, mkdir, open, rm, rmdir, unlink, writeFile } from '../gate/fs.ts';
+import { foldedPath } from './backup-index.ts';
+import { type Backup, expectedOf, HASHES } from './backup.ts';
+import type { IndexEntry } from './entry.ts';
+import { DELETED, furnish, INCOMING, MUSIC, OURS } from './layout.ts';
+import { SongHasher } from './song-hashes.ts';
+
+/** For files whose own path the disk refuses. */
+export const OTHER_FOLDER = `${MUSIC}/Other`;
+/** How a disk refuses a path. FAT reports a folder with too many names as a full disk. */
+const BAD_PATH = ['EINVAL', 'EILSEQ', 'ENAMETOOLONG', 'ENOENT', 'ENOTDIR', 'ENOSPC'];
+
+export type Pieces = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
+/** A file that is on the disk, but has no name and doesn't count until it is committed. */
+export interface Staged {
+  readonly entry: IndexEntry;
+  /** Undefined if the file was in its place already. */
+  readonly temporary: string | undefined;
+  readonly hashes: Buffer;
+}
+
+const otherPathOf = ({ key, path }: IndexEntry, wanted: string): string =>
+  `${wanted.startsWith(MUSIC) ? OTHER_FOLDER : `${DELETED}/Other`}/${key.slice(0, 2)}/${key}${posix.extname(path)}`;
+
+export class BackupWriter {
+  readonly #backup: Backup;
+  /** The paths that staged and moving files will get. */
+  readonly #reserved = new Set<string>();
+  readonly #knownFolders = new Set(['.']);
+  readonly #unsyncedFolders = new Set<string>();
+
+  /** Use a new writer after a failure. */
+  constructor(backup: Backup) {
+    this.#backup = backup;
+  }
+
+  /** Removes unfinished files. @returns whether the disk only takes the names that Windows does */
+  async prepare(): Promise<boolean> {
+    const { root, check } = this.#backup;
+    await check();
+    await rm(join(root, INCOMING), { recursive: true, force: true }).catch(() => undefined);
+    await furnish(root);
+    const path = join(root, INCOMING, 'a?b');
+    const isStrict = await writeFile(path, '').then(
+      () => false,
+      (error: unknown) => codeOf(error) !== 'ENOSPC',
+    );
+    if (!isStrict) await rm(path, { force: true });
+    return isStrict;
+  }
+
+  /** @param wanted has the path and time that the file should get @throws PeerError SONG_UNAVAILABLE for wrong contents */
+  async stage(wanted: IndexEntry, read: () => Pieces): Promise<Staged> {
+    const { entry, hashes } = await this.#reserve(wanted, { mayAdopt: true });
+    if (hashes) return { entry, hashes, temporary: undefined };
+    const temporary = `${INCOMING}/${randomHalfId()}`;
+    try {
+      return { entry, temporary, hashes: await this.#write(temporary, entry, read()) };
+    } catch (error) {
+      this.#reserved.delete(foldedPath(entry.path));
+      await unlink(this.#backup.pathOf(temporary)).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  async commit(files: readonly Staged[]): Promise<void> {
+    if (files.length === 0) return;
+    const backup = this.#backup;
+    await backup.check();
+    let hashesAt = (await backup.statOf(HASHES))?.size ?? 0;
+    await appendToFile(join(backup.root, HASHES), Buffer.concat(files.map(({ hashes }) => hashes)));
+    const placed: IndexEntry[] = [];
+    for (const { entry, temporary, hashes } of files) {
+      const isPlaced = temporary === undefined || (await this.#rename(temporary, entry.path));
+      const elsewhere = isPlaced ? undefined : { path: otherPathOf(entry, entry.path), wantedPath: undefined };
+      if (temporary && elsewhere) await this.#rename(temporary, elsewhere.path, []);
+      placed.push({ ...entry, ...elsewhere, ...(entry.kind === 'song' && { hashesAt }) });
+      hashesAt += hashes.byteLength;
+    }
+    // On FAT, a temporary name that outlived a power cut would share its data with the real one.
+    await syncFolder(backup.pathOf(INCOMING));
+    const entries: IndexEntry[] = [];
+    await eachOf(placed, async (entry) => {
+      await syncFile(backup.pathOf(entry.path));
+      const { size, mtimeMs } = await lstat(backup.pathOf(entry.path));
+      entries.push({ ...entry, bytes: size, mtimeMs });
+    });
+    await this.#finish(entries);
+  }
+
+  /** @param wanted entries as they should be, with new paths. Those whose files were edited meanwhile are left out. */
+  async move(wanted: readonly IndexEntry[], harmless = BAD_PATH): Promise<void> {
+    const backup = this.#backup;
+    const moves: { from: string; entry: IndexEntry }[] = [];
+    for (const target of await this.#stillOurs(wanted)) {
+      const { path: from, mtimeMs } = backup.index.entries.get(target.key) as IndexEntry;
+      moves.push({ from, ...(await this.#reserve({ ...target, mtimeMs }, { mayAdopt: false })) });
+    }
+    await backup.save(moves.map(({ from, entry }) => ({ ...entry, path: from, movingTo: entry.path })));
+    const moved: IndexEntry[] = [];
+    const refused: IndexEntry[] = [];
+    for (const { from, entry } of moves) {
+      if (await this.#rename(from, entry.path, harmless)) {
+        // FAT writes the new name with a size of 0, and corrects that only when the file itself is synced.
+        await syncFile(backup.pathOf(entry.path));
+        this.#unsyncedFolders.add(posix.dirname(from));
+        moved.push(entry);
+      } else refused.push({ ...entry, path: otherPathOf(entry, entry.path) });
+    }
+    await this.#finish(moved);
+    if (refused.length > 0) await this.move(refused, []);
+    await this.#removeEmptyFolders(moves.map(({ from }) => from));
+  }
+
+  async remove(entries: readonly IndexEntry[]): Promise<void> {
+    const ours = await this.#stillOurs(entries);
+    for (const { path } of ours) {
+      await this.#backup.check();
+      await this.#enter(posix.dirname(path));
+      await unlink(this.#backup.pathOf(path));
+    }
+    await this.#backup.record(ours.map(({ key }) => [key, null]));
+    await this.#removeEmptyFolders(ours.map(({ path }) => path));
+  }
+
+  async #stillOurs(entries: readonly IndexEntry[]): Promise<IndexEntry[]> {
+    const indexed = this.#backup.index.entries;
+    await this.#backup.inspect(entries.flatMap(({ key }) => indexed.get(key) ?? []));
+    return entries.filter(({ key }) => indexed.has(key) && indexed.get(key)?.fault !== 'edited');
+  }
+
+  /** Numbers a path until it is free. With `mayAdopt`, an unlisted file with the right contents is taken as it is. */
+  async #reserve(
+    wanted: IndexEntry,
+    { mayAdopt }: { mayAdopt: boolean },
+  ): Promise<{ entry: IndexEntry; hashes?: Buffer }> {
+    const { dir, name, ext } = posix.parse(wanted.path);
+    for (let number = 1; ; number++) {
+      const path = number === 1 ? wanted.path : `${dir}/${name} (${number})${ext}`;
+      const entry = { ...wanted, path, wantedPath: number === 1 ? undefined : wanted.path };
+      const listed = this.#backup.index.at(path);
+      if (this.#reserved.has(foldedPath(path)) || (listed && listed.key !== entry.key)) continue;
+      this.#reserved.add(foldedPath(path));
+      const stats = await this.#backup.statOf(path);
+      // An empty file is what FAT leaves of an interrupted rename.
+      if (!stats || (stats.isFile() && stats.size === 0)) return { entry };
+      if (listed && stats.size === listed.bytes && stats.mtimeMs === listed.mtimeMs) return { entry };
+      const hashes = mayAdopt && (await this.#backup.hash(path, expectedOf(entry)));
+      if (hashes) return { entry, hashes };
+      this.#reserved.delete(foldedPath(path));
+    }
+  }
+
+  async #write(path: string, entry: IndexEntry, pieces: Pieces): Promise<Buffer> {
+    const expected = expectedOf(entry);
+    const hasher = expected.kind === 'song' ? new SongHasher(expected) : undefined;
+    const file = await open(this.#backup.pathOf(path), 'wx');
+    try {
+      for await (const piece of pieces) {
+        const writing = file.appendFile(piece);
+        hasher?.update(piece);
+        await writing;
+      }
+      const hashes = hasher ? hasher.finish() : Buffer.alloc(0);
+      if (!hashes) throw new PeerError('SONG_UNAVAILABLE', 'the file has changed since it was scanned');
+      await file.sync().catch((error: unknown) => CANNOT_SYNC.includes(codeOf(error) ?? '') || Promise.reject(error));
+      // A disk that root has mounted refuses this.
+      if (entry.mtimeMs > 0) await file.utimes(new Date(), new Date(entry.mtimeMs)).catch(() => undefined);
+      return hashes;
+    } finally {
+      await file.close();
+    }
+  }
+
+  /** @returns false if the disk refuses the path */
+  async #rename(from: string, to: string, harmless = BAD_PATH): Promise<boolean> {
+    try {
+      for (const path of [from, to]) await this.#enter(posix.dirname(path));
+      await rename(this.#backup.pathOf(from), this.#backup.pathOf(to));
+      this.#unsyncedFolders.add(posix.dirname(to));
+      return true;
+    } catch (error) {
+      if (harmless.includes(codeOf(error) ?? '')) return false;
+      throw error;
+    }
+  }
+
+  /** Creates a folder, but never the backup's root, which would fill the mount point of a pulled disk. Refuses links. */
+  async #enter(folder: string): Promise<void> {
+    if (this.#knownFolders.has(folder)) return;
+    await this.#enter(posix.dirname(folder));
+    const stats = await this.#backup.statOf(folder);
+    if (stats && !stats.isDirectory()) throw Object.assign(new Error('not a folder'), { code: 'ENOTDIR' });
+    if (!stats) {
+      await mkdir(this.#backup.pathOf(folder));
+      this.#unsyncedFolders.add(posix.dirname(folder));
+    }
+    this.#knownFolders.add(folder);
+  }
+
+  async #finish(entries: readonly IndexEntry[]): Promise<void> {
+    await eachOf([...this.#unsyncedFolders], (folder) => syncFolder(this.#backup.pathOf(folder)));
+    this.#unsyncedFolders.clear();
+    await this.#backup.save(entries);
+    this.#reserved.clear();
+  }
+
+  async #removeEmptyFolders(paths: readonly string[]): Promise<void> {
+    for (const start of new Set(paths.map((path) => posix.dirname(path)))) {
+      try {
+        for (let folder = start; ![MUSIC, OURS, '.'].includes(folder); folder = posix.dirname(folder)) {
+          await rmdir(this.#backup.pathOf(folder));
+          this.#knownFolders.delete(folder);
+        }
+      } catch {
+        // The folder holds other files.
+      }
+    }
+  }
+}

@@ -14,6 +14,7 @@ import { eachStep, Shutdown } from '../lib/async/shutdown.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
 import { damageBehind, invalidRow } from '../storage/stores/database-damage.ts';
 import { reopenIfFailed } from '../storage/database.ts';
+import { systemDrives } from '../storage/disks/drives.ts';
 import { systemDisks } from '../storage/disks/system.ts';
 import { unlink, writeFile } from '../storage/gate/fs.ts';
 import { exemptFromGates } from '../storage/gate/gates.ts';
@@ -29,6 +30,7 @@ import { NetworkMigration, hashOf } from './core/networks/migration.ts';
 import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
 import { type Session, startSession } from './core/session/session.ts';
+import { migrateFullCopy } from './core/settings/former-full-copy.ts';
 import { unmarkStarting } from './core/starting.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
@@ -105,6 +107,7 @@ export class Peer {
       database,
       cacheLocation,
       diskOf: options.diskOf ?? systemDisks(data),
+      listDrives: options.listDrives ?? systemDrives,
       tagEncoding: settings.tagEncoding,
       cloudFiles: plan.settings.cloudFiles === true,
       graceMs,
@@ -304,6 +307,7 @@ export class Peer {
   async #openSession(network: Network, from?: Network): Promise<Session> {
     const { database, settings } = this.#machine;
     await reopenIfFailed(database);
+    await migrateFullCopy(settings, hashOf(from ?? network));
     await this.#cacheLocation.open();
     const toMove = await this.#migration.gather(network, from);
     // A cache that is still to be moved is spared, as is that of the network just left.

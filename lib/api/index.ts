@@ -1,6 +1,7 @@
 // Every route of the HTTP API. The server registers this table, /api/openapi.json prints it, and clients take their types from it.
 import { alarmRoutes } from './alarms.ts';
 import { artworkRoutes } from './artwork.ts';
+import { backupDiskRoutes } from './backup-disks.ts';
 import { computerRoutes } from './computer.ts';
 import { copyRoutes } from './copies.ts';
 import { correctionRoutes } from './corrections.ts';
@@ -62,6 +63,7 @@ export const routes = {
   ...recommendationRoutes,
   ...recoveryRoutes,
   ...backupRoutes,
+  ...backupDiskRoutes,
   ...rendererRoutes,
   ...searchRoutes,
   ...scrobblingRoutes,

@@ -10,7 +10,7 @@ import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
-import type { BackupDisk } from './protection/backup-disk.ts';
+import type { OtherStores } from './other-stores.ts';
 import { offlineAmong, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
 import { isProtected, withoutMountsOf } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
@@ -20,7 +20,7 @@ import { unreadableOf } from './unreadable-json.ts';
 const SPACE_WAIT_MS = 300;
 
 export interface CopiesApiOptions extends ReportOptions {
-  readonly backupDisk: BackupDisk;
+  readonly otherStores: OtherStores;
   readonly copies: Copies;
   readonly departureCheck: DepartureCheck;
   readonly catalog: Pick<Catalog, 'settled' | 'current' | 'encoding' | 'holderCounts' | 'isForgotten' | 'leaves' | 'library' | 'recordings'>;
@@ -41,7 +41,7 @@ export class CopiesApi {
   async counted({ counting }: { readonly counting: boolean }): Promise<NonNullable<StatusJson['copies']> | null> {
     const { copies } = this.#options;
     // A catalog that can't be read is reported elsewhere.
-    const diskCounted = this.#options.backupDisk.count().catch(() => undefined);
+    const diskCounted = this.#options.otherStores.count().catch(() => undefined);
     if (counting) {
       const counted = await copies.counted();
       await Promise.race([Promise.all([copies.space.update(), diskCounted]), pause(SPACE_WAIT_MS, undefined, { ref: false })]);
@@ -56,7 +56,7 @@ export class CopiesApi {
     const { copies, members } = this.#options;
     if (peer !== undefined && !members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     const missing = await copies.foldersMissing();
-    await this.#options.backupDisk.count();
+    await this.#options.otherStores.count();
     const counted = { ...this.#toJson(await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     const unreadable = this.#unreadable;
     if (peer === undefined) return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: null };

@@ -52,6 +52,7 @@ import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
 import { Offline, type OfflineOptions } from './offline.ts';
 import { offsiteProgress } from './offsite.ts';
+import type { OtherStores } from './other-stores.ts';
 import { readEncodings } from './read-encodings.ts';
 import { Retention } from './retention.ts';
 import { Space } from './space.ts';
@@ -102,7 +103,7 @@ export interface CopiesOptions {
   readonly ownRegisters: OwnRegisters;
   readonly cache: ChunkCache;
   readonly pinStore: PinStore;
-  readonly isBackup: (payload: PayloadId) => boolean;
+  readonly otherStores: Pick<OtherStores, 'roomBytes'>;
   readonly sharing: {
     readonly sources: Sources;
     readonly payloads: PayloadReader;
@@ -204,7 +205,6 @@ export class Copies {
       songOf: (payload) => this.keeping.songOf(payload),
       note: (song) => this.keeping.note(song),
       isFavourite: (song) => favourites().has(song),
-      copiesOwn: () => fullCopy() === 'all',
       reachOf: this.#reachOf,
       onIdle: () => this.#announcer.flush(),
       onGaveUp: ({ payload, song, why }, reason) => log('copy-failed', { song: song ?? payload, why, reason }),
@@ -244,7 +244,7 @@ export class Copies {
     this.offline = new Offline({
       ...options,
       fullCopy,
-      offsiteRate,
+      offsiteRate: () => (options.otherStores.roomBytes() > 0 ? undefined : offsiteRate()),
       store: options.pinStore,
       machines: this.#subnet,
       copying: this.#copying,
@@ -281,7 +281,6 @@ export class Copies {
       copying: this.#copying,
       recent: options.places.recent,
       present: options.places.present,
-      fullCopy,
       giveUp: async (payload) => {
         await this.keeping.settled();
         if (cache.has(payload)) await this.retention.giveUp(payload);
@@ -378,11 +377,14 @@ export class Copies {
 
   /** A download only leaves this home for a pin, the off-site backup, a full copy, or `leave`. */
   readonly #reachOf = (song: Song, payload: PayloadId): Reach => {
-    const { machines } = this;
     if (this.pins.has(payload) || this.offline.keeps(song.id)) return ANYWHERE;
+    return this.reachFor(song, { isFull: this.#options.machine.fullCopy() });
+  };
+
+  readonly reachFor = (song: Holders, { isFull }: { readonly isFull: boolean }): Reach => {
+    const { machines } = this;
     const holders = [...machinesOf(song)];
     if (holders.some(machines.lives) && !holders.some(machines.counts)) return ANYWHERE;
-    const isFull = this.#options.machine.fullCopy() !== 'off';
     const isOffsite = this.#options.machine.offsiteRate() !== undefined && isForeign(song, this.#subnet);
     if (isOffsite) return this.#offsiteLimit.reach(isFull ? holders : song.owners);
     return isFull ? ANYWHERE : this.#atHome;
@@ -545,7 +547,7 @@ export class Copies {
     const said = this.machines.leaves(asker) && !this.machines.leaves(self) && !ownRegisters.leaving && ownRegisters.isSettled;
     const promised = jobs.reduce((sum, { payload, bytes }) => sum + (cache.has(payload) ? 0 : bytes), 0);
     const available = (bytes: number): number => (ownRegisters.leaving || busy ? 0 : Math.max(0, bytes - promised));
-    const spareBytes = roomFor('trash');
+    const spareBytes = Math.max(roomFor('trash'), this.#options.otherStores.roomBytes());
     // These songs have their space already, but still count as lacking.
     const reserved = jobs.reduce((sum, { bytes }) => sum + bytes, 0) - promised;
     return {
@@ -597,6 +599,7 @@ export class Copies {
         unknown.push(place);
         continue;
       }
+      if (!ownRegisters.leaving && sizeOf(file.description) < this.#options.otherStores.roomBytes()) continue;
       const { payload } = file.description;
       const why = [...machinesOf(song)].some((peer) => this.machines.counts(peer)) ? 'copy' : 'leaving';
       if (!ownRegisters.leaving && this.#copying.takes(payload, why)) this.#copying.want({ payload, song: id, file: fileId, why, bytes: sizeOf(file.description) });
@@ -666,7 +669,7 @@ export class Copies {
       isOn: machine.offsiteRate() !== undefined,
       hasOtherHome: [...members.online()].some(members.isDistant),
       isQueued: this.#copying.jobs.some(({ why }) => why === 'offsite'),
-      roomBytes: cache.roomFor('trash'),
+      roomBytes: Math.max(cache.roomFor('trash'), this.#options.otherStores.roomBytes()),
     });
   }
 

@@ -39,8 +39,6 @@ export interface CopyingOptions {
   readonly songOf: (payload: PayloadId) => SongId;
   readonly note: (song: Song) => void;
   readonly isFavourite: (song: SongId) => boolean;
-  /** Whether this machine's own songs are copied too, because the cache is on another disk. */
-  readonly copiesOwn: () => boolean;
   /** The computers from which a song may be downloaded. */
   readonly reachOf: (song: Song, payload: PayloadId) => Reach;
   /** Called when a download has ended and no other is under way. */
@@ -222,7 +220,7 @@ export class Copying {
     // its own file has come meanwhile
     const isOwn = song.owners.includes(self);
     const isSpare = job.why === 'spare' || (job.why === 'heal' && cache.filesOf(payload).length > 0);
-    if (isOwn && !isSpare && !this.#options.copiesOwn()) return;
+    if (isOwn && !isSpare) return;
     const reach = this.#options.reachOf(song, payload);
     const reaches = (peer: PeerId): boolean => sources.reaches(peer, reach);
     const file = chooseFile(song, job, reaches);
@@ -240,6 +238,7 @@ export class Copying {
     const letGo = cache.hold(payload);
     try {
       const fill = { payload, payloadBytes: description.payloadBytes, isCopy: true, evict, reach, signal } as const;
+      if (!isOwn && song.copiers.includes(self) && !cache.complete(payload)) await payloads.cacheOwn(fill).catch(() => false);
       const whole = cache.complete(payload) || (await (isOwn ? payloads.cacheOwn(fill) : payloads.fill(fill)));
       if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'the folder for copies is not writable right now');
       if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no computer could send the whole song, or the space for copies is full');

@@ -2,7 +2,7 @@
 //
 // Older releases count a computer twice if it has both an original and a spare. They then take their own copy for
 // surplus, evict it, and are asked to fetch it again, without end. So an owner gives up its spare in favour of theirs.
-// A full copy can't do that, so the planner also leaves such copies out of the room that those releases offer.
+// Not every copy can go, so the planner also leaves such copies out of the room that those releases offer.
 import type { PeerId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Library } from '../../storage/library/library.ts';

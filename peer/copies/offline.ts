@@ -31,19 +31,17 @@ const DELAY_MS: Millis = 200;
 /** Nothing announces that a disk has space again, so incomplete downloads are retried. */
 const RETRY_MS: Millis = 60_000;
 
-/** The songs that a computer keeps a copy of. On a disk of its own, a full copy includes that computer's songs. */
-export type FullCopy = 'off' | 'others' | 'all';
-
 export interface OfflineOptions {
   readonly self: PeerId;
   readonly tasks: Tasks;
   readonly store: Pick<PinStore, 'collections' | 'setCollection'>;
-  readonly cache: Pick<ChunkCache, 'bytesMax' | 'has' | 'roomFor' | 'unusedBytes'>;
+  readonly cache: Pick<ChunkCache, 'bytesMax' | 'complete' | 'has' | 'roomFor' | 'unusedBytes'>;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
   readonly machines: Lan;
   readonly copying: Pick<Copying, 'comes' | 'has' | 'jobs' | 'takes' | 'unwant' | 'want'>;
   readonly contentsOf: (collection: Collection) => Promise<Contents | undefined>;
-  readonly fullCopy: () => FullCopy;
+  /** Whether the cache gets every song that isn't in a music folder here. */
+  readonly fullCopy: () => boolean;
   /** The rate limit of the off-site backup in bytes per second; undefined unless this computer keeps it. */
   readonly offsiteRate: () => number | undefined;
   /** Whether this song is also pinned on its own. */
@@ -119,7 +117,7 @@ export class Offline {
 
   get #isIdle(): boolean {
     const { store, fullCopy, offsiteRate } = this.#options;
-    const keepsMore = fullCopy() !== 'off' || offsiteRate() !== undefined;
+    const keepsMore = fullCopy() || offsiteRate() !== undefined;
     return this.#task.isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !keepsMore);
   }
 
@@ -152,8 +150,12 @@ export class Offline {
   }
 
   #isHere(audio: SongId, library: Library): boolean {
+    const { self, cache } = this.#options;
     const holders = library.entry(audio)?.holders;
-    return holders !== undefined && machinesOf(holders).has(this.#options.self);
+    // A copy outside the cache may not come along with a laptop.
+    const isCached = (): boolean =>
+      library.holders.filesOf(audio).some(({ description }) => cache.complete(description.payload));
+    return holders !== undefined && (holders.owners.includes(self) || (holders.copiers.includes(self) && isCached()));
   }
 
   #describe(
@@ -208,14 +210,12 @@ export class Offline {
       !machinesOf(holders).has(self) && [...machinesOf(holders)].some(machines.lives);
     const isOffsite = (holders: Holders): boolean =>
       this.#options.offsiteRate() !== undefined && isDueOffsite(holders, self, machines);
-    const isUncopied = (holders: Holders): boolean =>
-      (isLacking(holders) && !isOffsite(holders)) ||
-      (fullCopy() === 'all' && holders.owners.includes(self) && !holders.copiers.includes(self));
+    const isUncopied = (holders: Holders): boolean => isLacking(holders) && !isOffsite(holders);
     const pinned = [...this.#kept]
       .flatMap((audio) => library.entry(audio) ?? [])
-      .filter((song) => isLacking(song.holders));
+      .filter(({ audio, holders }) => !this.#isHere(audio, library) && [...machinesOf(holders)].some(machines.lives));
     const isWaiting = this.#enqueue('pin', filesOf(pinned, library));
-    const isCopying = fullCopy() !== 'off' && this.#enqueue('copy', library.encodings(isUncopied));
+    const isCopying = fullCopy() && this.#enqueue('copy', library.encodings(isUncopied));
     const isBackingUp =
       this.#options.offsiteRate() !== undefined && this.#enqueue('offsite', library.encodings(isOffsite));
     if (isWaiting || isCopying || isBackingUp) this.#task.runWithin(RETRY_MS);

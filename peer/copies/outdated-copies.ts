@@ -84,11 +84,16 @@ export class OutdatedCopies {
     });
   }
 
+  /** Call this when copies have returned, or have changed outside the cache. */
+  resume(): void {
+    this.#enqueue(() => this.#load());
+  }
+
   #enqueue(task: () => Promise<void>): void {
     this.#queue.run(task).catch(this.#options.trouble('cannot record the tags of a copy'));
   }
 
-  /** Resumes with the descriptions that were waiting when this computer crashed, or for its backup disk. */
+  /** Resumes with the descriptions that were waiting when this computer crashed, or for an unplugged disk. */
   async #load(): Promise<void> {
     const remove: WithdrawnDescription[] = [];
     for (const description of await this.#saved.all()) {
@@ -163,7 +168,7 @@ export class OutdatedCopies {
     const withdrawn = this.#withdrawn.get(song);
     const entry = library.entry(song);
     // Without an entry, the song was deleted and its record is still to come.
-    if (!withdrawn || !entry) return undefined;
+    if (!withdrawn || !entry || this.#awaitsDisk(withdrawn)) return undefined;
     const live = library.holders.filesOf(song).map(({ description }) => description);
     const described = [...live, ...library.holders.deletedFilesOf(song)];
     const isOutdated =

@@ -18,7 +18,6 @@ import { type Worth, worthOf } from './judge.ts';
 import type { Keeping } from './keeping.ts';
 import { isForeign } from './lans.ts';
 import type { Machines } from './machines.ts';
-import type { FullCopy } from './offline.ts';
 import { hasOnlyMounts, isSpareNeeded, type View } from './protection/rule.ts';
 import type { Trash } from './trash.ts';
 
@@ -32,8 +31,6 @@ export interface RetentionOptions {
   readonly present: View;
   /** The target number of computers for each song. */
   readonly wanted: () => number;
-  /** Whether a copy that no computer describes can still be restored from the backup disk. */
-  readonly isBackup: (payload: PayloadId) => boolean;
   readonly isPinned: (payload: PayloadId) => boolean;
   /** The weight of each song that anyone has liked, listed or played. */
   readonly favourites: () => ReadonlyMap<SongId, number>;
@@ -42,7 +39,7 @@ export interface RetentionOptions {
   readonly keepsLastCopies: (peer: PeerId) => boolean;
   /** Whether files that this computer has announced may be gone from its music folders. */
   readonly mayLackOriginals: () => boolean;
-  readonly fullCopy: () => FullCopy;
+  readonly fullCopy: () => boolean;
   readonly offsiteRate: () => number | undefined;
 }
 
@@ -116,13 +113,13 @@ export class Retention {
   /** Judges a song that, going by the registers, has enough holders without this copy. */
   #judgeSurplus(payload: PayloadId): Worth {
     const { self, catalog, cache, machines, keeping, fullCopy, offsiteRate, mayLackOriginals } = this.#options;
-    if (fullCopy() === 'off' && offsiteRate() === undefined && !mayLackOriginals()) return 'free';
+    if (!fullCopy() && offsiteRate() === undefined && !mayLackOriginals()) return 'free';
     const entry = catalog.current?.entry(keeping.songOf(payload));
     if (!entry?.exists) return 'free';
     if (mayLackOriginals() && entry.holders.owners.includes(self) && cache.complete(payload)) return 'last';
     if (!entry.holders.copiers.includes(self)) return 'free';
     // A full copy on a disk that is too small would otherwise keep evicting one song to fetch another.
-    if (fullCopy() !== 'off') return fullCopy() === 'all' || !entry.is('own') ? 'ordinary' : 'free';
+    if (fullCopy()) return entry.is('own') ? 'free' : 'ordinary';
     return offsiteRate() !== undefined && isForeign(entry.holders, machines) ? 'ordinary' : 'free';
   }
 
@@ -132,7 +129,7 @@ export class Retention {
     if (!library) return 'last';
     const [audio] = library.holders.audiosOf(payload);
     // No computer describes this audio, so only `restore --from` can use it.
-    if (audio === undefined) return this.#options.isBackup(payload) ? 'last' : 'trash';
+    if (audio === undefined) return 'trash';
     const copiers = library.holders.copiesOf(payload).flatMap(({ peer, files }) => (files.length > 0 ? peer : []));
     const stays = (peer: PeerId): boolean => machines.stays(peer) && (peer === self || keepsLastCopies(peer));
     const isLast = worthOf({ self, complete: true, owners: [], copiers, stays, wanted: 1 }) === 'last';

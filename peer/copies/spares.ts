@@ -15,7 +15,6 @@ import type { Copying } from './copying.ts';
 import { isCopiedHere, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 import type { Room } from './messages.ts';
-import type { FullCopy } from './offline.ts';
 import { hasOnlyMounts, sparesFor, type View } from './protection/rule.ts';
 
 const QUEUED_MAX = 64;
@@ -35,7 +34,6 @@ export interface SparesOptions {
   readonly copying: Pick<Copying, 'jobs' | 'takes' | 'want'>;
   readonly recent: View;
   readonly present: View;
-  readonly fullCopy: () => FullCopy;
   readonly giveUp: (payload: PayloadId) => Promise<void>;
   readonly wanted: () => number;
   /** The online computers of this LAN that aren't leaving. */
@@ -85,8 +83,8 @@ export class Spares {
   }
 
   async #yieldToOlderReleases(): Promise<void> {
-    const { self, catalog, present, wanted, fullCopy, giveUp } = this.#options;
-    if (!catalog.holderCounts || fullCopy() === 'all') return;
+    const { self, catalog, present, wanted, giveUp } = this.#options;
+    if (!catalog.holderCounts) return;
     const misleads = (holders: Holders): boolean => misleadsOlderRelease(self, holders, present, wanted());
     for (const song of (await catalog.library()).encodings(misleads)) {
       if (this.#task.isStopped || !misleads(song)) return;

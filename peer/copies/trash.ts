@@ -23,7 +23,7 @@ export interface DeletedSong {
   readonly bytes: number;
   /** The computers that have a complete copy. */
   readonly copiers: readonly PeerId[];
-  /** This computer's backup disk has a copy, but is unplugged. */
+  /** This computer has a copy on a disk that is unplugged. */
   readonly isUnplugged?: boolean;
   /** The number of songs that left the library: 0 if another encoding remains, several for a cue sheet's image. */
   readonly vanished: number;
@@ -46,6 +46,8 @@ export interface TrashOptions extends EmptyingsOptions {
   readonly catalog: Pick<Catalog, 'complete' | 'current' | 'holdingsOf' | 'settled'>;
   readonly cache: Pick<ChunkCache, 'delete' | 'has'>;
   readonly isUnplugged?: (payload: PayloadId) => boolean;
+  /** Whether a copy may be kept for longer than it is listed, until the trash is emptied. */
+  readonly outlastsTrash?: (payload: PayloadId) => boolean;
   readonly seen: Pick<SeenDeletions, 'add' | 'timeOf'>;
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
   /** Called when songs have entered the trash, or were emptied from it. */
@@ -176,6 +178,10 @@ export class Trash {
     return this.#timeOf(file).ageMs < TRASH_KEPT_MS && !this.#emptyings.has(file);
   }
 
+  isEmptied(deletion: Deletion): boolean {
+    return this.#emptyings.has(deletion);
+  }
+
   /** Whether the file of an undone upload has neither expired nor been emptied. The first call starts its 30 days. */
   keepsUndone({ song, file }: { readonly song: SongId; readonly file: FileId }, undoneAtMs: WallClock): boolean {
     const { catalog, seen } = this.#options;
@@ -211,7 +217,7 @@ export class Trash {
   /** Makes every computer delete its copies of the songs that are listed here. Offline ones do so when they return. */
   async empty(): Promise<Acknowledgement> {
     const records = await this.#listedRecords();
-    return this.#write(this.#emptyings.changesForAll(records));
+    return this.#write(this.#emptyings.changesForAll([...records, ...this.#expiredRecords()]));
   }
 
   /** Like `empty`, for those of these songs that are listed. Release 0.3 keeps its copies until they expire. */
@@ -223,6 +229,14 @@ export class Trash {
     const changes = this.#emptyings.changesFor(records);
     const acknowledged = changes.length > 0 ? await this.#write(changes) : 'replicated';
     return { acknowledged, removed: new Set(records.map(({ song }) => song)).size };
+  }
+
+  /** The deletions that are no longer listed, but whose songs are still stored outside the cache. */
+  #expiredRecords(): DeletedFile[] {
+    const { catalog, outlastsTrash } = this.#options;
+    const library = catalog.current;
+    const records = library ? [...library.holders.deletedAudios()].flatMap((song) => deletionsOf(library, song)) : [];
+    return records.filter((record) => !this.isRestorable(record) && outlastsTrash?.(record.payload));
   }
 
   async #listedRecords(): Promise<DeletedFile[]> {

@@ -207,7 +207,7 @@ export class Core {
       session,
       self: () => this.id,
       musicFolders: folders,
-      isCopiesDiskMissing: () => options.cacheLocation.isMissing,
+      isCopiesDiskMissing: async () => options.cacheLocation.isMissing || (await session()).backupDisks.isMissing,
       presentRoots: music.presentRoots,
       isFolderMissing: music.folderMissing,
       leftBehind: (library) => leftBehind.missingFrom(library),
@@ -289,6 +289,7 @@ export class Core {
     shutdown.add(() => this.uploads.stop());
     this.storage = new StorageSettings({
       name: () => this.name,
+      listDrives: music.listDrives,
       location: options.cacheLocation,
       settings: machine.settings,
       current,
@@ -517,7 +518,7 @@ export class Core {
       },
       disk: failure === undefined ? 'ok' : failure.code === 'DISK_FULL' ? 'full' : 'failing',
       database,
-      copiesDiskMissing: this.#options.cacheLocation.isMissing,
+      copiesDiskMissing: this.#options.cacheLocation.isMissing || session.backupDisks.isMissing,
       music,
       nameOf: this.nameOf,
     });

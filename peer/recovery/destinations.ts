@@ -21,7 +21,7 @@ export interface NamedSong extends SidecarFacts {
   readonly readCompanion: (id: string) => Promise<Uint8Array>;
 }
 
-function withFolder(name: FileName): FileName {
+export function withFolder(name: FileName): FileName {
   if (name.folder === '') return name;
   const moved = <T extends FileName | SidecarName>(each: T): T => ({ ...each, path: `${name.folder}/${each.path}` });
   const { cover, artistPicture, lyrics, sheet } = name;

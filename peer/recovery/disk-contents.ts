@@ -46,7 +46,7 @@ export class DiskContents {
     this.#listings = listings;
   }
 
-  static async of({ folders }: DiskHouse): Promise<DiskContents> {
+  static async of({ folders }: Pick<DiskHouse, 'folders'>): Promise<DiskContents> {
     const listings = new Map<string, string[]>();
     for (const folder of folders) {
       const names: string[] = [];

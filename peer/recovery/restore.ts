@@ -60,7 +60,7 @@ export interface RestoreOptions {
   /** The real paths of the music folders that are connected. */
   readonly presentRoots: () => Promise<readonly string[]>;
   readonly isFolderMissing: () => boolean | undefined;
-  readonly isCopiesDiskMissing: () => boolean;
+  readonly isCopiesDiskMissing: () => Promise<boolean>;
   /** The files in the caches of previous networks that this library lacks. */
   readonly leftBehind: (library: Library) => readonly StoredFile[];
   readonly files: Pick<FileStore, 'pathsOfFile'>;
@@ -224,7 +224,9 @@ export class Restore {
       const stored = leftBehind(library).map((file) => storedSource(file, self()));
       const plan = planForCopies(library, (peer) => catalog.leaves(peer), stored);
       if (plan.files.length > 0) return plan;
-      const hint = this.#options.isCopiesDiskMissing() ? ", unless they are on this computer's disconnected disk" : '';
+      const hint = (await this.#options.isCopiesDiskMissing())
+        ? ", unless they are on this computer's disconnected disk"
+        : '';
       throw new PeerError('NOT_FOUND', `there are no songs that exist only as copies${hint}`);
     }
     const chosen = songs && new Set(songs);

@@ -2,9 +2,10 @@
 // ones are kept.
 import { basename, extname } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
+import { lyricsId as textId } from '../../lib/music/sidecars.ts';
 import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
 import type { ArtistPicture } from '../../lib/music/file-details.ts';
-import type { FileName } from '../../storage/cache/file-name.ts';
+import type { FileName, SidecarName } from '../../storage/cache/file-name.ts';
 import { parseLyrics } from '../../storage/scanner/tags/lyrics.ts';
 import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
 import { pictureTypeOf } from '../library/picture-type.ts';
@@ -13,7 +14,9 @@ import type { Source } from './restore-plan.ts';
 
 const PICTURE_EXTENSIONS = ['jpg', 'png', 'webp', 'gif', 'avif', 'bmp'];
 
-interface Sidecar {
+export interface Sidecar {
+  /** The id that `isCompanion` checks. */
+  readonly content: string;
   /** The path without its extension. */
   readonly stem: string;
   /** The usual one first. */
@@ -44,18 +47,24 @@ export function sidecarFactsOf({ planned, cueTracks }: Pick<Source, 'planned' | 
 
 const stemOf = (path: string): string => path.slice(0, -extname(path).length);
 
-const exactly = (path: string, read: Sidecar['read']): Sidecar => ({
+const exactly = ({ path, content }: SidecarName, read: ReadCompanion): Sidecar => ({
+  content,
   stem: stemOf(path),
   extensions: [extname(path).slice(1)],
-  read,
+  read: () => read(content),
 });
+
+/** A cue sheet has no id of its own, and is text like lyrics. */
+const cueSheet = (path: string, bytes: Uint8Array): Sidecar =>
+  exactly({ path, content: textId(bytes) }, async () => bytes);
 
 const folderOf = (path: string): string => path.slice(0, -basename(path).length);
 
-const picture = (stem: string, read: Sidecar['read']): Sidecar => ({
+const picture = (stem: string, content: string, read: ReadCompanion): Sidecar => ({
+  content,
   stem,
   extensions: PICTURE_EXTENSIONS,
-  read,
+  read: () => read(content),
   extensionOf: (bytes) => PICTURE_EXTENSIONS.find((each) => pictureTypeOf(bytes) === `image/${each}`),
 });
 
@@ -65,12 +74,12 @@ function* artistPictureOf(
   read: ReadCompanion,
 ): Generator<Sidecar> {
   const stored = name?.artistPicture;
-  if (stored) yield exactly(stored.path, () => read(stored.content));
+  if (stored) yield exactly(stored, read);
   if (stored !== undefined || !artistPicture || artistPicture.place === 'tags') return;
   // A path from tags is "Artist/Album/Song", whereas the folders above a stored path could be anyone's.
   const isAbove = !name && artistPicture.place === 'artist folder';
   const folder = isAbove ? folderOf(folderOf(path).slice(0, -1)) : folderOf(path);
-  yield picture(`${folder}artist`, () => read(artistPicture.id));
+  yield picture(`${folder}artist`, artistPicture.id, read);
 }
 
 function* sidecarsOf(
@@ -82,20 +91,25 @@ function* sidecarsOf(
   const { cover, lyrics, sheet }: Partial<FileName> = name?.path === path ? name : {};
   const stem = stemOf(path);
   const [first, ...others] = cueTracks;
-  if (cover) yield exactly(cover.path, () => read(cover.content));
-  if (cover === undefined && coverId !== '') yield picture(`${folderOf(path)}cover`, () => read(coverId));
-  if (lyrics) yield exactly(lyrics.path, () => read(lyrics.content));
+  if (cover) yield exactly(cover, read);
+  if (cover === undefined && coverId !== '') yield picture(`${folderOf(path)}cover`, coverId, read);
+  if (lyrics) yield exactly(lyrics, read);
   if (lyrics === undefined && lyricsId !== '')
     yield {
+      content: lyricsId,
       stem,
       extensions: ['lrc', 'txt'],
       read: () => read(lyricsId),
       extensionOf: (bytes) => (parseLyrics(readPlainText(bytes))?.synced ? 'lrc' : 'txt'),
     };
-  if (sheet) yield exactly(sheet.path, async () => Buffer.from(sheet.content, 'base64'));
-  if (sheet === undefined && first)
-    yield exactly(`${stem}.cue`, async () => cueSheetOf(basename(path), [first, ...others]));
+  if (sheet) yield cueSheet(sheet.path, Buffer.from(sheet.content, 'base64'));
+  if (sheet === undefined && first) yield cueSheet(`${stem}.cue`, cueSheetOf(basename(path), [first, ...others]));
 }
+
+export const sidecarsBeside = (path: string, facts: SidecarFacts, read: ReadCompanion): Sidecar[] => [
+  ...sidecarsOf(path, facts, read),
+  ...artistPictureOf(path, facts, read),
+];
 
 export class Sidecars {
   readonly #target: Target;
@@ -110,7 +124,7 @@ export class Sidecars {
 
   /** @param path of the song @param read fetches a cover or lyrics by id */
   async restore(path: string, facts: SidecarFacts, read: ReadCompanion): Promise<void> {
-    for (const sidecar of [...sidecarsOf(path, facts, read), ...artistPictureOf(path, facts, read)]) {
+    for (const sidecar of sidecarsBeside(path, facts, read)) {
       const key = `${sidecar.stem}.${sidecar.extensions[0]}`;
       await this.#turns.run(key, () => this.#write(key, sidecar));
     }

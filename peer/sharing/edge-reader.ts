@@ -16,7 +16,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { firstToRead, diskSource, type Race } from '../../storage/files/first-to-read.ts';
-import type { Edge, LocalFiles } from '../../storage/local-files.ts';
+import type { Edge, LocalSongs } from '../../storage/local-files.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
 import { EDGE_METHOD, edgeParams, type Providers } from './requests.ts';
@@ -26,7 +26,7 @@ import { hereOrFetched, skipUnlessAway } from './waiting.ts';
 const EDGES_KEPT = 256;
 
 export interface EdgeReaderOptions {
-  readonly local: LocalFiles;
+  readonly local: LocalSongs;
   readonly cache: Pick<ChunkCache, 'readEdge' | 'filesOf' | 'folder'>;
   readonly providers: Providers;
   /** Called when a peer sends an edge that fails verification. */

@@ -8,6 +8,7 @@ import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Edge } from '../../storage/local-files.ts';
 import type { EdgeReader } from './edge-reader.ts';
 import type { PayloadReader } from './payload-reader.ts';
+import type { Reach } from './reach.ts';
 
 export interface FileRange {
   readonly file: FileDescription;
@@ -22,6 +23,7 @@ export interface FileRange {
   readonly isBackground?: boolean;
   /** As in `PayloadRange`. */
   readonly isDamageAllowed?: boolean;
+  readonly reach?: Reach;
   readonly signal?: AbortSignal;
 }
 
@@ -86,8 +88,8 @@ export class FileReader {
     // Requesting the audio together with a distant header saves a round trip. A large cover needs the link for itself.
     const onDistant = file.prefixBytes <= PIECE_BYTES_MAX ? startAudio : undefined;
     const hasPrefix = start < payloadStart && start < end;
-    const prefix = hasPrefix ? this.#edges.read(file, 'prefix', { signal: stop, onDistant }) : none;
-    const suffix = end > payloadEnd && start < end ? this.#edges.read(file, 'suffix', { signal: stop }) : none;
+    const prefix = hasPrefix ? this.#edges.read(file, 'prefix', { signal: stop, reach: how.reach, onDistant }) : none;
+    const suffix = end > payloadEnd && start < end ? this.#edges.read(file, 'suffix', { signal: stop, reach: how.reach }) : none;
     // Looked at only when its turn comes.
     suffix.catch(() => {});
     try {

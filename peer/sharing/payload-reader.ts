@@ -8,7 +8,7 @@ import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { isStalled, diskSource, type Race, skipIfSlow } from '../../storage/files/first-to-read.ts';
-import type { LocalFiles } from '../../storage/local-files.ts';
+import type { LocalSongs } from '../../storage/local-files.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
 import { NEARBY, type Reach } from './reach.ts';
@@ -29,6 +29,8 @@ export interface PayloadRange {
   readonly isUncached?: boolean | undefined;
   /** Nobody is listening, so it reads only from the LAN, with the priority of a copy. */
   readonly isBackground?: boolean | undefined;
+  /** The computers that may be asked, if not the usual ones. */
+  readonly reach?: Reach | undefined;
   /** Serves the damaged chunks of a local file as they are, because no other computer has the song. */
   readonly isDamageAllowed?: boolean | undefined;
   readonly signal?: AbortSignal;
@@ -46,7 +48,7 @@ export interface PayloadFill {
 }
 
 export interface PayloadReaderOptions {
-  readonly local: LocalFiles;
+  readonly local: LocalSongs;
   readonly cache: ChunkCache;
   readonly providers: Providers;
   readonly onLiar: (peer: PeerId, payload: PayloadId) => void;
@@ -76,7 +78,7 @@ interface Shared {
 }
 
 export class PayloadReader {
-  readonly #local: LocalFiles;
+  readonly #local: LocalSongs;
   readonly #cache: ChunkCache;
   readonly #stats: ExchangeStats;
   readonly #clock: Clock;
@@ -128,7 +130,7 @@ export class PayloadReader {
       aheadChunks: aheadBytes === undefined ? undefined : Math.ceil(aheadBytes / CHUNK_BYTES) + 1,
       isUncached,
       isBackground,
-      join: () => this.#join(payload, payloadBytes, isBackground ? NEARBY : undefined),
+      join: () => this.#join(payload, payloadBytes, range.reach ?? (isBackground ? NEARBY : undefined)),
       leave: (fetch, lingers) => this.#leave(payload, fetch, { lingers }),
     });
     const first = Math.floor(start / CHUNK_BYTES);

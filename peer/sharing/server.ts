@@ -6,7 +6,7 @@ import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { firstToRead, diskSource, type Race } from '../../storage/files/first-to-read.ts';
-import type { LocalFiles } from '../../storage/local-files.ts';
+import type { LocalSongs } from '../../storage/local-files.ts';
 import {
   CHUNK_METHOD,
   EDGE_METHOD,
@@ -37,7 +37,7 @@ export interface ServedBytes {
 export type ByteHandler = (params: unknown, asker: Asker) => Promise<ServedBytes>;
 
 export interface ChunkServerOptions {
-  readonly local: LocalFiles;
+  readonly local: LocalSongs;
   readonly cache: ChunkCache;
   /** Somebody fetches to listen, and not for a copy. */
   readonly onListened?: (payload: PayloadId) => void;
@@ -61,7 +61,10 @@ export function chunkHandlers({
 
   const manifest: ByteHandler = async (params, { signal }) => {
     const { payload, number: offset } = parsePayloadParams(params);
-    const sources = [() => local.manifestOf(payload), ...cached(cache.has(payload), () => cache.manifestOf(payload))];
+    const sources = [
+      (race: Race) => local.manifestOf(payload, race),
+      ...cached(cache.has(payload), () => cache.manifestOf(payload)),
+    ];
     const whole = await unlessAborted(firstToRead(sources), signal);
     if (whole === null) throw new PeerError('NOT_FOUND', 'that payload is not here');
     return { bytes: whole.subarray(offset, offset + PIECE_BYTES_MAX) };

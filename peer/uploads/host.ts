@@ -3,16 +3,17 @@ import type { Tasks } from '../../lib/async/tasks.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock } from '../../lib/time.ts';
+import type { StoredSongs } from '../../storage/backup-disk/stored-songs.ts';
 import type { NetworkCache } from '../../storage/cache/network-cache.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
-import type { FullCopy } from '../copies/offline.ts';
 import type { View } from '../copies/protection/rule.ts';
 import type { Trash } from '../copies/trash.ts';
 import type { Members } from '../members/members.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
+import type { CachedCopies } from '../verification/cached-copies.ts';
 import type { Originals } from '../verification/originals.ts';
 
 export interface UploadHost {
@@ -30,6 +31,9 @@ export interface UploadHost {
       readonly members: Members;
       readonly trash: Pick<Trash, 'keepsUndone'>;
       readonly cache: NetworkCache;
+      readonly cachedCopies: CachedCopies;
+      readonly sharing: { readonly storedSongs: StoredSongs };
+      readonly backupDisks: { readonly roomBytes: number };
       readonly neighbours: { readonly paths: Paths };
       readonly places: { readonly present: View };
       readonly copies: { readonly wanted: number };
@@ -38,7 +42,6 @@ export interface UploadHost {
   readonly music: {
     readonly files: FileStore;
     readonly originals: Originals;
-    fullCopy(): FullCopy;
     rescan(): void;
     presentRoots(): Promise<readonly string[]>;
   };

@@ -124,7 +124,8 @@ export class LocalReceiver implements Receiver {
   async hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean> {
     const { core, music } = this.#host;
     const beside = isCopy ? undefined : await new CompanionFiles(music.files).read(id, file);
-    return Boolean(beside ?? (await (await core.session()).cache.companions.read(id)));
+    const { cache, sharing } = await core.session();
+    return Boolean(beside ?? (await sharing.storedSongs.readSidecar(id)) ?? (await cache.companions.read(id)));
   }
 
   async changed(): Promise<null> {
@@ -180,7 +181,7 @@ export class LocalReceiver implements Receiver {
     const { core, music } = this.#host;
     const pace = (): void => this.#signal.throwIfAborted();
     pace();
-    const { neighbours, cache } = await core.session();
+    const { neighbours, cachedCopies } = await core.session();
     const isHere = peer === core.id;
     if (companion)
       return (isHere ? this : remoteReceiver(peer, neighbours.paths)).hasCompanion(
@@ -188,7 +189,7 @@ export class LocalReceiver implements Receiver {
         description.file,
         !isOriginal,
       );
-    const stores = { files: music.files, originals: music.originals, cache: cache.chunks };
+    const stores = { files: music.files, originals: music.originals, cache: cachedCopies };
     const answer = isHere
       ? verifyHere(stores, { payload: description.payload, file: description.file, isCopy: !isOriginal }, pace)
       : verifyRemoteFile(check, neighbours.paths, this.#signal);
@@ -222,7 +223,7 @@ export class LocalReceiver implements Receiver {
         catalog,
         computers,
         present: session.places.present,
-        backsUp: this.#host.music.fullCopy() === 'all' ? core.id : undefined,
+        backsUp: session.backupDisks.roomBytes > 0 ? core.id : undefined,
         keepsCopies: session.copies.wanted > 1,
         verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
       })),

@@ -1,8 +1,8 @@
 // Verifies the copies that this computer stores for one network, and waits for damaged ones to be replaced.
-import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
+import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { CopyVerdict } from '../../storage/cache/verify-copy.ts';
+import { type CopyVerdict, worstOf } from '../../storage/cache/verify-copy.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import type { Pace } from '../../storage/files/read-hashes.ts';
@@ -16,6 +16,13 @@ export interface CachedCopiesOptions {
   readonly clock: Clock;
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'payloads' | 'verify'>;
   readonly catalog: Pick<Catalog, 'audiosOf' | 'complete' | 'encoding' | 'recordings'>;
+  /** The copies on backup disks. */
+  readonly disks: {
+    readonly payloads: readonly PayloadId[];
+    filesOf(payload: PayloadId): readonly FileId[];
+    verify(payload: PayloadId, pace: Pace): Promise<CopyVerdict>;
+    repair(): Promise<void>;
+  };
   readonly copies: {
     repair(payload: PayloadId): Promise<void>;
     isFetching(payload: PayloadId): boolean;
@@ -31,29 +38,35 @@ export class CachedCopies {
 
   /** In order. Songs that were only played in part are not copies. */
   get payloads(): PayloadId[] {
-    const { cache } = this.#options;
-    return cache
-      .payloads()
-      .filter((payload) => cache.complete(payload) || this.#lacksChunks(payload))
-      .sort();
+    const { cache, disks } = this.#options;
+    const cached = cache.payloads().filter((payload) => cache.complete(payload) || this.#lacksChunks(payload));
+    return [...new Set([...cached, ...disks.payloads])].sort();
+  }
+
+  filesOf(payload: PayloadId): FileId[] {
+    const { cache, disks } = this.#options;
+    return [...cache.filesOf(payload), ...disks.filesOf(payload)];
   }
 
   /** The cache reports any damage, which starts a download. @throws as `ChunkCache.verify` does */
   async verify(payload: PayloadId, pace: Pace): Promise<CopyVerdict> {
-    return this.#lacksChunks(payload) ? 'damaged' : this.#options.cache.verify(payload, pace);
+    const { cache, disks } = this.#options;
+    const cached = this.#lacksChunks(payload) ? 'damaged' : await cache.verify(payload, pace);
+    return worstOf([cached, await disks.verify(payload, pace)]);
   }
 
   /** Waits for the download, unless it has failed or is held up by playback. Then it is retried in the background. */
   async replace(payload: PayloadId, signal: AbortSignal): Promise<'replaced' | 'damaged' | 'absent'> {
-    const { self, clock, cache, copies } = this.#options;
+    const { self, clock, disks, copies } = this.#options;
+    const wasOnDisk = disks.filesOf(payload).length > 0;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      await copies.repair(payload);
+      await Promise.all([copies.repair(payload), disks.repair()]);
       while (copies.isFetching(payload)) await sleep(clock, POLL_MS, signal);
-      const verdict = await cache.verify(payload, () => signal.throwIfAborted());
-      if (verdict === 'intact' && cache.filesOf(payload).length > 0) return 'replaced';
+      const verdict = await this.verify(payload, () => signal.throwIfAborted());
+      if (verdict === 'intact' && (wasOnDisk ? disks : this).filesOf(payload).length > 0) return 'replaced';
     }
     // The copy of a song that is in a music folder here isn't needed, so it is not downloaded again.
-    return (await this.#songOf(payload))?.owners.includes(self) ? 'absent' : 'damaged';
+    return !wasOnDisk && (await this.#songOf(payload))?.owners.includes(self) ? 'absent' : 'damaged';
   }
 
   /** Empty for a song that nobody knows any more. */

@@ -30,6 +30,10 @@ const noteIn = (folder: string): Promise<string> =>
     isDiskFault(error) && codeOf(error) !== 'EIO' ? Promise.reject(error) : '',
   );
 
+/** Undefined for release 0.4, which wrote no note. */
+export const writerOfNote = async (folder: string): Promise<PeerId | undefined> =>
+  /^Written by computer (\w{32})/m.exec(await noteIn(folder))?.[1] as PeerId | undefined;
+
 export async function writeNote(folder: string, computer: PeerId): Promise<void> {
   const note = noteFor(computer);
   if ((await noteIn(folder)) !== note) await saveFile(join(folder, NOTE), note, { mode: 0o666 });

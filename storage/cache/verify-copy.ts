@@ -105,3 +105,7 @@ async function reading<T>(path: string, read: (handle: FileHandle) => Promise<T>
     throw error;
   }
 }
+
+/** The verdict on a song that may have copies in several places. */
+export const worstOf = (verdicts: readonly CopyVerdict[]): CopyVerdict =>
+  (['damaged', 'intact'] as const).find((verdict) => verdicts.includes(verdict)) ?? 'absent';

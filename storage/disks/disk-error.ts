@@ -37,11 +37,10 @@ export class DiskError extends PeerError {
 }
 
 /** A FAT folder has 65,536 slots. The long names of one copy take 15, and 7 more with a cover file. */
-export const FAT_SONGS_MAX = Math.floor(65_536 / 15);
 export const FAT_LIMIT = 'FAT32 holds only about 3,000 to 4,000 copies; use a disk formatted as exFAT or NTFS';
 
 /** Only Linux has a fixed number for it. */
-export const isFat = ({ type }: Pick<StatsFs, 'type'>): boolean => type === 0x4d44;
+const isFat = ({ type }: Pick<StatsFs, 'type'>): boolean => type === 0x4d44;
 
 /** FAT reports a folder that has no slots left as a full disk. */
 export const isFolderFull = (error: unknown, disk: StatsFs | undefined): boolean =>

@@ -29,8 +29,14 @@ function stateOf({ file, previous, holdings, isCopied }: FileFacts): LabelledFil
   return holdings.some(isThis) || !holdings.some(isHere) ? 'deleted' : 'retagged';
 }
 
-function namesOf({ previous, newNames }: FileFacts, originals: readonly Holding[]): FileName[] {
-  const earlier = previous?.names ?? [];
+interface NameFacts {
+  readonly earlier: readonly FileName[];
+  readonly newNames: readonly FileName[];
+  readonly originals: readonly Pick<Holding, 'origin'>[];
+}
+
+/** The names of a file's present owners, or else the last ones that were known. */
+export function mergeNames({ earlier, newNames, originals }: NameFacts): FileName[] {
   const updated = newNames.map((name) => ({
     ...earlier.find(({ computer, path }) => computer === name.computer && path === name.path),
     ...name,
@@ -49,5 +55,11 @@ export function labelFor(facts: FileFacts): LabelledFile {
   const descriptions = whole
     ? [whole, ...cueTracksOf(used)].map((each) => Buffer.from(encodeHolding(each)).toString('base64'))
     : (previous?.descriptions ?? []);
-  return { file, song, state: stateOf(facts), names: namesOf(facts, originals), descriptions };
+  return {
+    file,
+    song,
+    state: stateOf(facts),
+    names: mergeNames({ ...facts, earlier: previous?.names ?? [], originals }),
+    descriptions,
+  };
 }

@@ -35,8 +35,6 @@ export class Labeller {
   readonly #options: LabellerOptions;
   readonly #backlog: Backlog;
   readonly #turns = new KeyedQueue();
-  /** Copies that the catalog no longer describes, and whose labels say that they were deleted or retagged. */
-  readonly #obsolete = new Set<PayloadId>();
   /** Retagging an Ogg file changes its payload. The earlier one stands in for the song until the new one is copied. */
   readonly #standIns = new Map<SongId, PayloadId>();
   #hasReported = false;
@@ -81,12 +79,6 @@ export class Labeller {
     return eachOf(files, (named) => this.#update(named.payload, named));
   }
 
-  /** Whether `restore --from` may need a copy that the catalog doesn't describe, as after damage to the database. */
-  isBackup(payload: PayloadId): boolean {
-    const { cache } = this.#options;
-    return cache.isOnChosenDisk && cache.chunks.filesOf(payload).length > 0 && !this.#obsolete.has(payload);
-  }
-
   #registerChanged({ after }: RegisterChange): void {
     const { chunks } = this.#options.cache;
     const ids = chunks.songs > 0 ? parseDescriptionKey(after.key) : undefined;
@@ -105,8 +97,6 @@ export class Labeller {
       const files = await this.#labelOf({ payload, song }, previous, received);
 
       const isCurrent = files.some(({ state }) => state === 'current');
-      if (described || isCurrent) this.#obsolete.delete(payload);
-      else this.#obsolete.add(payload);
       const standIn = this.#standIns.get(song);
       if (this.#standIns.delete(song) && standIn && described) this.changed(standIn);
       if (!described && isCurrent && (song as string) !== payload) this.#standIns.set(song, payload);

@@ -1,6 +1,6 @@
 // Stores people's own file and folder names with the copies of their songs, and finds them again for a restore.
 import { codeOf, PeerError } from '../../../lib/errors.ts';
-import type { PayloadId, PeerId } from '../../../lib/ids.ts';
+import type { FileId, PayloadId, PeerId } from '../../../lib/ids.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import { readLabel } from '../../../storage/cache/labels.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
@@ -12,6 +12,7 @@ import {
   encodeCopiedFile,
   encodeNames,
   KEEP_NAMES_METHOD,
+  type NamedFile,
   parseCopiedFile,
   parseKeepNames,
   parseNames,
@@ -28,21 +29,34 @@ type StoredNamesOptions = Omit<LabellerOptions & NameSenderOptions, 'fileNames'>
 export const namesInCache = async (cache: string, { payload, file }: CopiedFile): Promise<readonly FileName[]> =>
   (await readLabel(cache, payload)).find((each) => each.file === file)?.names ?? [];
 
+/** Keeps the names of copies that aren't in the cache. */
+export interface NameKeeper {
+  changed(payload: PayloadId): void;
+  reviewAll(): void;
+  namesOf(file: FileId): readonly FileName[];
+  keep(files: readonly NamedFile[], owner: PeerId): Promise<void>;
+}
+
 export class StoredNames {
   readonly labeller: Labeller;
   readonly #options: StoredNamesOptions;
-  readonly #own: OwnFileNames;
+  readonly own: OwnFileNames;
+  readonly #keepers: NameKeeper[] = [];
 
   constructor(options: StoredNamesOptions) {
     this.#options = options;
-    this.#own = new OwnFileNames(options.self, options.machine);
-    this.labeller = new Labeller({ ...options, fileNames: this.#own });
+    this.own = new OwnFileNames(options.self, options.machine);
+    this.labeller = new Labeller({ ...options, fileNames: this.own });
+  }
+
+  addKeeper(keeper: NameKeeper): void {
+    this.#keepers.push(keeper);
   }
 
   /** Call this after the catalog has begun to load. */
   start(): void {
     const { machine, shutdown } = this.#options;
-    const parts = [this.labeller, new NameSender({ ...this.#options, fileNames: this.#own })];
+    const parts = [this.labeller, ...this.#keepers, new NameSender({ ...this.#options, fileNames: this.own })];
     this.labeller.start();
     let known: string | undefined;
     // A file's name depends on which other music folders there are.
@@ -60,23 +74,25 @@ export class StoredNames {
   }
 
   handlers(): ReadonlyMap<string, Handler> {
-    const { self, cache, catalog, members, shutdown } = this.#options;
+    const { self, catalog, members, shutdown } = this.#options;
     const keep: Handler = async (params, { peer }) => {
       if (shutdown.hasBegun) throw new PeerError('CLOSED', 'spotify-peer is stopping');
       const files = parseKeepNames(params).map((file) => ({
         ...file,
         names: file.names.filter(({ computer }) => computer === peer),
       }));
-      await this.labeller.keep(files).catch((cause: unknown) => {
-        throw new PeerError('DATA_FOLDER_UNUSABLE', 'the file names could not be saved', { cause });
-      });
+      await Promise.all([this.labeller, ...this.#keepers].map((keeper) => keeper.keep(files, peer))).catch(
+        (cause: unknown) => {
+          throw new PeerError('DATA_FOLDER_UNUSABLE', 'the file names could not be saved', { cause });
+        },
+      );
       return { kind: 'value', value: null };
     };
     const stored: Handler = async (params, { peer }) => {
       if (members.mayBeApart(peer)) throw new PeerError('FORBIDDEN', 'that computer is not in this house');
       const file = parseCopiedFile(params);
       const isOnline = (owner: PeerId): boolean => owner === self || members.isOnline(owner);
-      const names = await namesInCache(cache.folder, file);
+      const names = await this.#stored(file);
       return {
         kind: 'value',
         value: encodeNames(await namesToDisclose(names, file, { asker: peer, catalog, isOnline })),
@@ -88,10 +104,15 @@ export class StoredNames {
     ]);
   }
 
+  async #stored(copied: CopiedFile): Promise<readonly FileName[]> {
+    const cached = await namesInCache(this.#options.cache.folder, copied);
+    return cached.length > 0 ? cached : this.#keepers.flatMap((keeper) => keeper.namesOf(copied.file));
+  }
+
   /** @returns undefined if none of the computers that have the file answered @throws PeerError FORBIDDEN */
   async find(file: CopiedFile, providers: readonly PeerId[]): Promise<readonly FileName[] | undefined> {
-    const { self, cache, members } = this.#options;
-    const stored = await namesInCache(cache.folder, file);
+    const { self, members } = this.#options;
+    const stored = await this.#stored(file);
     if (stored.length > 0) return stored;
     let isAnswered = providers.includes(self);
     for (const peer of providers.filter((each) => each !== self && members.isOnline(each))) {
@@ -108,6 +129,6 @@ export class StoredNames {
         isAnswered ||= codeOf(error) === 'UNSUPPORTED';
       }
     }
-    return isAnswered ? this.#own.of(file.file) : undefined;
+    return isAnswered ? this.own.of(file.file) : undefined;
   }
 }

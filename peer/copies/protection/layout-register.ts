@@ -28,6 +28,12 @@ const hashed = (ids: readonly string[]): string[] =>
     .map((id) => createHash('sha256').update(id).digest('base64url').slice(0, ID_CHARACTERS))
     .sort();
 
+/** A disk with too many ids to list becomes unknown, because any that were left out would look independent. */
+export const opaqueDisk = ({ ids, isShare }: Disk): Disk => ({
+  ids: new Set(ids).size > DISK_LAYOUT_MAX.ids ? [] : hashed(ids),
+  isShare,
+});
+
 /** Replaces names with hashes. Music disks of one kind are merged, since an original may be on any of them. */
 export function opaque({ music, spares, addresses }: Layout): Layout {
   const kinds = new Map<string, Disk>();
@@ -35,12 +41,7 @@ export function opaque({ music, spares, addresses }: Layout): Layout {
     const kind = `${isShare} ${ids.length > 0}`;
     kinds.set(kind, { ids: [...(kinds.get(kind)?.ids ?? []), ...ids], isShare });
   }
-  // A disk with too many ids to list becomes unknown, because any that were left out would look independent.
-  const hide = ({ ids, isShare }: Disk): Disk => ({
-    ids: new Set(ids).size > DISK_LAYOUT_MAX.ids ? [] : hashed(ids),
-    isShare,
-  });
-  return { music: [...kinds.values()].map(hide), spares: hide(spares), addresses: hashed(addresses) };
+  return { music: [...kinds.values()].map(opaqueDisk), spares: opaqueDisk(spares), addresses: hashed(addresses) };
 }
 
 export const diskTuple = ({ isShare, ids }: Disk): unknown => [isShare, ids];

@@ -9,6 +9,7 @@ import type { Trouble } from '../../../lib/log.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Shutdown } from '../../../lib/async/shutdown.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
+import type { Disk } from '../../../storage/disks/disk.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { Members } from '../../members/members.ts';
@@ -27,6 +28,8 @@ export interface PlacesOptions {
   readonly self: PeerId;
   readonly clock: Clock;
   readonly machine: { readonly layout: () => Promise<Layout> };
+  /** The disk that stands for all of this computer's copies, given that of its cache. */
+  readonly diskOfCopies: (cacheDisk: Disk) => Disk;
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: Pick<Replica, 'listen' | 'write'>;
   readonly catalog: Pick<Catalog, 'counts' | 'leaves' | 'onChange'>;
@@ -49,6 +52,7 @@ export class Places extends EventEmitter<{ change: [] }> {
   readonly #options: PlacesOptions;
   readonly #published = new Map<PeerId, DatedLayout>();
   readonly #task: Task;
+  #measured: Layout | undefined;
   #own: Layout | undefined;
   #hasSongs = false;
 
@@ -57,7 +61,10 @@ export class Places extends EventEmitter<{ change: [] }> {
     this.#options = options;
     const { self, clock, replica, catalog, members, shutdown, tasks } = options;
     const onError = options.trouble("cannot identify this computer's disks");
-    this.#task = tasks.add('disks', { repeatMs: CHECK_MS, mayHang: true, onError }, (signal) => this.#publish(signal));
+    this.#task = tasks.add('disks', { repeatMs: CHECK_MS, mayHang: true, onError }, async (signal) => {
+      this.#measured = await options.machine.layout();
+      if (!signal.aborted) await this.publish();
+    });
     const layoutOf: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
     const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
     this.present = { layoutOf, counts: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
@@ -95,16 +102,19 @@ export class Places extends EventEmitter<{ change: [] }> {
     return this.#task.runNow();
   }
 
-  async #publish(signal: AbortSignal): Promise<void> {
-    const { self, clock, machine, replica } = this.#options;
-    const layout = opaque(await machine.layout());
-    if (signal.aborted) return;
+  /** Publishes any change of `diskOfCopies`, ahead of whatever is written after this call. Never rejects. */
+  async publish(): Promise<void> {
+    const { self, clock, diskOfCopies, replica } = this.#options;
+    if (!this.#measured || this.#task.isStopped) return;
+    const layout = opaque({ ...this.#measured, spares: diskOfCopies(this.#measured.spares) });
+    const isFirst = this.#own === undefined;
     const hasChanged = !isDeepStrictEqual(layout, this.#own);
     this.#own = layout;
     if (hasChanged) this.emit('change');
     const [before, atMs] = [this.#published.get(self), clock.wall()];
     const isCurrent = before && isDeepStrictEqual(layout, before.layout) && Math.abs(atMs - before.atMs) < RENEW_MS;
-    if (isCurrent || !this.#hasSongs) return;
+    // After a change, the previous layout may still be on its way to the register.
+    if ((isCurrent && (isFirst || !hasChanged)) || !this.#hasSongs) return;
     // A full disk or a clone is reported elsewhere, and the next check tries again.
     await replica.write([{ key: LAYOUT_KEY, value: encodeLayout({ layout, atMs }) }]).catch(() => undefined);
   }

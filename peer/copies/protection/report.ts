@@ -5,7 +5,7 @@ import type { Catalog } from '../../../storage/library/catalog.ts';
 import { playersOf } from '../../../storage/library/earlier-files.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
-import type { BackupDisk } from './backup-disk.ts';
+import type { OtherStores } from '../other-stores.ts';
 import type { Places } from './places.ts';
 import { isProtected } from './rule.ts';
 
@@ -14,7 +14,7 @@ export interface ReportOptions {
   readonly catalog: Pick<Catalog, 'holderCounts'>;
   readonly members: Pick<Members, 'isOnline' | 'nameOf' | 'online'>;
   readonly places: Pick<Places, 'recent' | 'seenAt'>;
-  readonly backupDisk: Pick<BackupDisk, 'json' | 'sparesOf'>;
+  readonly otherStores: Pick<OtherStores, 'json' | 'protectedAmong'>;
 }
 
 /** The holders that are switched off, and still count in reports. */
@@ -25,7 +25,7 @@ export const withDates = (peers: Iterable<PeerId>, { places, members }: ReportOp
   [...new Set(peers)].sort().map((id) => ({ id, name: members.nameOf(id), seenAtMs: places.seenAt(id) }));
 
 export function protectionReport(options: ReportOptions): { protected: number; protection: ProtectionJson } {
-  const { self, catalog, members, places, backupDisk } = options;
+  const { self, catalog, members, places, otherStores } = options;
   const { recent } = places;
   const online = { ...recent, counts: members.isOnline };
   const totals = { songs: 0, total: 0, playable: 0, withoutSpare: 0, sameDisk: 0 };
@@ -45,14 +45,13 @@ export function protectionReport(options: ReportOptions): { protected: number; p
       if (!isSafeOnline) for (const peer of offlineAmong(peers, options)) offline.add(peer);
       continue;
     }
-    const unplugged = backupDisk.sparesOf(holders);
-    const backedUp = unplugged && isProtected(holders, recent, unplugged.place) ? Math.min(songs, unplugged.songs) : 0;
+    const backedUp = Math.min(songs, otherStores.protectedAmong(holders));
     totals.songs += backedUp;
     if (counted.length > 1)
       totals[holders.copiers.some(recent.counts) ? 'sameDisk' : 'withoutSpare'] += songs - backedUp;
   }
   return {
     protected: protectedOnline,
-    protection: { ...totals, offline: withDates(offline, options), isOnlyComputer, backupDisk: backupDisk.json },
+    protection: { ...totals, offline: withDates(offline, options), isOnlyComputer, ...otherStores.json() },
   };
 }

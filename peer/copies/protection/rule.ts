@@ -46,12 +46,12 @@ function originalsOn(peer: PeerId, { layoutOf }: View): Place[] {
   return (music.length > 0 ? music : [UNKNOWN_DISK]).map((disk) => ({ peer, disk }));
 }
 
-/** @param unplugged a backup disk that has a spare of the song, although its computer doesn't announce it now */
-export function isProtected({ owners, copiers }: Holders, view: View, unplugged?: Place): boolean {
+/** @param others further places that are known to have a spare of the song */
+export function isProtected({ owners, copiers }: Holders, view: View, others: readonly Place[] = []): boolean {
   const spares = copiers
     .filter(view.counts)
     .map((peer) => ({ peer, disk: view.layoutOf(peer)?.spares ?? UNKNOWN_DISK }));
-  if (unplugged) spares.push(unplugged);
+  spares.push(...others);
   return spares.some((spare) => {
     const compare = (place: Place): ReturnType<typeof areIndependent> => areIndependent(spare, place, view);
     // If a spare is on the disk of one original, another computer's original may be that same file, over the network.

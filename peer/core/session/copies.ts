@@ -1,12 +1,14 @@
 // Opens the parts that protect songs against loss: spare copies, the trash, and the checks and warnings around them.
+import type { PayloadId } from '../../../lib/ids.ts';
+import { BackupDisks } from '../../backup-disks/backup-disks.ts';
 import { contentsOf } from '../../copies/collections.ts';
 import { CopiesApi } from '../../copies/copies-api.ts';
 import { Copies } from '../../copies/copies.ts';
 import { CopyWarnings } from '../../copies/copy-warnings.ts';
 import { Favourites } from '../../copies/planning/favourites.ts';
 import { StoredNames } from '../../copies/names/stored-names.ts';
+import type { OtherStores } from '../../copies/other-stores.ts';
 import { OutdatedCopies } from '../../copies/outdated-copies.ts';
-import { BackupDisk } from '../../copies/protection/backup-disk.ts';
 import { Places } from '../../copies/protection/places.ts';
 import { Trash } from '../../copies/trash.ts';
 import { UnreadableFiles } from '../../copies/unreadable-files.ts';
@@ -14,6 +16,7 @@ import type { OwnRegisters } from '../../replication/own-registers.ts';
 import { CachedCopies } from '../../verification/cached-copies.ts';
 import { DepartureCheck } from '../../verification/departure-check.ts';
 import { verifyRemoteFile } from '../../verification/remote-file.ts';
+import { VERIFY_METHOD, verifyHandler } from '../../verification/verify-request.ts';
 import type { MemberParts } from './members.ts';
 import type { RoleParts } from './roles.ts';
 import type { Sharing } from './sharing.ts';
@@ -23,7 +26,7 @@ import type { Views } from './views.ts';
 export interface CopyParts {
   readonly copies: Copies;
   readonly places: Places;
-  readonly backupDisk: BackupDisk;
+  readonly backupDisks: BackupDisks;
   readonly copiesApi: CopiesApi;
   readonly cachedCopies: CachedCopies;
   readonly trash: Trash;
@@ -46,29 +49,41 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     warnings.changed();
     emit('cache');
   };
-  const isUnplugged: BackupDisk['isUnpluggedWith'] = (payload) => backupDisk.isUnpluggedWith(payload);
+  const isOnDisk = (payload: PayloadId): boolean => backupDisks.copies.filesOf(payload).length > 0;
+  const isUnplugged = (payload: PayloadId): boolean => !isOnDisk(payload) && backupDisks.reports.has(payload);
+  const otherStores: OtherStores = {
+    roomBytes: () => backupDisks.roomBytes,
+    count: () => backupDisks.reports.count(),
+    protectedAmong: (holders) => backupDisks.reports.protectedAmong(holders),
+    json: () => backupDisks.json,
+  };
   const trash: Trash = new Trash({
     ...context,
     isUnplugged,
-    cache: { has: (payload) => chunks.has(payload), delete: (payload) => copies.retention.discard(payload) },
+    cache: {
+      has: (payload) => chunks.has(payload) || isOnDisk(payload),
+      delete: (payload) => copies.retention.discard(payload),
+    },
+    outlastsTrash: (payload) => backupDisks.mayHave(payload),
     write: (changes) => replica.writeForUser(changes),
     seen: context.seenDeletions,
-    onChange: onSpaceChange,
+    onChange: () => {
+      backupDisks.songsChanged([]);
+      onSpaceChange();
+    },
     onError: trouble('cannot empty the trash'),
   });
   replica.listen({ changed: (changes) => trash.refresh(changes), dropped: () => trash.dropped() });
   shutdown.addFirst(catalog.onChange(() => trash.catalogChanged()));
   shutdown.add(() => trash.settled());
-  new OutdatedCopies({ ...context, cache: chunks, isUnplugged }).start();
-
-  const places = new Places(context);
-  const backupDisk = new BackupDisk({
+  const outdatedCopies = new OutdatedCopies({
     ...context,
-    places,
-    cache: chunks,
-    isFullCopy: () => machine.fullCopy() !== 'off',
-    folder: machine.chosenFolder(),
+    cache: { filesOf: (payload) => cachedCopies.filesOf(payload), listen: (events) => chunks.listen(events) },
+    isUnplugged,
   });
+  outdatedCopies.start();
+
+  const places: Places = new Places({ ...context, diskOfCopies: (disk) => backupDisks.copies.diskOfCopies(disk) });
   const storedNames = new StoredNames(context);
   neighbours.serve(storedNames.handlers());
   const copies: Copies = new Copies({
@@ -76,7 +91,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     places,
     cache: chunks,
     pinStore: cache.pins,
-    isBackup: (payload) => storedNames.labeller.isBackup(payload),
+    otherStores,
     trash,
     favourites: new Favourites(context),
     contentsOf: async (collection) => {
@@ -90,6 +105,20 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     emit('cache');
   });
   neighbours.serve(copies.handlers());
+
+  const backupDisks: BackupDisks = new BackupDisks({
+    ...context,
+    storedSongs: context.sharing.storedSongs,
+    copies,
+    places,
+    storedNames,
+    trash,
+    onReport: () => emit('cache'),
+  });
+  backupDisks.on('room', () => copies.resized());
+  backupDisks.on('progress', () => outdatedCopies.resume());
+  const cachedCopies: CachedCopies = new CachedCopies({ ...context, cache: chunks, disks: backupDisks.copies, copies });
+  neighbours.serve(new Map([[VERIFY_METHOD, verifyHandler({ ...machine, cache: cachedCopies })]]));
   const unreadable = new UnreadableFiles({
     ...context,
     files: machine.files,
@@ -108,7 +137,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     ...context,
     copies,
     places,
-    backupDisk,
+    otherStores,
     departureCheck,
     scanning: machine.scanning,
     onChange: () => emit('network'),
@@ -117,9 +146,9 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   return {
     copies,
     places,
-    backupDisk,
+    backupDisks,
     copiesApi,
-    cachedCopies: new CachedCopies({ ...context, cache: chunks, copies }),
+    cachedCopies,
     trash,
     storedNames,
     unreadable,

@@ -12,10 +12,11 @@ import type { StayAwake } from '../../../lib/system/stay-awake.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';
+import type { DiskOf } from '../../../storage/disks/disk.ts';
+import type { ListDrives } from '../../../storage/disks/drives.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import type { LocalFiles } from '../../../storage/local-files.ts';
 import type { CopiesMachine } from '../../copies/copies.ts';
-import type { ChosenFolder } from '../../copies/protection/backup-disk.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
 import type { LoudnessTuning } from '../../loudness/loudness-meter.ts';
 import type { Programs } from '../../services/programs.ts';
@@ -39,8 +40,8 @@ export interface MachineMusic extends CopiesMachine {
   readonly stats: ExchangeStats;
   readonly sent: SentBytes;
   readonly layout: () => Promise<Layout>;
-  /** The folder for copies, unless it is the default. */
-  readonly chosenFolder: () => ChosenFolder | undefined;
+  readonly diskOf: DiskOf;
+  readonly listDrives: ListDrives;
   /** The paths of the music folders that were missing at the last check; undefined before the first one. */
   readonly unreadableFolders: () => readonly string[] | undefined;
   /** The real paths of the music folders. */

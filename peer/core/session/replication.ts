@@ -1,6 +1,7 @@
 // Connects the replica to the network, and keeps this computer's own registers in line with its disk.
 import { headOf } from '../../../lib/protocol/vector.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { BackupDisks } from '../../backup-disks/backup-disks.ts';
 import type { Copies } from '../../copies/copies.ts';
 import { OwnRegisters } from '../../replication/own-registers.ts';
 import { Settled } from '../../replication/settled.ts';
@@ -10,7 +11,7 @@ import type { SessionContext } from './stores.ts';
 
 export function openOwnRegisters(
   context: SessionContext,
-  later: () => { readonly catalog: Catalog; readonly copies: Copies },
+  later: () => { readonly catalog: Catalog; readonly copies: Copies; readonly backupDisks: BackupDisks },
 ): OwnRegisters {
   const { self, machine, cache, shutdown, trouble } = context;
   const { chunks } = cache;
@@ -18,6 +19,11 @@ export function openOwnRegisters(
     ...context,
     files: machine.files,
     copies: () => chunks.completed().map((payload) => [payload, chunks.filesOf(payload)] as const),
+    otherCopies: {
+      payloads: () => later().backupDisks.copies.payloads,
+      filesOf: (payload) => later().backupDisks.copies.filesOf(payload),
+      beforeAnnouncing: (payload) => later().backupDisks.copies.beforeAnnouncing(payload),
+    },
     onCopyGone: (payload) => later().copies.copyGone(payload),
     hasCopyElsewhere: async (song) =>
       (await later().catalog.encoding(song))?.copiers.some((peer) => peer !== self) === true,

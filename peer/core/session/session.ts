@@ -146,11 +146,11 @@ function openParts(context: SessionContext): Session {
 
 async function goOnline(session: Session, { log, trouble }: SessionContext): Promise<void> {
   const { replica, neighbours } = session;
+  await session.backupDisks.load();
   // The announced copies have to match the cache before anybody can ask for them.
   await session.ownRegisters.reconcileCopies().catch(trouble("cannot compare the library with this computer's copies"));
   await session.household.load();
   await session.places.load();
-  await session.backupDisk.load();
   await neighbours.listen();
   session.roles.start();
   neighbours.start();
@@ -167,6 +167,7 @@ async function goOnline(session: Session, { log, trouble }: SessionContext): Pro
   session.trash.load();
   session.storedNames.start();
   session.copies.start();
+  session.backupDisks.start();
   session.suggestions.start();
   session.loudness.start();
   void session.announceVerification();

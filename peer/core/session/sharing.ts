@@ -2,8 +2,10 @@
 import { join } from 'node:path';
 import { networkHash } from '../../../lib/crypto/network-key.ts';
 import { type FileId, hex, type PayloadId, type PeerId } from '../../../lib/ids.ts';
+import { StoredSongs } from '../../../storage/backup-disk/stored-songs.ts';
 import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
 import { CompanionFiles } from '../../../storage/files/companion-files.ts';
+import { firstToRead } from '../../../storage/files/first-to-read.ts';
 import { Pictures } from '../../library/artwork.ts';
 import { PictureDecoder } from '../../library/picture-decoder.ts';
 import { Thumbnails } from '../../library/thumbnails.ts';
@@ -17,7 +19,7 @@ import { Sources } from '../../sharing/sources.ts';
 import { TagReader } from '../../sharing/tag-reader.ts';
 import { THUMBNAIL_METHOD } from '../../sharing/thumbnail-request.ts';
 import type { ChunkLink } from '../../transport/paths.ts';
-import { VERIFY_METHOD, verifyHandler } from '../../verification/verify-request.ts';
+import type { Handler } from '../../transport/stream/connection.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
 import type { Views } from './views.ts';
@@ -26,6 +28,7 @@ import type { Views } from './views.ts';
 const PICTURE_EDGES_BYTES = 1024 * 1024;
 
 export interface Sharing {
+  readonly storedSongs: StoredSongs;
   readonly sources: Sources;
   readonly payloads: PayloadReader;
   readonly edges: EdgeReader;
@@ -38,7 +41,9 @@ export interface Sharing {
 
 export function openSharing(context: SessionContext & MemberParts & Views): Sharing {
   const { self, clock, log, machine, cache, catalog, people, members, neighbours, shutdown, trouble } = context;
-  const { local, originals, guard, stats, sent } = machine;
+  const { guard, stats, sent } = machine;
+  const local = new StoredSongs(machine.local);
+  const besideOriginals = new CompanionFiles(machine.files);
   const linkTo = (peer: PeerId): ChunkLink | undefined => neighbours.paths.chunkLink(peer);
   const sources = new Sources({ self, linkTo, songOf: (id) => catalog.song(id) });
   members.on('links', () => sources.changed());
@@ -58,7 +63,10 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
   const payloads = new PayloadReader({ ...from, onLiar: (peer, payload) => reportBadData({ peer, payload }), stats });
   const edges = new EdgeReader({ ...from, onLiar });
   const companions = new CompanionReader({
-    files: new CompanionFiles(machine.files),
+    files: {
+      read: (id, file, outer) =>
+        firstToRead([(race) => besideOriginals.read(id, file, race), (race) => local.readSidecar(id, race)], outer),
+    },
     store: cache.companions,
     storeFolder: cache.folder,
     providers: sources,
@@ -100,7 +108,7 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
       if (music?.isCopy && catalog.leaves(self)) context.awake.served();
     },
   });
-  const handlers = new Map([[VERIFY_METHOD, verifyHandler({ files: machine.files, cache: cache.chunks, originals })]]);
+  const handlers = new Map<string, Handler>();
   const artwork = [
     [COMPANION_METHOD, companions.handle],
     [THUMBNAIL_METHOD, thumbnails.handle],
@@ -109,6 +117,7 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
     handlers.set(method, async (params, asker) => ({ kind: 'bytes', ...(await handler(params, asker)) }));
   neighbours.serve(handlers);
   return {
+    storedSongs: local,
     sources,
     payloads,
     edges,

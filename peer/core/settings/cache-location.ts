@@ -12,14 +12,10 @@ import { writeNote } from '../../../storage/cache/disk-note.ts';
 import { cachesFolder } from '../../../storage/cache/network-cache.ts';
 import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
-import { statfs } from '../../../storage/gate/fs.ts';
+import { roomIn } from '../../../storage/disks/room.ts';
 import { type HeldGate, holdGate } from '../../../storage/gate/gates.ts';
 import { isPresent, probe } from '../../../storage/gate/presence.ts';
 import type { Settings } from './settings.ts';
-import type { FullCopy } from '../../copies/offline.ts';
-
-/** A full copy has no limit of its own, but leaves this much of its disk to other programs. */
-const FULL_COPY_RESERVE = { bytes: 2e9, share: 0.05 };
 
 export interface CacheLocationOptions {
   readonly data: string;
@@ -31,9 +27,7 @@ export interface CacheLocationOptions {
 /** The space that a full copy may take in this folder, including what is there already. */
 export async function fullCopyBytes(folder: string): Promise<number> {
   await makeFolder(folder, 0o777);
-  const { bavail, blocks, bsize } = await statfs(folder);
-  const reserve = Math.min(FULL_COPY_RESERVE.bytes, FULL_COPY_RESERVE.share * blocks * bsize);
-  return Math.max(0, Math.floor(bavail * bsize + (await bytesOfCaches(folder)) - reserve));
+  return Math.max(0, (await roomIn(folder)) + (await bytesOfCaches(folder)));
 }
 
 export class CacheLocation {
@@ -73,9 +67,8 @@ export class CacheLocation {
     return this.folder !== this.chosenFolder;
   }
 
-  get fullCopy(): FullCopy {
-    if (!this.#options.settings.copies.full || this.isMissing) return 'off';
-    return this.isChosen ? 'all' : 'others';
+  get fullCopy(): boolean {
+    return this.#options.settings.copies.full === true;
   }
 
   /** The rate limit of the off-site backup in bytes per second; undefined if that is off, or its disk is missing. */
@@ -161,7 +154,7 @@ export class CacheLocation {
   }
 
   async updateLimit(): Promise<void> {
-    const fullBytes = this.fullCopy === 'off' ? 0 : await fullCopyBytes(this.folder).catch(() => 0);
+    const fullBytes = this.fullCopy ? await fullCopyBytes(this.folder).catch(() => 0) : 0;
     this.bytesMax = Math.max(this.cacheBytes, fullBytes);
   }
 }

@@ -4,6 +4,7 @@ import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { parseNetworkName } from '../../../lib/crypto/network-key.ts';
+import type { DiskSettings } from '../../backup-disks/known-disks.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { NetworkMove } from './pending-migrations.ts';
 
@@ -32,10 +33,10 @@ export interface StartSettings {
   readonly cloudFiles?: boolean | undefined;
 }
 
-export interface CopySettings {
+export interface CopySettings extends DiskSettings {
   /** The folder that holds the copies, and nothing else. Default: `cache` in the data folder. */
   readonly folder?: string | undefined;
-  /** Whether this computer keeps a copy of every song. */
+  /** Whether this computer keeps every song in its cache. */
   readonly full?: boolean | undefined;
   /** The folder for which someone has agreed to unencrypted backups of user data. */
   readonly withDataIn?: string | undefined;
@@ -97,6 +98,8 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['copies', isObject, 'an object'],
   ['copies.folder', isPath, 'a full path such as "/mnt/backup"'],
   ['copies.withDataIn', isPath, 'a full path such as "/mnt/backup"'],
+  ['copies.disks', listOf(isObject), 'a list of objects'],
+  ['copies.formerCopy', (value) => isObject(value) && isPath(value['folder']), 'an object with a "folder"'],
   ['copies.full', isBoolean, 'true or false'],
   ['copies.verify', isBoolean, 'true or false'],
   ['copies.offsite', isBoolean, 'true or false'],

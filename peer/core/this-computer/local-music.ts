@@ -9,13 +9,13 @@ import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';
 import type { DiskOf } from '../../../storage/disks/disk.ts';
+import type { ListDrives } from '../../../storage/disks/drives.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
 import { Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
-import type { ChosenFolder } from '../../copies/protection/backup-disk.ts';
 import { OwnDisks } from '../../copies/protection/own-disks.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
 import { FileAnnouncer, type ScanChange } from '../../replication/file-announcer.ts';
@@ -27,7 +27,6 @@ import { Sample } from '../../streaming/sample.ts';
 import type { Session } from '../session/session.ts';
 import { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { CacheLocation } from '../settings/cache-location.ts';
-import type { FullCopy } from '../../copies/offline.ts';
 
 export interface OwnMusicOptions {
   readonly folders: readonly string[];
@@ -36,6 +35,7 @@ export interface OwnMusicOptions {
   readonly database: Database;
   readonly cacheLocation: CacheLocation;
   readonly diskOf: DiskOf;
+  readonly listDrives: ListDrives;
   /** Code page of old tags, where their folder does not show it. */
   readonly tagEncoding: CodePage | undefined;
   /** Whether online-only files are read, which downloads them. */
@@ -213,12 +213,11 @@ export class OwnMusic implements MachineMusic {
 
   readonly layout = (): Promise<Layout> => this.#disks.layout(this.#options.cacheLocation.folder);
 
-  readonly chosenFolder = (): ChosenFolder | undefined => {
-    const { isChosen, chosenFolder: path, isMissing } = this.#options.cacheLocation;
-    return isChosen ? { path, isMissing } : undefined;
-  };
+  readonly diskOf: DiskOf = (path) => this.#options.diskOf(path);
 
-  readonly fullCopy = (): FullCopy => this.#options.cacheLocation.fullCopy;
+  readonly listDrives: ListDrives = () => this.#options.listDrives();
+
+  readonly fullCopy = (): boolean => this.#options.cacheLocation.fullCopy;
 
   readonly offsiteRate = (): number | undefined => this.#options.cacheLocation.offsiteRate;
   readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;

@@ -1,6 +1,7 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
-import { dirname, resolve } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import type { DriveJson } from '../../../lib/api/backup-disks.ts';
 import type { StorageJson } from '../../../lib/api/copies.ts';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
@@ -10,21 +11,18 @@ import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Millis } from '../../../lib/time.ts';
-import {
-  DiskError,
-  diskProblem,
-  FAT_LIMIT,
-  FAT_SONGS_MAX,
-  isFat,
-  isFolderFull,
-} from '../../../storage/disks/disk-error.ts';
+import { backupRootsIn } from '../../../storage/backup-disk/layout.ts';
+import { DiskError, diskProblem, FAT_LIMIT, isFolderFull } from '../../../storage/disks/disk-error.ts';
 import { makeFolder } from '../../../storage/files/durable.ts';
 import { copiesFolderIn, writeNote } from '../../../storage/cache/disk-note.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
+import type { ListDrives } from '../../../storage/disks/drives.ts';
 import { realpath, stat, statfs } from '../../../storage/gate/fs.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
 import { isFileError } from '../../../storage/files/read-hashes.ts';
+import type { ConnectedDisk } from '../../backup-disks/connected-disk.ts';
+import { describeDrives, shownDiskJson } from '../../backup-disks/storage-json.ts';
 import { safeName } from '../../recovery/file-names.ts';
 import { isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
 import { type CacheLocation, fullCopyBytes } from '../settings/cache-location.ts';
@@ -42,6 +40,7 @@ export interface StorageSettingsOptions {
   /** The name of this computer. */
   readonly name: () => string;
   readonly location: CacheLocation;
+  readonly listDrives: ListDrives;
   readonly settings: Pick<Settings, 'changeStart' | 'copies' | 'identity' | 'saveCopies'>;
   readonly current: Pick<CurrentNetwork, 'restart' | 'session'>;
   readonly tasks: Tasks;
@@ -74,6 +73,9 @@ export class StorageSettings {
   /** Doesn't wait for the next check, because people retry as soon as they have connected the disk. */
   async noticeDisk(): Promise<void> {
     if (this.#options.location.isMissing) await this.#task.exclusive(() => this.#followDisk());
+    const { backupDisks, catalog } = await this.#options.current.session();
+    await backupDisks.notice();
+    await catalog.settled();
   }
 
   async #followDisk(): Promise<void> {
@@ -88,17 +90,24 @@ export class StorageSettings {
 
   async describe(): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
-    const { catalog, copies, places, backupDisk } = await current.session();
-    const measured = statfs(location.folder).then(
-      ({ bavail, bsize }) => (this.#freeBytes = bavail * bsize),
-      () => (this.#freeBytes = 0),
-    );
+    const { catalog, copies, places, backupDisks } = await current.session();
+    const shownDisk = (): ConnectedDisk | undefined =>
+      backupDisks.connected.find(({ id }) => id === backupDisks.shown?.id);
+    const measured = backupDisks
+      .notice()
+      .then(() => statfs(shownDisk()?.root ?? location.folder))
+      .then(
+        ({ bavail, bsize }) => (this.#freeBytes = bavail * bsize),
+        () => (this.#freeBytes = 0),
+      );
     await Promise.race([Promise.all([measured, places.refresh()]), pause(DISKS_WAIT_MS, undefined, { ref: false })]);
-    await backupDisk.count();
+    await backupDisks.reports.count();
     await catalog.complete();
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
     for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
-      const isHere = (location.isChosen ? new Set(holders.copiers) : machinesOf(holders)).has(settings.identity.peer);
+      const isHere = (location.isChosen || backupDisks.shown ? new Set(holders.copiers) : machinesOf(holders)).has(
+        settings.identity.peer,
+      );
       totals[isHere ? 'songsHere' : 'songsElsewhere'] += songs;
       if (!isHere) totals.bytesElsewhere += bytes;
     }
@@ -106,13 +115,14 @@ export class StorageSettings {
       folder: location.chosenFolder,
       isFolderChosen: location.isChosen,
       isFolderMissing: location.isMissing,
-      backupDisk: backupDisk.json,
+      ...backupDisks.json,
       cacheBytes: location.cacheBytes,
       ...copies.cacheUse,
       freeBytes: this.#freeBytes,
-      fullCopy: settings.copies.full === true,
+      fullCopy: this.#isFullCopy,
       verify: settings.copies.verify !== false,
       ...totals,
+      ...shownDiskJson(backupDisks),
       offsite: {
         ...copies.offsite,
         ...(settings.copies.offsite && location.isMissing && { state: 'disk-missing' }),
@@ -137,15 +147,7 @@ export class StorageSettings {
   }): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
     return this.#change(async () => {
-      if (fullCopy && !settings.copies.full && !location.isMissing) {
-        const { usedBytes, bytesElsewhere, songsHere, songsElsewhere } = await this.describe();
-        await explained(location.folder, async () => {
-          const disk = await statfs(location.isChosen ? location.folder : dirname(location.folder));
-          if (isFat(disk) && songsHere + songsElsewhere > FAT_SONGS_MAX) throw tooManySongs(location.folder);
-          await checkFits('a full copy', usedBytes + bytesElsewhere, location.folder);
-        });
-      }
-      if (fullCopy !== undefined) await settings.saveCopies({ full: fullCopy });
+      if (fullCopy !== undefined && fullCopy !== this.#isFullCopy) await this.#setFullCopy(fullCopy);
       if (offsiteBytesPerSecond !== undefined) await settings.saveCopies({ offsiteBytesPerSecond });
       if (offsite !== undefined) await settings.saveCopies({ offsite });
       if (verify !== undefined) {
@@ -161,9 +163,72 @@ export class StorageSettings {
     });
   }
 
-  /** @param typed null for the data folder @throws PeerError BAD_USAGE, TOO_LARGE, DATA_FOLDER_UNUSABLE */
+  get #isFullCopy(): boolean {
+    const { full, lastDisk, areDisksPaused } = this.#options.settings.copies;
+    return full === true || (lastDisk !== undefined && !areDisksPaused);
+  }
+
+  async #setFullCopy(isOn: boolean): Promise<void> {
+    const { location, settings, current } = this.#options;
+    const { backupDisks } = await current.session();
+    if (!isOn) await settings.saveCopies({ full: false });
+    if (backupDisks.shown) return backupDisks.setPaused(!isOn);
+    if (!isOn) return;
+    if (location.isChosen) return this.#addDisk(dirname(location.chosenFolder), {});
+    const { usedBytes, bytesElsewhere } = await this.describe();
+    await explained(location.folder, () => checkFits('a full copy', usedBytes + bytesElsewhere, location.folder));
+    await settings.saveCopies({ full: true });
+  }
+
+  async drives(): Promise<DriveJson[]> {
+    const { listDrives, current } = this.#options;
+    return describeDrives(await listDrives(), (await current.session()).backupDisks.connected);
+  }
+
+  /** @throws PeerError BAD_USAGE, DATA_FOLDER_UNUSABLE, EXISTS */
+  addDisk(typed: string, options: { readonly beside?: boolean | undefined }): Promise<StorageJson> {
+    return this.#change(() => this.#addDisk(typed, options));
+  }
+
+  async #addDisk(typed: string, options: { readonly beside?: boolean | undefined }): Promise<void> {
+    const { location, settings, current } = this.#options;
+    const folder = resolve(expandHome(typed));
+    const hasCache = location.isChosen && dirname(location.chosenFolder) === folder;
+    const add = async (): Promise<void> => {
+      const { backupDisks } = await current.session();
+      const hasBackup = isAbsolute(expandHome(typed)) && (await backupRootsIn(folder)).length > 0;
+      const wasHere = backupDisks.known.stored.some(
+        ({ root, isForgotten }) => !isForgotten && dirname(root) === folder,
+      );
+      if (wasHere && !hasBackup && !hasCache && !(await isMountPoint(folder)))
+        throw new PeerError(
+          'BAD_USAGE',
+          `the backup in ${folder} is missing; connect its disk, or choose another folder`,
+        );
+      if (!hasBackup) await writableFolder(typed);
+      if (
+        await isWithin(folder, [
+          location.folder,
+          location.defaultFolder,
+          ...backupDisks.connected.flatMap(({ root }) => (root === folder ? [] : root)),
+        ])
+      )
+        throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
+      await backupDisks.add(folder, options);
+    };
+    if (!hasCache || !location.isMissing) await withTypedFolders([typed], () => explained(folder, add));
+    // With `full`, the next session takes the cache back to the data folder, and converts what it leaves on the disk.
+    await settings.saveCopies({ full: hasCache || undefined });
+    if (hasCache) return current.restart();
+    await location.updateLimit();
+    await (await current.session()).resizeCache();
+  }
+
+  /** With full copy on, a folder is a backup disk instead.
+   *  @param typed null for the data folder @throws PeerError BAD_USAGE, TOO_LARGE, DATA_FOLDER_UNUSABLE */
   moveTo(typed: string | null): Promise<StorageJson> {
     const { location, current } = this.#options;
+    if (typed !== null && this.#isFullCopy) return this.addDisk(typed, {});
     const move = async (): Promise<void> => {
       await this.#followDisk();
       const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
@@ -187,7 +252,16 @@ export class StorageSettings {
         throw new DiskError('DATA_FOLDER_UNUSABLE', location.moveProblem ?? `${folder} was disconnected`);
     };
     const target = typed === null ? location.defaultFolder : expandHome(typed);
-    return this.#change(() => withTypedFolders(typed === null ? [] : [typed], () => explained(target, move)));
+    return this.#change(async () => {
+      await withTypedFolders(typed === null ? [] : [typed], () => explained(target, move));
+      const { backupDisks, resizeCache } = await current.session();
+      if (!backupDisks.shown) return;
+      // The cache takes over from the backup disks, which keep what they have.
+      await this.#options.settings.saveCopies({ full: this.#isFullCopy, lastDisk: undefined, areDisksPaused: true });
+      await backupDisks.setPaused(true);
+      await location.updateLimit();
+      await resizeCache();
+    });
   }
 
   /** Each computer gets a folder of its own, because several may choose the same network drive. */

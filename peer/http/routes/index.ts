@@ -3,6 +3,7 @@ import type { Api } from '../../../lib/api/index.ts';
 import type { Handlers } from '../route.ts';
 import { alarmHandlers } from './alarms.ts';
 import { artworkHandlers } from './artwork.ts';
+import { backupDiskHandlers } from './backup-disks.ts';
 import { computerHandlers } from './computer.ts';
 import { copyHandlers } from './copies.ts';
 import { correctionHandlers } from './corrections.ts';
@@ -67,6 +68,7 @@ export const handlers: Handlers<Api> = {
   ...recommendationHandlers,
   ...recoveryHandlers,
   ...backupHandlers,
+  ...backupDiskHandlers,
   ...rendererHandlers,
   ...searchHandlers,
   ...scrobblingHandlers,

@@ -131,7 +131,7 @@ async function machine(
   const present = { layoutOf: () => undefined, counts: (peer: PeerId) => peer === self || here.has(peer) };
   const copies = new Copies({
     places: { present, recent: present },
-    isBackup: () => false,
+    otherStores: { roomBytes: () => 0 },
     tasks: testTasks({ clock, background, shutdown }),
     self,
     clock: { now: () => clock.now() + it.aheadMs, wall: () => clock.wall(), after: (...timer) => clock.after(...timer) },
@@ -196,7 +196,7 @@ async function machine(
       background,
       graceMs,
       guard: { onChange: (listener) => (events.on('playing', listener), () => events.off('playing', listener)) },
-      fullCopy: () => 'off',
+      fullCopy: () => false,
       offsiteRate: () => undefined,
       scanning: () => it.scanning,
       folderMissing: () => it.folderMissing,

@@ -93,8 +93,8 @@ t.test("a computer that doesn't count protects nothing, with either an original 
 
 t.test('an unplugged backup disk counts as one place', async (t) => {
   const backupDisk = { peer: 'a' as PeerId, disk: local('usb') };
-  t.ok(isProtected(holdersOf('a', ''), viewOf(), backupDisk), 'with an original');
-  t.notOk(isProtected(holdersOf('', ''), viewOf(), backupDisk), 'alone');
+  t.ok(isProtected(holdersOf('a', ''), viewOf(), [backupDisk]), 'with an original');
+  t.notOk(isProtected(holdersOf('', ''), viewOf(), [backupDisk]), 'alone');
 });
 
 t.test("a mount of a leaving computer's folder is not an original of its own", async (t) => {

@@ -1,0 +1,385 @@
+// This computer's backup disks: connects those that appear, tells them about changes, and lets go of those that leave.
+import { EventEmitter } from 'node:events';
+import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { ProtectionJson } from '../../lib/api/protection.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
+import type { Task } from '../../lib/async/task.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { PayloadId, SongId } from '../../lib/ids.ts';
+import type { Trouble } from '../../lib/log.ts';
+import { parseCopyKey, parseDescriptionKey } from '../../lib/music/song.ts';
+import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
+import type { Millis } from '../../lib/time.ts';
+import { readIdentity } from '../../storage/backup-disk/layout.ts';
+import { exists } from '../../storage/files/durable.ts';
+import { skipIfSlow } from '../../storage/files/first-to-read.ts';
+import { withGate } from '../../storage/gate/gates.ts';
+import { unlessStalled } from '../../storage/gate/look-up.ts';
+import { isDiskFault, probe } from '../../storage/gate/presence.ts';
+import { reasonOf } from '../../storage/disks/disk-error.ts';
+import type { StoredNames } from '../copies/names/stored-names.ts';
+import type { Members } from '../members/members.ts';
+import { ConnectedDisk, type ConnectedDiskOptions } from './connected-disk.ts';
+import { DiskCopies, type DiskCopiesOptions } from './disk-copies.ts';
+import { type DiskReport, isConnectedState } from './disk-record.ts';
+import { DiskFinder, type FinderOptions, type FoundDisk } from './finder.ts';
+import { KnownDisks } from './known-disks.ts';
+import { KnownNames, type KnownNamesOptions } from './known-names.ts';
+import { LibrarySource, type LibrarySourceOptions } from './library-source.ts';
+import { DiskReports, type DiskReportsOptions } from './reports.ts';
+
+/** Nothing announces that a disk was plugged in, pulled or swapped. */
+const LOOK_MS: Millis = 5_000;
+/** When a disk was last seen is also saved when it leaves and at a stop, so this only matters after a crash. */
+const SAVE_MS: Millis = 3_600_000;
+const PUBLISH_DELAY_MS: Millis = 200;
+/** A count that takes longer has mostly been waiting, and needs no longer rest. */
+const COUNT_MS_MAX: Millis = 500;
+
+type Parts = ConnectedDiskOptions &
+  FinderOptions &
+  LibrarySourceOptions &
+  KnownNamesOptions &
+  DiskCopiesOptions &
+  DiskReportsOptions;
+
+export type BackupDisksOptions = Omit<
+  Parts,
+  'known' | 'names' | 'source' | 'onProgress' | 'oldCaches' | 'onAway' | 'connected' | 'unusable'
+> & {
+  readonly members: Members;
+  readonly storedNames: StoredNames;
+  readonly machine: { readonly guard: { onChange(listener: (isPlaying: boolean) => void): () => void } };
+  readonly shutdown: Shutdown;
+  readonly trouble: Trouble;
+  /** Called when the reports have changed. */
+  readonly onReport: () => void;
+};
+
+interface Events {
+  /** A disk has come or gone, or its consent has changed. */
+  change: [];
+  /** A disk's songs have been announced. */
+  progress: [];
+  /** The disks have begun or ceased to take songs. */
+  room: [];
+}
+
+export class BackupDisks extends EventEmitter<Events> {
+  readonly known: KnownDisks;
+  readonly copies: DiskCopies;
+  readonly reports: DiskReports;
+  readonly #options: BackupDisksOptions;
+  readonly #finder: DiskFinder;
+  readonly #source: LibrarySource;
+  readonly #connected = new Map<string, ConnectedDisk>();
+  readonly #unusable = new Map<string, Partial<DiskReport>>();
+  readonly #looking: Task;
+  readonly #publishing: Task;
+  #isStarted = false;
+  #hadRoom = false;
+  #consents = '';
+
+  constructor(options: BackupDisksOptions) {
+    super();
+    this.#options = options;
+    const { tasks, trouble, shutdown } = options;
+    const known = new KnownDisks(options, () => {
+      this.#looking.request();
+      this.#changed();
+    });
+    const names = new KnownNames(options);
+    this.known = known;
+    this.copies = new DiskCopies(options);
+    this.reports = new DiskReports({ ...options, known, connected: this.#connected, unusable: this.#unusable });
+    this.#finder = new DiskFinder({ ...options, known });
+    this.#source = new LibrarySource({ ...options, names });
+    const onError = trouble('cannot keep track of the backup disks');
+    this.#looking = tasks.add('looking for disks', { retryMs: LOOK_MS, mayHang: true, onError }, () => this.#look());
+    this.#publishing = tasks.add('disk reports', { delayMs: PUBLISH_DELAY_MS, mayHang: true, onError }, () =>
+      this.#publish(),
+    );
+    this.#listen(names);
+    shutdown.add(async () => {
+      for (const disk of this.connected) this.reports.list(disk);
+      await Promise.all([
+        ...this.connected.map((disk) => disk.close()),
+        this.reports.inventories.save().catch(onError),
+      ]);
+    });
+  }
+
+  get connected(): ConnectedDisk[] {
+    return [...this.#connected.values()];
+  }
+
+  /** The disk that was last chosen or plugged in here. */
+  get shown(): Pick<ConnectedDisk, 'id' | 'root' | 'withData'> | undefined {
+    const stored = this.known.here(this.#options.settings.copies.lastDisk);
+    const record = stored && this.known.get(stored.id);
+    return stored && !(record ?? stored).isForgotten
+      ? { id: stored.id, root: stored.root, withData: record?.withData === true }
+      : undefined;
+  }
+
+  /** Whether a disk that this computer had last is unplugged, and none has taken its place. */
+  get isMissing(): boolean {
+    const { shown } = this;
+    return (
+      shown !== undefined && this.#connected.size === 0 && this.known.get(shown.id)?.computer === this.#options.self
+    );
+  }
+
+  /** The space on the disks that are taking every song. */
+  get roomBytes(): number {
+    const working = this.connected.filter(({ state }) => ['copying', 'complete', 'waiting'].includes(state));
+    return Math.max(0, ...working.map(({ roomBytes }) => roomBytes));
+  }
+
+  get json(): Required<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>> {
+    const backupDisks = this.reports.all;
+    const shown = backupDisks.find(({ id, computer }) => id === this.shown?.id && computer.id === this.#options.self);
+    if (!shown || shown.state === 'paused') return { backupDisks, backupDisk: null };
+    const { state, seenAtMs, onlyThere, isSameDisk } = shown;
+    if (isConnectedState(state))
+      return { backupDisks, backupDisk: { state: isSameDisk ? 'same-disk' : 'connected', seenAtMs, onlyThere: 0 } };
+    return { backupDisks, backupDisk: { state: state === 'overdue' ? state : 'unplugged', seenAtMs, onlyThere } };
+  }
+
+  /** Whether any disk of the house may have this audio. */
+  mayHave(payload: PayloadId): boolean {
+    const copies = this.#options.catalog.current?.holders.copiesOf(payload) ?? [];
+    return (
+      this.reports.has(payload) || this.known.all.some(({ computer }) => copies.some(({ peer }) => peer === computer))
+    );
+  }
+
+  /** Call this before going online. It doesn't wait for a disk that hangs. */
+  async load(): Promise<void> {
+    await this.known.load();
+    for (const disk of this.known.stored) await this.reports.inventories.load(disk);
+    await unlessStalled(this.#looking.runNow());
+    await this.copies.resume(this.connected);
+  }
+
+  /** Call this after the library has begun to load. */
+  start(): void {
+    this.#isStarted = true;
+    for (const disk of this.connected) disk.review();
+    this.#changed();
+  }
+
+  /** Doesn't wait for the next look, because people retry as soon as they have connected a disk. */
+  async notice(): Promise<void> {
+    await this.#looking.runNow();
+    if (this.#connected.size === 0) return;
+    await Promise.all(this.connected.map((disk) => disk.inspected()));
+    await this.#options.ownRegisters.settled();
+  }
+
+  /** @returns the id of the disk @throws PeerError EXISTS, and the errors of the disk */
+  add(folder: string, options: { readonly beside?: boolean | undefined }): Promise<string> {
+    return this.#looking.exclusive(async () => {
+      await this.#dropMissing();
+      const found = await this.#finder.choose(folder, options);
+      const before = this.#connected.get(found.id);
+      if (before && (before.root !== found.root || before.connection.claimError)) await this.#disconnect(before);
+      if (this.known.get(found.id)?.isForgotten)
+        await this.known.decide(found.id, { withData: false, isForgotten: false });
+      await this.#options.settings.saveCopies({ lastDisk: found.id, areDisksPaused: undefined });
+      if (!this.#connected.has(found.id)) await this.#connect(found);
+      this.#looking.runWithin(LOOK_MS);
+      this.#reviewAll();
+      return found.id;
+    });
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  async forget(id: string): Promise<void> {
+    if (!this.reports.all.some((disk) => disk.id === id))
+      throw new PeerError('NOT_FOUND', 'there is no such backup disk');
+    await this.known.decide(id, { withData: false, isForgotten: true });
+    await this.#looking.runNow();
+    const { settings } = this.#options;
+    const other = this.known.stored.findLast((disk) => disk.root !== '' && !disk.isForgotten);
+    if (settings.copies.lastDisk === id) await settings.saveCopies({ lastDisk: other?.id });
+    this.#changed();
+  }
+
+  async setWithData(id: string, withData: boolean): Promise<void> {
+    await this.known.decide(id, { withData, isForgotten: false });
+    this.#changed();
+  }
+
+  async setPaused(isPaused: boolean): Promise<void> {
+    await this.#options.settings.saveCopies({ areDisksPaused: isPaused || undefined });
+    if (isPaused) await Promise.all(this.connected.map((disk) => disk.interrupt()));
+    this.#reviewAll();
+  }
+
+  whileWriting<T>(id: string, work: () => Promise<T>): Promise<T> {
+    return this.#connected.get(id)?.whileWriting(work) ?? work();
+  }
+
+  songsChanged(songs: readonly SongId[]): void {
+    if (this.#isStarted) for (const disk of this.#connected.values()) disk.songsChanged(songs);
+  }
+
+  #listen(names: KnownNames): void {
+    const { self, replica, catalog, members, machine, storedNames, shutdown } = this.#options;
+    const retry = (): void => this.connected.forEach((disk) => disk.retry());
+    const audioChanged = (payload: PayloadId): void => this.songsChanged(catalog.audiosOf(payload));
+    replica.listen({
+      changed: (_, winners) => {
+        if (this.#connected.size === 0) return;
+        for (const { key, origin } of winners) {
+          const song = parseDescriptionKey(key)?.song;
+          if (song) this.songsChanged([song]);
+          else if (key.startsWith(UNREADABLE_PREFIX) || (origin !== self && parseCopyKey(key))) retry();
+        }
+      },
+    });
+    members.on('links', retry);
+    shutdown.addFirst(machine.guard.onChange((isPlaying) => isPlaying || retry()));
+    shutdown.addFirst(catalog.onChange(() => this.#changed()));
+    storedNames.addKeeper({
+      changed: audioChanged,
+      reviewAll: () => this.#reviewAll(),
+      namesOf: (file) =>
+        this.connected
+          .map(({ backup }) => backup.index.versionsOf(file).flatMap((one) => one.names))
+          .find((some) => some.length > 0) ?? [],
+      keep: async (files, owner) => {
+        if (this.known.stored.length === 0) return;
+        await names.keep(files, owner);
+        for (const { payload } of files) audioChanged(payload);
+      },
+    });
+  }
+
+  #reviewAll(): void {
+    for (const disk of this.connected) disk.review();
+    this.emit('change');
+    this.#changed();
+  }
+
+  #changed(): void {
+    this.reports.changed();
+    if (this.#isStarted && this.known.stored.length + this.known.all.length > 0) this.#publishing.request();
+  }
+
+  async #look(): Promise<void> {
+    await this.#dropMissing();
+    const unusable = new Map<string, Partial<DiskReport>>();
+    await this.#lookForFormerCopy(unusable);
+    for (const root of await this.#finder.places(this.connected)) {
+      const look = async (): Promise<void> => {
+        const identity = await skipIfSlow(
+          root,
+          probe(root).then(() => readIdentity(root)),
+        );
+        if (!identity || this.#connected.has(identity.id)) return;
+        const verdict = await this.#finder.judge({ ...identity, root });
+        if (verdict === 'ours') await this.#connect({ ...identity, root });
+        if (verdict === 'unrecognised') unusable.set(identity.id, { state: verdict });
+      };
+      // A place that fails is as good as empty, and is tried again.
+      await withGate(root, look).catch(() => undefined);
+    }
+    if (!isDeepStrictEqual(unusable, this.#unusable)) this.#changed();
+    this.#unusable.clear();
+    for (const [id, report] of unusable) this.#unusable.set(id, report);
+    if ([...this.known.stored, ...this.known.all].some(({ isForgotten }) => !isForgotten))
+      this.#looking.runWithin(LOOK_MS);
+  }
+
+  async #lookForFormerCopy(unusable: Map<string, Partial<DiskReport>>): Promise<void> {
+    const { formerCopy } = this.#options.settings.copies;
+    if (!formerCopy) return;
+    const { folder, withData } = formerCopy;
+    const expected = this.known.stored.find(({ turn, root }) => turn === 0 && dirname(root) === dirname(folder));
+    if (expected?.isForgotten || this.connected.some(({ root }) => dirname(root) === dirname(folder))) return;
+    const adopt = async (): Promise<void> => {
+      if (!(await skipIfSlow(folder, exists(folder)))) return;
+      const found = await this.#finder.adoptFormerCopy(folder, expected);
+      if (found) await this.#connect(found);
+      if (found && !expected) await this.setWithData(found.id, withData);
+    };
+    await withGate(dirname(folder), adopt).catch((error: unknown) => {
+      if (expected && !isDiskFault(error))
+        unusable.set(expected.id, { state: 'failing', error: reasonOf(error) ?? null });
+    });
+  }
+
+  async #dropMissing(): Promise<void> {
+    for (const disk of this.connected) {
+      if (!this.known.get(disk.id)?.isForgotten && (await disk.isThere())) this.reports.saw(disk);
+      else await this.#disconnect(disk);
+    }
+  }
+
+  async #connect(found: FoundDisk): Promise<void> {
+    const { settings, shutdown } = this.#options;
+    if (shutdown.hasBegun) return;
+    const onProgress = (): void => {
+      if (this.#connected.get(found.id) !== disk || shutdown.hasBegun) return;
+      this.copies.update(disk);
+      this.reports.saw(disk);
+      this.emit('progress');
+      this.#changed();
+    };
+    const onAway = (): void => {
+      this.#looking.request();
+      this.#changed();
+    };
+    const connection = await this.#finder.claim(found);
+    const disk: ConnectedDisk = new ConnectedDisk(connection, {
+      ...this.#options,
+      known: this.known,
+      source: this.#source,
+      oldCaches: () => this.#finder.oldCachesOf(found.root),
+      onProgress,
+      onAway,
+    });
+    await disk.backup.load().catch((error: unknown) => disk.close().then(() => Promise.reject(error)));
+    if (shutdown.hasBegun) return disk.close();
+    const { lastDisk, areDisksPaused } = settings.copies;
+    const isShown =
+      (this.#isStarted || !this.#connected.has(lastDisk ?? '')) && (lastDisk !== undefined || !areDisksPaused);
+    this.#connected.set(disk.id, disk);
+    if (this.#isStarted) disk.review();
+    this.emit('change');
+    this.#changed();
+    if (isShown && lastDisk !== disk.id) await settings.saveCopies({ lastDisk: disk.id });
+  }
+
+  async #disconnect(disk: ConnectedDisk): Promise<void> {
+    if (this.#options.shutdown.hasBegun) return;
+    this.reports.list(disk);
+    this.#connected.delete(disk.id);
+    await Promise.all([this.copies.remove(disk), disk.close()]);
+    this.emit('change');
+    this.#changed();
+  }
+
+  async #publish(): Promise<void> {
+    await this.#options.catalog.complete();
+    const startedAt = performance.now();
+    await this.reports.count();
+    if (this.#publishing.isStopped) return;
+    this.#publishing.restAfter(Math.min(performance.now() - startedAt, COUNT_MS_MAX));
+    const consents = this.connected.map(({ withData }) => withData).join();
+    if (consents !== this.#consents) this.emit('change');
+    if (this.#hadRoom !== this.roomBytes > 0) this.emit('room');
+    [this.#consents, this.#hadRoom] = [consents, this.roomBytes > 0];
+    this.#options.onReport();
+    await this.reports.inventories.save();
+    for (const { id } of this.known.stored) {
+      const report = this.reports.of(id);
+      // A complete disk is so now, and a time that kept changing would be written again and again.
+      await this.known.publish(id, report.state === 'complete' ? { ...report, completeAtMs: null } : report);
+    }
+    if (this.#connected.size > 0) this.#publishing.runWithin(SAVE_MS);
+  }
+}

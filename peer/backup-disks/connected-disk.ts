@@ -1,0 +1,290 @@
+// A backup disk while it is connected: checks that it is still the same one, and keeps it up to date.
+import { isDeepStrictEqual } from 'node:util';
+import type { DiskJson } from '../../lib/api/backup-disks.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
+import { codeOf } from '../../lib/errors.ts';
+import type { SongId } from '../../lib/ids.ts';
+import type { Log } from '../../lib/log.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import { Backup } from '../../storage/backup-disk/backup.ts';
+import {
+  birthOf,
+  type DiskIdentity,
+  type DiskWriter,
+  readIdentity,
+  readWriter,
+} from '../../storage/backup-disk/layout.ts';
+import { BackupReader } from '../../storage/backup-disk/reader.ts';
+import { BackupWriter } from '../../storage/backup-disk/writer.ts';
+import { DiskAway, ignoreUnlessAway } from '../../storage/disks/away.ts';
+import { diskProblem, reasonOf } from '../../storage/disks/disk-error.ts';
+import type { Disk } from '../../storage/disks/disk.ts';
+import { isDiskFull, roomIn } from '../../storage/disks/room.ts';
+import { skipIfSlow } from '../../storage/files/first-to-read.ts';
+import { type HeldGate, holdGate } from '../../storage/gate/gates.ts';
+import { probe } from '../../storage/gate/presence.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { catchUp, type CatchUpOptions } from './catch-up.ts';
+import { Conversion } from './convert.ts';
+import type { KnownDisks } from './known-disks.ts';
+
+const DELAY_MS: Millis = 200;
+/** Nothing announces that a disk has space again. */
+const RETRY_MS: Millis = 60_000;
+/** A large backlog is retried less often. */
+const RETRY_MS_PER_SONG: Millis = 50;
+/** Nor does anything announce that somebody has changed its files. */
+const INSPECT_MS: Millis = 86_400_000;
+
+export interface ConnectedDiskOptions extends CatchUpOptions {
+  readonly clock: Clock;
+  readonly tasks: Tasks;
+  readonly log: Log;
+  readonly known: KnownDisks;
+  readonly machine: { readonly scanning: () => boolean };
+  /** Called when its files have been checked, and after each catch-up. */
+  readonly onProgress: (disk: ConnectedDisk) => void;
+  readonly oldCaches: () => Promise<readonly string[]>;
+  /** Called after a failure, which may mean that it was pulled. */
+  readonly onAway: () => void;
+}
+
+export interface Connection extends DiskIdentity {
+  readonly root: string;
+  readonly drive: Disk;
+  /** What the disk said when it was connected. */
+  readonly writer: DiskWriter | undefined;
+  /** Why this computer couldn't become its writer. Its songs play all the same. */
+  readonly claimError: unknown;
+}
+
+export class ConnectedDisk {
+  readonly id: string;
+  readonly library: string;
+  readonly root: string;
+  readonly connection: Connection;
+  readonly backup: Backup;
+  readonly reader: BackupReader;
+  roomBytes = 0;
+  neededBytes = 0;
+  error: string | null = null;
+  readonly #options: ConnectedDiskOptions;
+  readonly #task: Task;
+  readonly #gate: HeldGate;
+  readonly #changed = new Set<SongId>();
+  readonly #suspects = new Set<string>();
+  readonly #lacking = new Map<SongId, number>();
+  readonly #incomplete = new Set<SongId>();
+  #inspection: Promise<void> | undefined;
+  #inspectedAt: Millis = -Infinity;
+  #isAllChanged = true;
+  #isConverted = false;
+  #isStrict: boolean | undefined;
+  #retryAt: Millis = 0;
+  #isWorking = false;
+  #otherWriters = 0;
+
+  constructor(connection: Connection, options: ConnectedDiskOptions) {
+    ({ id: this.id, library: this.library, root: this.root } = connection);
+    this.connection = connection;
+    this.#options = options;
+    this.#gate = holdGate(this.root);
+    this.backup = new Backup(this.root, () => this.check());
+    this.reader = new BackupReader(this.backup, ({ key }) => {
+      this.#suspects.add(key);
+      this.#task.request();
+    });
+    const onError = (error: unknown): void => this.#failed(error);
+    this.#task = options.tasks.add(
+      'backup disk',
+      { kind: 'copies', delayMs: DELAY_MS, retryMs: RETRY_MS, mayHang: true, onError },
+      (signal) => this.#run(signal),
+    );
+  }
+
+  get withData(): boolean {
+    return this.#options.known.get(this.id)?.withData === true;
+  }
+
+  get isPaused(): boolean {
+    return this.#options.known.isPaused;
+  }
+
+  get state(): DiskJson['state'] {
+    if (this.isPaused) return 'paused';
+    if (this.error !== null) return 'failing';
+    if (this.neededBytes > 0) return 'full';
+    if (this.#isWorking || this.#isAllChanged || this.#changed.size + this.#suspects.size > 0) return 'copying';
+    return this.#lacking.size > 0 ? 'waiting' : 'complete';
+  }
+
+  get canUnplug(): boolean {
+    return this.state !== 'copying' && !this.#isWorking && this.#otherWriters === 0;
+  }
+
+  /** Whether this very disk is there, and no other computer has taken it over. The system answers from its cache. */
+  async isThere(): Promise<boolean> {
+    try {
+      await probe(this.root);
+      const [identity, writer] = [await readIdentity(this.root), await readWriter(this.root)];
+      return (
+        identity?.id === this.id &&
+        isDeepStrictEqual(writer, this.connection.writer) &&
+        !this.#options.known.isCopy(this.id, await birthOf(this.root))
+      );
+    } catch {
+      return false;
+    }
+  }
+
+  /** Call this before writing. @throws DiskAway, or the reason why the disk can't be written to */
+  async check(): Promise<void> {
+    if (!(await this.isThere()) || this.#task.isStopped) throw new DiskAway(this.root);
+    if (this.connection.claimError) throw this.connection.claimError;
+  }
+
+  async whileWriting<T>(work: () => Promise<T>): Promise<T> {
+    this.#otherWriters += 1;
+    try {
+      return await work();
+    } finally {
+      this.#otherWriters -= 1;
+      this.#options.onProgress(this);
+    }
+  }
+
+  /** Resolves when its files were first compared with its index, from when on they count. */
+  inspected(): Promise<void> {
+    return (this.#inspection ??= this.#inspect().catch((error: unknown) => this.#failed(error)));
+  }
+
+  songsChanged(songs: Iterable<SongId>): void {
+    for (const song of songs) this.#changed.add(song);
+    this.#task.request();
+  }
+
+  /** Compares everything again. */
+  review(): void {
+    this.#isAllChanged = true;
+    this.#isConverted = false;
+    this.#inspectedAt = -Infinity;
+    this.#task.request(0);
+  }
+
+  /** Songs that were out of reach, or didn't fit, may do now. */
+  retry(): void {
+    if (this.#lacking.size + this.#incomplete.size === 0 && !this.#isWorking) return;
+    this.#retryAt = 0;
+    this.#task.request();
+  }
+
+  catchUpNow(): Promise<void> {
+    return this.#task.runNow();
+  }
+
+  /** Ends a catch-up that is under way. */
+  interrupt(): Promise<void> {
+    return this.#task.cancel();
+  }
+
+  /** Doesn't wait for a disk that hangs. */
+  async close(): Promise<void> {
+    const stopping = this.#options.tasks.remove(this.#task).then(() => this.reader.close());
+    void stopping.then(this.#gate.release);
+    if (this.#isWorking) await skipIfSlow(this.root, stopping);
+  }
+
+  async #inspect(): Promise<void> {
+    await this.backup.inspect([...this.backup.index.entries.values()]);
+    this.roomBytes = await roomIn(this.root);
+    await this.#options.catalog.complete();
+    this.#inspectedAt = this.#options.clock.now();
+    this.#isAllChanged = true;
+    this.#options.onProgress(this);
+  }
+
+  async #run(signal: AbortSignal): Promise<void> {
+    const { clock, machine, onProgress } = this.#options;
+    await this.inspected();
+    if (clock.now() - this.#inspectedAt >= INSPECT_MS) await this.#inspect();
+    const suspects = [...this.#suspects].flatMap((key) => this.backup.index.entries.get(key) ?? []);
+    this.#suspects.clear();
+    if (await this.backup.inspect(suspects, { isThorough: true })) this.#isAllChanged = true;
+    // In the middle of a scan, a moved file looks like a second one.
+    if (machine.scanning()) return this.#task.request();
+    if (!this.isPaused) {
+      this.#isWorking = true;
+      await this.#catchUp(signal).finally(() => (this.#isWorking = false));
+    }
+    this.#task.runWithin(INSPECT_MS);
+    const startedAt = performance.now();
+    onProgress(this);
+    this.#task.restAfter(performance.now() - startedAt);
+  }
+
+  async #catchUp(signal: AbortSignal): Promise<void> {
+    const { catalog, clock } = this.#options;
+    const writer = new BackupWriter(this.backup);
+    this.#isStrict ??= await writer.prepare();
+    const bench = { backup: this.backup, writer, isStrict: this.#isStrict, clock, signal };
+    await catalog.complete();
+    const library = await catalog.library();
+    const isRetry = this.#isAllChanged || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
+    let unconvertedBytes = 0;
+    for (const cache of this.#isConverted ? [] : await this.#options.oldCaches())
+      unconvertedBytes += await new Conversion(cache, bench).run(library);
+    this.#isConverted = unconvertedBytes === 0;
+
+    const songs = this.#takeSongs(library, isRetry);
+    const { lacking, incomplete, error } = await catchUp(songs, bench, this.#options);
+    for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
+    for (const song of incomplete) this.#incomplete.add(song);
+    if (error) this.#report(error);
+    else if (isRetry) this.error = null;
+    // The index works as it is, so a lack of space for rewriting it does no harm.
+    await this.backup.compact().catch(ignoreUnlessAway);
+
+    this.roomBytes = await roomIn(this.root);
+    const skippedBytes = Math.max(
+      unconvertedBytes,
+      [...this.#lacking.values()].reduce((sum, bytes) => sum + bytes, 0),
+    );
+    this.neededBytes = skippedBytes > 0 ? Math.max(1, skippedBytes - this.roomBytes) : 0;
+    const waiting = this.#lacking.size + this.#incomplete.size;
+    if (waiting === 0 && this.#isConverted) return;
+    const waitMs = Math.max(RETRY_MS, waiting * RETRY_MS_PER_SONG);
+    if (this.#retryAt === Infinity) this.#retryAt = clock.now() + waitMs;
+    this.#task.runWithin(waitMs);
+  }
+
+  #takeSongs(library: Library, isRetry: boolean): SongId[] {
+    const songs = new Set(this.#changed);
+    if (this.#isAllChanged) for (const { id } of library.encodings(() => true)) songs.add(id);
+    this.#changed.clear();
+    this.#isAllChanged = false;
+    if (isRetry) this.#retryAt = Infinity;
+    for (const waiting of [this.#lacking, this.#incomplete]) {
+      if (isRetry) for (const song of waiting.keys()) songs.add(song);
+      for (const song of songs) waiting.delete(song);
+    }
+    return [...songs];
+  }
+
+  /** The next run starts from what is really on the disk. */
+  #failed(error: unknown): void {
+    this.#inspectedAt = -Infinity;
+    this.#isStrict = undefined;
+    this.#isAllChanged = true;
+    if (isDiskFull(error)) this.neededBytes ||= Math.max(1, -this.roomBytes);
+    else if (!(error instanceof DiskAway) && codeOf(error) !== 'CLOSED') this.#report(error);
+    this.#options.onAway();
+  }
+
+  #report(error: unknown): void {
+    // The reason is shown to the whole house, so it names no path.
+    const reason = reasonOf(error) ?? 'the disk could not be written to';
+    if (reason !== this.error) this.#options.log('trouble', { what: diskProblem('back up to', this.root, error) });
+    this.error = reason;
+  }
+}

@@ -1,0 +1,73 @@
+// Decides which songs of a backup are deleted, and which may go for good. A song that the library merely doesn't know,
+// as after the loss of a database, always stays.
+import type { SongId } from '../../lib/ids.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
+import { type IndexedSong, isInMusic, isTagsOnly } from '../../storage/backup-disk/entry.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { Holding } from '../../storage/library/song-view.ts';
+import type { HeldFile } from '../../storage/library/table/holder-table.ts';
+import type { Trash } from '../copies/trash.ts';
+
+const WEEK_MS: Millis = 7 * 86_400_000;
+
+/** What the library says about a file on the disk. */
+export type Verdict = 'stays' | 'retagged' | 'deleted' | 'emptied';
+
+/** The files that a song has now. Those of forgotten computers only count if there are no others. */
+export function liveFilesOf(song: SongId, library: Library): Holding<HeldFile>[] {
+  const all = library.holders.filesOf(song);
+  const owned = all.filter(({ forgotten }) => !forgotten);
+  return owned.length > 0 ? owned : all;
+}
+
+/** @returns the function that judges each file of this backup */
+export function judgeOf(
+  index: BackupIndex,
+  library: Library,
+  trash: Pick<Trash, 'isEmptied'>,
+): (entry: IndexedSong) => Verdict {
+  const isLive = ({ song, file }: IndexedSong): boolean =>
+    liveFilesOf(song, library).some(({ description }) => description.file === file);
+  const waiting = index.songs.filter((entry) => entry.wantedPath && isInMusic(entry) && isLive(entry));
+  const successors = new Map(waiting.map((entry) => [entry.wantedPath, entry]));
+
+  return (entry) => {
+    const { song } = entry;
+    if (isLive(entry)) return 'stays';
+    const live = liveFilesOf(song, library);
+    // Earlier tags are better than no song.
+    if (live.length > 0 && !index.songsWith(song).some(isLive)) return 'stays';
+    const records = library.holders.deletedFilesOf(song).filter(({ file }) => live.length === 0 || file === entry.file);
+    if (records.length > 0)
+      return records.every((record) => trash.isEmptied({ ...record, song })) ? 'emptied' : 'deleted';
+    const isReplaced = successors.get(entry.wantedPath ?? entry.path)?.name === entry.name;
+    if (live.length === 0) return isReplaced ? 'deleted' : 'stays';
+    const hasSameOwner = entry.names.some(({ computer }) => live.some(({ origin }) => origin === computer));
+    return isReplaced || hasSameOwner || entry.names.length === 0 ? 'retagged' : 'stays';
+  };
+}
+
+/** The entries whose state has to change. If over half of the songs are deleted within a week, they are held instead. */
+export function newStates(verdicts: ReadonlyMap<IndexedSong, Verdict>, nowMs: WallClock): IndexedSong[] {
+  const remaining = new Set<SongId>();
+  for (const [entry, verdict] of verdicts) if (verdict === 'stays' && isInMusic(entry)) remaining.add(entry.song);
+  const isRecentLoss = (entry: IndexedSong): boolean =>
+    verdicts.get(entry) === 'deleted' &&
+    entry.state !== 'retagged' &&
+    !isTagsOnly(entry) &&
+    !remaining.has(entry.song) &&
+    nowMs - (entry.sinceMs ?? nowMs) < WEEK_MS;
+  const lost = new Set([...verdicts.keys()].filter(isRecentLoss).map(({ song }) => song));
+
+  const stateOf = (entry: IndexedSong, verdict: Verdict): IndexedSong['state'] => {
+    if (lost.size > remaining.size && isRecentLoss(entry)) return 'held';
+    if (verdict === 'stays' || !isInMusic(entry)) return entry.state;
+    if (verdict === 'deleted' && entry.state === 'held' && !remaining.has(entry.song)) return 'held';
+    return verdict === 'retagged' ? 'retagged' : 'deleted';
+  };
+  return [...verdicts].flatMap(([entry, verdict]) => {
+    const state = stateOf(entry, verdict);
+    return state === entry.state ? [] : { ...entry, state, sinceMs: entry.sinceMs ?? nowMs };
+  });
+}

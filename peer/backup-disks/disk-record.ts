@@ -1,0 +1,123 @@
+// What a computer knows about a backup disk, and the register in which it tells the house. The register is below
+// `holding/`, which older releases pass on and don't log.
+//
+//     holding/disk/<id>   [a DiskRecord with its `report`, as JSON]
+import { basename } from 'node:path';
+import { DISK_STATES, type DiskJson } from '../../lib/api/backup-disks.ts';
+import { checker } from '../../lib/check.ts';
+import { decode, encode } from '../../lib/codec.ts';
+import { isId } from '../../lib/ids.ts';
+import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { DiskIdentity } from '../../storage/backup-disk/layout.ts';
+
+export const DISK_PREFIX = 'holding/disk/';
+
+export interface DiskRecord extends DiskIdentity {
+  readonly name: string;
+  /** The backup's root, relative to its mount point, by which any computer finds it. */
+  readonly pathOnDrive: string;
+  /** The writer's turn when this computer last had the disk; 0 if it never had it. */
+  readonly turn: number;
+  readonly withData: boolean;
+  readonly isForgotten: boolean;
+  /** When a person last changed the two fields above. The latest decision in the house counts. */
+  readonly decidedAtMs: WallClock;
+}
+
+/** A record as it is kept in the settings, so that it outlives the database. */
+export interface StoredDisk extends DiskRecord {
+  /** Where it was last connected here; empty if it never was. */
+  readonly root: string;
+  readonly birthMs: number;
+  /** The key hashes of the house that it backs up, and of the house in which `withData` was decided. */
+  readonly house: string;
+  readonly decidedIn: string;
+}
+
+export type DiskReport = Omit<DiskJson, 'id' | 'name' | 'computer' | 'withData'>;
+
+export const NEW_DISK: StoredDisk = {
+  id: '',
+  library: '',
+  name: '',
+  pathOnDrive: '',
+  turn: 0,
+  withData: false,
+  isForgotten: false,
+  decidedAtMs: 0,
+  root: '',
+  birthMs: 0,
+  house: '',
+  decidedIn: '',
+};
+
+export const NO_REPORT: DiskReport = {
+  state: 'unplugged',
+  error: null,
+  songs: 0,
+  songsLeft: 0,
+  bytesLeft: 0,
+  neededBytes: 0,
+  heldSongs: 0,
+  onlyThere: 0,
+  isSameDisk: false,
+  canUnplug: false,
+  seenAtMs: null,
+  completeAtMs: null,
+};
+
+/** Takes the fields that have the same type as in `defaults`. */
+function withDefaults<T extends object>(value: unknown, defaults: T): T {
+  const fields = Object.entries(defaults).map(([name, fallback]) => {
+    const field: unknown = Object(value)[name];
+    const isValid =
+      typeof fallback === 'number'
+        ? Number.isSafeInteger(field) && Number(field) >= 0
+        : typeof field === typeof fallback;
+    return [name, isValid ? field : fallback];
+  });
+  return Object.fromEntries(fields) as T;
+}
+
+export function parseStoredDisk(value: unknown): StoredDisk | undefined {
+  const disk = withDefaults(value, NEW_DISK);
+  return isId(disk.id) && isId(disk.library) && !disk.pathOnDrive.split(/[/\\]/).includes('..') ? disk : undefined;
+}
+
+export function parseReport(value: unknown): DiskReport {
+  const report = withDefaults(value, { ...NO_REPORT, error: '', seenAtMs: 0, completeAtMs: 0 });
+  return {
+    ...report,
+    state: DISK_STATES.includes(report.state) ? report.state : 'waiting',
+    error: report.error || null,
+    seenAtMs: report.seenAtMs || null,
+    completeAtMs: report.completeAtMs || null,
+  };
+}
+
+export const encodeDisk = ({ root, birthMs, house, decidedIn, ...record }: StoredDisk, report: DiskReport): Value =>
+  encode([JSON.stringify({ ...record, report })]);
+
+/** @throws if the value is malformed */
+export function decodeDisk(value: Value): (DiskRecord & { readonly report: DiskReport }) | undefined {
+  const [json] = checker('BAD_OPERATION').list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+  const fields = JSON.parse(String(json));
+  const record = parseStoredDisk(fields);
+  return record && { ...record, report: parseReport(fields.report) };
+}
+
+export const isConnectedState = (state: DiskJson['state']): boolean =>
+  !['unplugged', 'overdue', 'unrecognised'].includes(state);
+
+/** Disks that take turns are often mounted under one name. */
+export function diskNameOf(folder: string, others: readonly DiskRecord[]): string {
+  const name = displayPath(basename(folder) || folder.replace(/\\$/, ''));
+  const taken = others.flatMap((disk) => (disk.isForgotten ? [] : disk.name.toLowerCase()));
+  for (let number = 1; ; number++) {
+    const numbered = number === 1 ? name : `${name} ${number}`;
+    if (!taken.includes(numbered.toLowerCase())) return numbered;
+  }
+}

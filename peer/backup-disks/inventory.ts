@@ -1,0 +1,85 @@
+// Remembers what is on each of this computer's disks, so that one in a drawer still counts in its reports.
+//
+//     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too]
+//     <id> payloads   the ids of its audio, joined
+import { checker } from '../../lib/check.ts';
+import { hex, type PeerId } from '../../lib/ids.ts';
+import type { WallClock } from '../../lib/time.ts';
+import { type Database, section, type Section, written } from '../../storage/database.ts';
+import type { Disk } from '../../storage/disks/disk.ts';
+import { diskTuple, opaqueDisk, parseDisk } from '../copies/protection/layout-register.ts';
+import { isProtected, type View } from '../copies/protection/rule.ts';
+import { readable } from '../user-data/base/merge.ts';
+import type { StoredDisk } from './disk-record.ts';
+
+export interface Inventory {
+  /** With hashes in place of names, as in the layout of a computer's disks. */
+  readonly drive: Disk;
+  readonly isSameDisk: boolean;
+  readonly seenAtMs: WallClock;
+  readonly completeAtMs: WallClock | null;
+  readonly payloads: ReadonlySet<string>;
+}
+
+const check = checker('BAD_FILE');
+
+/** Whether a drive isn't known to be separate from the disks of this computer's music. */
+export function isMusicDisk(drive: Disk, self: PeerId, view: View): boolean {
+  const place = { peer: self, disk: opaqueDisk(drive) };
+  return (
+    Boolean(view.layoutOf(self)?.music.length) &&
+    !isProtected({ owners: [self], copiers: [] }, { ...view, counts: () => true }, [place])
+  );
+}
+
+export class Inventories {
+  readonly #database: Database;
+  readonly #rows: Section;
+  readonly #loaded = new Map<string, Inventory>();
+  readonly #saved = new Map<string, Inventory>();
+
+  constructor(database: Database) {
+    this.#database = database;
+    this.#rows = section(database, 'backup-disk');
+  }
+
+  get(id: string): Inventory | undefined {
+    return this.#loaded.get(id);
+  }
+
+  set(id: string, inventory: Inventory): void {
+    this.#loaded.set(id, inventory);
+  }
+
+  /** Release 0.5 had one disk, whose rows have no id. Without usable rows, a disk counts for nothing until it returns. */
+  async load({ id, turn, root }: StoredDisk): Promise<void> {
+    const isFormer = turn === 0 && root !== '';
+    const [record, ids] = await this.#rows.getMany(isFormer ? ['disk', 'payloads'] : [id, `${id} payloads`]);
+    if (!record || !ids) return;
+    const inventory = readable(record, (value): Inventory => {
+      const [completeAtMs, seenAtMs, drive, isSameDisk] = check.list(JSON.parse(Buffer.from(value).toString()), 4);
+      return {
+        drive: parseDisk(drive),
+        isSameDisk: isSameDisk === true,
+        seenAtMs: check.count(seenAtMs),
+        completeAtMs: typeof completeAtMs === 'number' ? completeAtMs : null,
+        payloads: new Set(hex(ids).match(/.{32}/g)),
+      };
+    });
+    if (inventory) for (const map of [this.#loaded, this.#saved]) map.set(id, inventory);
+  }
+
+  async save(): Promise<void> {
+    for (const [id, inventory] of this.#loaded) {
+      const saved = this.#saved.get(id);
+      if (saved === inventory) continue;
+      const { completeAtMs, seenAtMs, drive, isSameDisk, payloads } = inventory;
+      await written(this.#database, async () => {
+        if (saved?.payloads !== payloads)
+          await this.#rows.put(`${id} payloads`, Buffer.from([...payloads].join(''), 'hex'));
+        await this.#rows.put(id, Buffer.from(JSON.stringify([completeAtMs, seenAtMs, diskTuple(drive), isSameDisk])));
+      });
+      this.#saved.set(id, inventory);
+    }
+  }
+}

@@ -1,0 +1,175 @@
+// The backup disks of the house: those in this computer's settings, merged with the other computers' registers.
+import { isDeepStrictEqual } from 'node:util';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import type { Keyring } from '../../lib/crypto/keyring.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { OperationStore } from '../../storage/operation-store.ts';
+import type { Replica } from '../replication/replica.ts';
+import { readable } from '../user-data/base/merge.ts';
+import {
+  decodeDisk,
+  DISK_PREFIX,
+  type DiskRecord,
+  type DiskReport,
+  encodeDisk,
+  NEW_DISK,
+  NO_REPORT,
+  parseStoredDisk,
+  type StoredDisk,
+} from './disk-record.ts';
+
+/** FAT stores local times, and time zones are multiples of this. */
+const TIME_ZONE_STEP_MS: Millis = 900_000;
+const BIRTH_PRECISION_MS: Millis = 20;
+
+export interface DiskSettings {
+  readonly disks?: readonly StoredDisk[] | undefined;
+  /** The id of the disk that was last chosen or plugged in. */
+  readonly lastDisk?: string | undefined;
+  readonly areDisksPaused?: boolean | undefined;
+  /** Where this computer kept a full copy in the format of release 0.5, and whether with user data. */
+  readonly formerCopy?: { readonly folder: string; readonly withData: boolean } | undefined;
+}
+
+export interface KnownDisksOptions {
+  readonly self: PeerId;
+  readonly clock: Clock;
+  readonly keys: Pick<Keyring, 'current'>;
+  readonly store: Pick<OperationStore, 'registers'>;
+  readonly replica: Pick<Replica, 'listen' | 'write'>;
+  readonly settings: {
+    readonly copies: DiskSettings & { readonly folder?: string | undefined };
+    saveCopies(changed: DiskSettings): Promise<void>;
+    areOneHouse(one: string, other: string): boolean;
+  };
+}
+
+export interface HouseDisk extends DiskRecord {
+  /** The computer that had it last, and what that says about it. */
+  readonly computer: PeerId;
+  readonly report: DiskReport;
+}
+
+export class KnownDisks {
+  readonly #options: KnownDisksOptions;
+  readonly #registers = new Map<string, HouseDisk>();
+  readonly #saves = new SerialQueue();
+
+  /** @param onChange is called when another computer's register has changed, or all are gone */
+  constructor(options: KnownDisksOptions, onChange: () => void) {
+    this.#options = options;
+    options.replica.listen({
+      prefix: DISK_PREFIX,
+      changed: (_, winners) => {
+        this.#take(winners);
+        if (winners.some(({ origin }) => origin !== options.self)) onChange();
+      },
+    });
+    options.replica.listen({
+      dropped: () => {
+        this.#registers.clear();
+        onChange();
+      },
+    });
+  }
+
+  async load(): Promise<void> {
+    for await (const winners of this.#options.store.registers(DISK_PREFIX)) this.#take(winners);
+  }
+
+  get isPaused(): boolean {
+    return this.#options.settings.copies.areDisksPaused === true;
+  }
+
+  get stored(): StoredDisk[] {
+    return (this.#options.settings.copies.disks ?? []).flatMap((disk) => parseStoredDisk(disk) ?? []);
+  }
+
+  /** Including forgotten disks. */
+  get all(): HouseDisk[] {
+    const ids = new Set([...this.stored, ...this.#registers.values()].map(({ id }) => id));
+    return [...ids].flatMap((id) => this.get(id) ?? []);
+  }
+
+  here(id: string | undefined): StoredDisk | undefined {
+    return this.stored.find((disk) => disk.id === id);
+  }
+
+  get(id: string): HouseDisk | undefined {
+    const { self } = this.#options;
+    const records = [...this.#registers.values()].filter((one) => one.id === id && one.computer !== self);
+    const own = this.#own(id);
+    if (own) records.unshift({ ...own, computer: self, report: NO_REPORT });
+    const [last] = records.toSorted((a, b) => b.turn - a.turn);
+    const [decision] = records.toSorted(
+      (a, b) => b.decidedAtMs - a.decidedAtMs || Number(a.withData) - Number(b.withData),
+    );
+    if (!last || !decision) return undefined;
+    return {
+      ...last,
+      withData: decision.withData,
+      isForgotten: decision.isForgotten,
+      decidedAtMs: decision.decidedAtMs,
+    };
+  }
+
+  isThisHouse(keyHash: string): boolean {
+    const { keys, settings } = this.#options;
+    return keyHash === keys.current.hash || settings.areOneHouse(keyHash, keys.current.hash);
+  }
+
+  /** Whether a backup with this id was created at another time than the one that this computer knows. */
+  isCopy(id: string, birthMs: number): boolean {
+    const knownMs = this.here(id)?.birthMs;
+    if (!knownMs || birthMs <= 0) return false;
+    const offMs = Math.abs(birthMs - knownMs) % TIME_ZONE_STEP_MS;
+    return Math.min(offMs, TIME_ZONE_STEP_MS - offMs) > BIRTH_PRECISION_MS;
+  }
+
+  save(id: string, changed: Partial<StoredDisk>): Promise<void> {
+    const { settings, keys } = this.#options;
+    return this.#saves.run(async () => {
+      const { library = '', name = '', pathOnDrive = '' } = this.get(id) ?? {};
+      const before = this.here(id) ?? { ...NEW_DISK, id, library, name, pathOnDrive, house: keys.current.hash };
+      await settings.saveCopies({
+        disks: [...this.stored.filter((disk) => disk.id !== id), { ...before, ...changed }],
+      });
+    });
+  }
+
+  /** Records a person's choice, which outranks all that this computer has heard of, whatever the clocks say. */
+  decide(id: string, choice: Pick<DiskRecord, 'withData' | 'isForgotten'>): Promise<void> {
+    const { clock, keys } = this.#options;
+    const decidedAtMs = Math.max(Math.round(clock.wall()), (this.get(id)?.decidedAtMs ?? 0) + 1);
+    return this.save(id, { ...choice, decidedAtMs, decidedIn: keys.current.hash });
+  }
+
+  /** Keeps the house's latest decision here too, and tells the house about any change. */
+  async publish(id: string, report: DiskReport): Promise<void> {
+    const { self, keys, replica } = this.#options;
+    const [own, merged] = [this.#own(id), this.get(id)];
+    if (!own || !merged) return;
+    const { withData, isForgotten, decidedAtMs } = merged;
+    if (decidedAtMs > own.decidedAtMs)
+      await this.save(id, { withData, isForgotten, decidedAtMs, decidedIn: keys.current.hash });
+    const value = encodeDisk({ ...own, withData, isForgotten, decidedAtMs }, report);
+    if (!isDeepStrictEqual({ ...decodeDisk(value), computer: self }, this.#registers.get(`${id} ${self}`)))
+      await replica.write([{ key: DISK_PREFIX + id, value }]);
+  }
+
+  /** One house's consent doesn't cover another's data. */
+  #own(id: string): StoredDisk | undefined {
+    const disk = this.here(id);
+    if (!disk || !this.isThisHouse(disk.house)) return undefined;
+    return this.isThisHouse(disk.decidedIn) ? disk : { ...disk, withData: false, decidedAtMs: 0 };
+  }
+
+  #take(winners: readonly Operation[]): void {
+    for (const { origin, key, value } of winners) {
+      const record = key.startsWith(DISK_PREFIX) && value ? readable(value, decodeDisk) : undefined;
+      if (record) this.#registers.set(`${record.id} ${origin}`, { ...record, computer: origin });
+    }
+  }
+}

@@ -1,0 +1,204 @@
+// Compares the backup disks with the library, for `status`, `safe`, `storage` and the web app.
+import type { DiskJson } from '../../lib/api/backup-disks.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import type { PayloadId, PeerId } from '../../lib/ids.ts';
+import { sizeOf } from '../../lib/music/song.ts';
+import type { Clock, WallClock } from '../../lib/time.ts';
+import { isTagsOnly } from '../../storage/backup-disk/entry.ts';
+import type { Database } from '../../storage/database.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { Holders } from '../../storage/library/song-view.ts';
+import { holdersKey } from '../copies/planning/lacking-songs.ts';
+import { opaqueDisk } from '../copies/protection/layout-register.ts';
+import { isRecent, type Places } from '../copies/protection/places.ts';
+import { isProtected, type Place } from '../copies/protection/rule.ts';
+import type { Members } from '../members/members.ts';
+import type { ConnectedDisk } from './connected-disk.ts';
+import { type DiskReport, NO_REPORT } from './disk-record.ts';
+import { Inventories, isMusicDisk } from './inventory.ts';
+import type { KnownDisks } from './known-disks.ts';
+
+export interface DiskReportsOptions {
+  readonly self: PeerId;
+  readonly clock: Clock;
+  readonly database: Database;
+  readonly known: KnownDisks;
+  readonly catalog: Pick<Catalog, 'complete' | 'encodings' | 'leaves' | 'library'>;
+  readonly members: Pick<Members, 'isOnline' | 'nameOf'>;
+  readonly places: Pick<Places, 'recent' | 'seenAt'>;
+  readonly connected: ReadonlyMap<string, ConnectedDisk>;
+  /** The disks that were found, but can't be used. */
+  readonly unusable: ReadonlyMap<string, Partial<DiskReport>>;
+}
+
+interface Tally {
+  songs: number;
+  songsLeft: number;
+  bytesLeft: number;
+  onlyThere: number;
+  heldSongs: number;
+}
+
+export class DiskReports {
+  readonly inventories: Inventories;
+  readonly #options: DiskReportsOptions;
+  readonly #queue = new SerialQueue();
+  #tallies = new Map<string, Tally>();
+  /** The number of songs by their holders, and then by the ids of the disks that have them. */
+  #groups = new Map<string, Map<string, number>>();
+  #isCounted = false;
+
+  constructor(options: DiskReportsOptions) {
+    this.#options = options;
+    this.inventories = new Inventories(options.database);
+  }
+
+  /** The disks that this computer had last. */
+  get #own(): string[] {
+    const { self, known } = this.#options;
+    return known.all.flatMap(({ id, computer, isForgotten }) => (computer === self && !isForgotten ? id : []));
+  }
+
+  get all(): DiskJson[] {
+    const { self, known, members, places, unusable, clock } = this.#options;
+    const strangers = known.stored.filter(({ id }) => unusable.has(id) && !known.get(id));
+    const disks = [...known.all, ...strangers.map((disk) => ({ ...disk, computer: self, report: NO_REPORT }))];
+    const described = disks
+      .filter(({ isForgotten }) => !isForgotten)
+      .map(({ id, name, withData, computer, report }): DiskJson => {
+        const base = { id, name, withData, computer: { id: computer, name: members.nameOf(computer) } };
+        if (computer === self) return { ...base, ...this.of(id) };
+        const isOnline = members.isOnline(computer);
+        const seenAtMs = report.seenAtMs ?? (Math.round(isOnline ? clock.wall() : places.seenAt(computer)) || null);
+        const completeAtMs = report.state === 'complete' ? seenAtMs : report.completeAtMs;
+        return {
+          ...base,
+          ...report,
+          completeAtMs,
+          ...((report.state === 'unplugged' || !isOnline) && this.#unplugged(seenAtMs)),
+        };
+      });
+    return described.sort((a, b) => a.name.localeCompare(b.name));
+  }
+
+  /** This computer's view of a disk, as of the last `count`. */
+  of(id: string): DiskReport {
+    const { connected, unusable } = this.#options;
+    const { seenAtMs = null, completeAtMs = null, isSameDisk = false } = this.inventories.get(id) ?? {};
+    const report = { ...NO_REPORT, ...this.#tallies.get(id), completeAtMs, isSameDisk };
+    const disk = connected.get(id);
+    if (!disk) return { ...report, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
+    const { error, neededBytes, canUnplug } = disk;
+    return {
+      ...report,
+      error,
+      neededBytes,
+      canUnplug,
+      state: disk.state === 'complete' && report.songsLeft > 0 ? 'waiting' : disk.state,
+    };
+  }
+
+  /** How many songs with these holders are safe thanks to the disks, as of the last `count`. */
+  protectedAmong(holders: Holders): number {
+    const { self, clock, places, connected } = this.#options;
+    const placeOf = (id: string): Place[] => {
+      const inventory = this.inventories.get(id);
+      // The name of a drive may have changed since it was unplugged.
+      const counts =
+        inventory && (connected.has(id) || (isRecent(inventory.seenAtMs, clock.wall()) && !inventory.isSameDisk));
+      return counts && places.recent.counts(self) ? [{ peer: self, disk: inventory.drive }] : [];
+    };
+    let total = 0;
+    for (const [ids, songs] of this.#groups.get(holdersKey(holders)) ?? [])
+      if (isProtected(holders, places.recent, ids.split(' ').flatMap(placeOf))) total += songs;
+    return total;
+  }
+
+  /** Whether a disk had this audio when it was last seen. */
+  has(payload: PayloadId): boolean {
+    return this.#own.some((id) => this.inventories.get(id)?.payloads.has(payload));
+  }
+
+  changed(): void {
+    this.#isCounted = false;
+  }
+
+  /** Notes that a disk is there. */
+  saw(disk: ConnectedDisk): void {
+    const { self, clock, places } = this.#options;
+    const { drive } = disk.connection;
+    const { payloads = new Set<string>(), completeAtMs = null } = this.inventories.get(disk.id) ?? {};
+    const seenAtMs = Math.round(clock.wall());
+    this.inventories.set(disk.id, {
+      drive: opaqueDisk(drive),
+      isSameDisk: isMusicDisk(drive, self, places.recent),
+      seenAtMs,
+      completeAtMs: disk.state === 'complete' ? seenAtMs : completeAtMs,
+      payloads,
+    });
+  }
+
+  /** Notes what is on a disk. */
+  list({ id, backup }: ConnectedDisk): void {
+    const before = this.inventories.get(id);
+    const payloads = new Set(backup.index.songs.flatMap((entry) => (isTagsOnly(entry) ? [] : entry.payload)));
+    if (before) this.inventories.set(id, { ...before, payloads });
+  }
+
+  /** Counts again if anything has changed. */
+  count(): Promise<void> {
+    return this.#queue.run(async () => {
+      if (this.#own.length > 0) await this.#options.catalog.complete();
+      if (this.#isCounted) return;
+      this.#isCounted = true;
+      await this.#count();
+    });
+  }
+
+  async #count(): Promise<void> {
+    const { catalog, connected } = this.#options;
+    for (const disk of connected.values()) this.list(disk);
+    const tallies = new Map<string, Tally>();
+    for (const id of this.#own) tallies.set(id, this.#beginTally(id, await catalog.library()));
+    const groups = new Map<string, Map<string, number>>();
+    for await (const songs of tallies.size > 0 ? catalog.encodings(() => true) : []) {
+      for (const song of songs) {
+        const ids: string[] = [];
+        for (const [id, tally] of tallies) {
+          const isThere = song.files.some(({ description }) =>
+            this.inventories.get(id)?.payloads.has(description.payload),
+          );
+          tally[isThere ? 'songs' : 'songsLeft'] += 1;
+          if (isThere) ids.push(id);
+          else tally.bytesLeft += sizeOf(song.shown.description);
+        }
+        const group = groups.get(holdersKey(song)) ?? new Map<string, number>();
+        groups.set(holdersKey(song), group.set(ids.join(' '), (group.get(ids.join(' ')) ?? 0) + 1));
+      }
+    }
+    [this.#tallies, this.#groups] = [tallies, groups];
+  }
+
+  /** Counts the songs that may not be in the library: the deleted ones, and those of computers that are gone. */
+  #beginTally(id: string, { holders }: Library): Tally {
+    const { self, catalog, connected } = this.#options;
+    const stays = (peer: PeerId): boolean => !catalog.leaves(peer);
+    let onlyThere = 0;
+    for (const payload of (this.inventories.get(id)?.payloads ?? []) as Iterable<PayloadId>) {
+      const files = holders.audiosOf(payload).flatMap((song) => holders.filesOf(song));
+      if (files.length === 0 || files.some(({ origin, forgotten }) => !forgotten && stays(origin))) continue;
+      if (!holders.copiesOf(payload).some(({ peer }) => stays(peer) && !(peer === self && connected.has(id))))
+        onlyThere += 1;
+    }
+    const held = connected
+      .get(id)
+      ?.backup.index.songs.filter(({ state, song }) => state === 'held' && holders.deletedFilesOf(song).length > 0);
+    return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere, heldSongs: new Set(held?.map(({ song }) => song)).size };
+  }
+
+  #unplugged(seenAtMs: WallClock | null): Pick<DiskReport, 'state' | 'seenAtMs' | 'canUnplug'> {
+    const isOverdue = seenAtMs !== null && !isRecent(seenAtMs, this.#options.clock.wall());
+    return { state: isOverdue ? 'overdue' : 'unplugged', seenAtMs, canUnplug: false };
+  }
+}

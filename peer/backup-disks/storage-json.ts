@@ -1,0 +1,42 @@
+// Backup disks, and the drives that could become one, as the storage routes show them.
+import { join, sep } from 'node:path';
+import type { DriveJson } from '../../lib/api/backup-disks.ts';
+import type { StorageJson } from '../../lib/api/copies.ts';
+import { isStalled } from '../../storage/files/first-to-read.ts';
+import { stat, statfs } from '../../storage/gate/fs.ts';
+import { withGate } from '../../storage/gate/gates.ts';
+import { NO_ANSWER, unlessStalled } from '../../storage/gate/look-up.ts';
+import type { BackupDisks } from './backup-disks.ts';
+import type { ConnectedDisk } from './connected-disk.ts';
+import { diskNameOf } from './disk-record.ts';
+
+/** The fields that older releases took from the cache, for the disk that was last chosen or plugged in. */
+export function shownDiskJson({ shown, connected, reports }: BackupDisks): Partial<StorageJson> {
+  if (!shown) return {};
+  const disk = connected.find(({ id }) => id === shown.id);
+  const place = { diskId: shown.id, folder: shown.root, isFolderChosen: true, isFolderMissing: !disk };
+  const { songs, songsLeft, bytesLeft } = reports.of(shown.id);
+  if (!disk) return place;
+  const usedBytes = [...disk.backup.index.entries.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+  return { ...place, usedBytes, songsHere: songs, songsElsewhere: songsLeft, bytesElsewhere: bytesLeft };
+}
+
+/** Leaves out the drives that are absent or don't answer. */
+export async function describeDrives(
+  paths: readonly string[],
+  connected: readonly ConnectedDisk[],
+): Promise<DriveJson[]> {
+  const describe = async (path: string): Promise<DriveJson[]> => {
+    const [stats, { bavail, blocks, bsize }] = [await stat(path), await statfs(path)];
+    if (!stats.isDirectory() || blocks === 0) return [];
+    const isInUse = connected.some(({ root }) => root.startsWith(join(path, sep)));
+    return [{ path, name: diskNameOf(path, []), freeBytes: bavail * bsize, totalBytes: blocks * bsize, isInUse }];
+  };
+  const drives = paths.map((path) =>
+    unlessStalled(
+      withGate(path, () => describe(path)).catch(() => []),
+      () => isStalled(path),
+    ),
+  );
+  return (await Promise.all(drives)).flatMap((found) => (found === NO_ANSWER ? [] : found));
+}

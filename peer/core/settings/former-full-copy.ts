@@ -1,0 +1,36 @@
+// Releases 0.4 and 0.5 made a backup disk by moving the cache there. This turns their settings into those of a backup
+// disk, which is converted when it is connected. It also serves whoever moves the cache and then turns full copy on.
+import { dirname, join } from 'node:path';
+import { randomId } from '../../../lib/ids.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
+import { BACKUP_ROOT } from '../../../storage/backup-disk/layout.ts';
+import { diskNameOf, NEW_DISK, type StoredDisk } from '../../backup-disks/disk-record.ts';
+import type { Settings } from './settings.ts';
+
+/** @param house the hash of the network's key */
+export async function migrateFullCopy(settings: Settings, house: string): Promise<void> {
+  const { folder: typed, full, withDataIn, disks = [] } = settings.copies;
+  if (typed === undefined || !full) return;
+  const folder = expandHome(typed);
+  const parent = dirname(folder);
+  const withData = withDataIn === folder;
+  const known = disks.findLast(({ root, isForgotten }) => dirname(root) === parent && !isForgotten);
+  const disk: StoredDisk = known ?? {
+    ...NEW_DISK,
+    id: randomId(),
+    library: disks[0]?.library ?? randomId(),
+    name: diskNameOf(parent, disks),
+    root: join(parent, BACKUP_ROOT),
+    house,
+  };
+  const consent = { withData, decidedAtMs: disk.decidedAtMs + 1, decidedIn: house };
+  await settings.saveCopies({
+    folder: undefined,
+    full: undefined,
+    withDataIn: undefined,
+    areDisksPaused: undefined,
+    formerCopy: { folder, withData },
+    disks: [...disks.filter((other) => other !== known), withData ? { ...disk, ...consent } : disk],
+    lastDisk: disk.id,
+  });
+}

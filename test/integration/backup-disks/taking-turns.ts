@@ -1,0 +1,179 @@
+// Several disks, several computers and a new laptop: a disk is known by its id.
+import { cp, readdir, rename, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import {
+  ALBUMS,
+  bytesIn,
+  caughtUp,
+  fill,
+  laptopWithDisk,
+  limitSize,
+  musicOn,
+  onDisk,
+  song,
+  withMusic,
+} from '../../fixtures/backup-disks.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+
+const safeSongs = async ({ api }: Computer): Promise<number> => (await api.get('safe')).protection.songs;
+
+t.test('a second disk leaves the first alone, and both catch up', async (t) => {
+  const { laptop, disk, media } = await laptopWithDisk(t);
+  const blue = join(media, 'BLUE');
+  t.match(await laptop.api.post('storage/folder', { folder: blue }), { folder: onDisk(blue), fullCopy: true });
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.match(await caughtUp(laptop), [
+    { name: 'BLUE', songs: 5 },
+    { name: 'RED', songs: 5 },
+  ]);
+  for (const each of [disk, blue]) t.strictSame(await musicOn(each), await hashesIn(laptop.music));
+});
+
+t.test('a swap at one mount point is noticed, and consent stays with its disk', async (t) => {
+  const { laptop, disk, media, drawer } = await laptopWithDisk(t);
+  await laptop.api.post('storage/disks', { folder: join(media, 'BLUE'), withData: true });
+  await caughtUp(laptop);
+  await rename(join(media, 'BLUE'), drawer);
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.match(await caughtUp(laptop), [
+    { state: 'unplugged', songs: 4 },
+    { state: 'complete', songs: 5 },
+  ]);
+
+  await rename(disk, `${drawer} too`);
+  await rename(drawer, disk);
+  t.match(await caughtUp(laptop), [
+    { state: 'complete', withData: true },
+    { state: 'unplugged', withData: false },
+  ]);
+  t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
+});
+
+t.test('a clone is untouched until it is chosen, and then is a disk of its own', async (t) => {
+  const { laptop, disk, drawer } = await laptopWithDisk(t);
+  const { id } = await laptop.api.post('storage/disks', { folder: disk, withData: true });
+  await caughtUp(laptop);
+  await rename(disk, drawer);
+  await cp(drawer, disk, { recursive: true, preserveTimestamps: true });
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.match(await caughtUp(laptop), [{ state: 'unrecognised' }]);
+  t.strictSame(await hashesIn(disk), await hashesIn(drawer));
+
+  await laptop.api.post('storage/disks', { folder: disk });
+  t.match(await caughtUp(laptop), [
+    { id, state: 'unplugged' },
+    { name: 'RED 2', songs: 5, withData: false },
+  ]);
+  t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
+});
+
+t.test('another computer of the house carries on with the disk, and only one writes to it', async (t) => {
+  const { laptop, disk, drawer } = await laptopWithDisk(t);
+  await laptop.api.post('storage/disks', { folder: disk, withData: true });
+  const desk = await withMusic(t, 'desk', {}, { listDrives: async () => [disk, drawer] });
+  await caughtUp(desk, laptop);
+  t.match(await caughtUp(desk, laptop), [{ computer: { name: 'laptop' } }], 'both can see it');
+
+  await rename(disk, drawer);
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.match(await caughtUp(laptop, desk), [{ computer: { name: 'desk' }, state: 'complete', withData: true }]);
+  t.strictSame(await musicOn(drawer), await hashesIn(laptop.music));
+
+  await laptop.api.post('storage/disks', { folder: drawer });
+  t.match(await caughtUp(desk, laptop), [{ computer: { name: 'laptop' } }], 'choosing it takes it over');
+  t.strictSame(
+    [(await desk.peer.core.session()).backupDisks.connected.length, await readdir(drawer)],
+    [0, ['spotify-peer backup']],
+  );
+});
+
+for (const way of ['restored', 'dragged back'])
+  t.test(`a new laptop whose music was ${way} carries on with a disk that is over half full`, async (t) => {
+    const { laptop, disk } = await laptopWithDisk(t);
+    await laptop.peer.stop();
+    const [before, { ino }] = [await musicOn(disk), await stat(onDisk(disk, 'Music/loose.flac'))];
+    limitSize(t, disk, Math.round(bytesIn(disk) / 0.55));
+    const fresh = await computer(t, 'fresh');
+    const untouched = await hashesIn(disk);
+    await t.rejects(fresh.api.post('storage/disks', { folder: disk }), /another library/);
+    t.strictSame(await hashesIn(disk), untouched);
+
+    if (way === 'restored') await fresh.run('restore', '--from', disk, '--to', fresh.music);
+    else await cp(onDisk(disk, 'Music'), fresh.music, { recursive: true });
+    await caughtUp(fresh);
+    await fresh.api.post('storage/disks', { folder: disk });
+    t.match(await caughtUp(fresh), [{ state: 'complete', songs: 4 }]);
+    t.strictSame([await musicOn(disk), await safeSongs(fresh)], [before, 4]);
+    t.equal((await stat(onDisk(disk, 'Music/loose.flac'))).ino, ino);
+  });
+
+t.test("a second backup leaves another library's alone", async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t);
+  await laptop.peer.stop();
+  const before = await hashesIn(onDisk(disk));
+  const other = await withMusic(t, 'other', { 'own.flac': song(9), 'loose.flac': song(4) });
+  await other.api.post('storage/disks', { folder: disk, beside: true });
+  await caughtUp(other);
+  t.strictSame(await hashesIn(`${onDisk(disk)} (2)/Music`), await hashesIn(other.music));
+  t.strictSame(await hashesIn(onDisk(disk)), before);
+});
+
+t.test('a paused disk still plays, and a forgotten one neither counts nor changes', async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t);
+  const desk = await withMusic(t, 'desk', { 'desk.flac': song(6) });
+  const [{ id } = { id: '' }] = await caughtUp(laptop, desk);
+  await desk.peer.stop();
+  await laptop.peer.core.forget(desk.peer.core.id);
+  await laptop.api.post('storage', { fullCopy: false });
+  const before = await hashesIn(disk);
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.match(await caughtUp(laptop), [{ state: 'paused', songs: 5, onlyThere: 1 }]);
+  const to = (await home(t)).music;
+  await laptop.run('restore', '--copy-only', '--to', to, '--original-names');
+  t.strictSame(await hashesIn(to), await hashesIn(desk.music));
+
+  await laptop.api.post('storage/disks/forget', { id });
+  await laptop.api.post('storage', { fullCopy: true });
+  t.strictSame([await caughtUp(laptop), await safeSongs(laptop), await hashesIn(disk)], [[], 0, before]);
+});
+
+t.test('a moved cache becomes a backup disk when full copy is turned on', async (t) => {
+  const [laptop, desk] = [await withMusic(t, 'laptop', { 'own.flac': song(9) }), await withMusic(t, 'desk', ALBUMS)];
+  const disk = (await home(t)).music;
+  await protectedSongs(laptop, 5);
+  await caughtUp(laptop, desk);
+  await desk.peer.stop();
+  await laptop.api.post('storage/folder', { folder: disk });
+  await laptop.api.post('storage', { fullCopy: true });
+  t.match(await caughtUp(laptop), [{ state: 'complete', songs: 5 }]);
+  t.strictSame(await musicOn(disk), { ...(await hashesIn(desk.music)), ...(await hashesIn(laptop.music)) });
+  t.strictSame(await readdir(disk), ['spotify-peer backup']);
+});
+
+t.test('other computers count the songs on the disk, and never take a cached copy for one of them', async (t) => {
+  const { laptop } = await laptopWithDisk(t);
+  await laptop.api.post('storage', { fullCopy: false });
+  const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
+  await caughtUp(desk, laptop);
+  t.equal(await safeSongs(desk), 4);
+
+  await fill(desk.music, { 'new.flac': song(5) });
+  await caughtUp(desk, laptop);
+  await protectedSongs(desk, 1);
+  await fill(laptop.music, { 'new.flac': song(5) });
+  await caughtUp(desk, laptop);
+  await rm(join(desk.music, 'new.flac'));
+  await caughtUp(desk, laptop);
+  t.equal(await safeSongs(laptop), 4);
+  t.ok((await safeSongs(desk)) <= 4);
+});
+
+t.test('the disk takes over from a leaving computer, although the cache has no room', async (t) => {
+  const { laptop } = await laptopWithDisk(t);
+  await laptop.api.post('storage', { cacheBytes: 0 });
+  const desk = await withMusic(t, 'desk', { 'desk.flac': song(6) });
+  await caughtUp(laptop, desk);
+  t.match(await desk.run('leave'), { code: 0, stdout: /verified/ });
+});

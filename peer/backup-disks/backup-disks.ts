@@ -227,16 +227,19 @@ export class BackupDisks extends EventEmitter<Events> {
   }
 
   #listen(names: KnownNames): void {
-    const { self, replica, catalog, members, machine, storedNames, shutdown } = this.#options;
+    const { replica, catalog, members, machine, storedNames, shutdown } = this.#options;
     const retry = (): void => this.connected.forEach((disk) => disk.retry());
     const audioChanged = (payload: PayloadId): void => this.songsChanged(catalog.audiosOf(payload));
     replica.listen({
       changed: (_, winners) => {
         if (this.#connected.size === 0) return;
-        for (const { key, origin } of winners) {
+        for (const { key } of winners) {
           const song = parseDescriptionKey(key)?.song;
           if (song) this.songsChanged([song]);
-          else if (key.startsWith(UNREADABLE_PREFIX) || (origin !== self && parseCopyKey(key))) retry();
+          else if (key.startsWith(UNREADABLE_PREFIX)) retry();
+          // A new copy may bring a song within reach, or back into the library.
+          const copied = parseCopyKey(key);
+          if (copied && this.connected.some(({ reader }) => reader.filesOf(copied).length === 0)) audioChanged(copied);
         }
       },
     });

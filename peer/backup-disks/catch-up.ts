@@ -64,7 +64,7 @@ export async function catchUp(
     const roomBytes = await roomIn(backup.root);
     if (bytes <= roomBytes || !mayHaveSlack) return roomBytes;
     await tidy();
-    await tidier.freeSpace(bytes - (await roomIn(backup.root)));
+    await tidier.freeSpace(bytes - (await roomIn(backup.root)), await catalog.library());
     mayHaveSlack = false;
     return roomIn(backup.root);
   };

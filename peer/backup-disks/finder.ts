@@ -108,7 +108,13 @@ export class DiskFinder {
     for (const backup of backups) chosen ??= (await this.#hasMostSongsOf(backup.root)) ? backup : undefined;
     const parent = roots[0] === folder ? dirname(folder) : folder;
     const { ours, hasStrangers } = await this.#oldCopiesIn(parent);
-    if (!chosen && !beside && ours.length === 0 && (roots.length > 0 || hasStrangers))
+    const isForeign = !chosen && ours.length === 0 && (roots.length > 0 || hasStrangers);
+    if (isForeign && this.#options.machine.scanning())
+      throw new PeerError(
+        'BUSY',
+        `cannot tell yet whether the backup in ${folder} is yours; try again when the scan has finished`,
+      );
+    if (isForeign && !beside)
       throw new PeerError(
         'EXISTS',
         `${folder} has a backup of another library, so nothing was changed; restore it, or start a second backup beside it`,

@@ -16,7 +16,7 @@ import { open } from '../../storage/gate/fs.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { readAt } from '../../storage/open-files.ts';
 import type { Trash } from '../copies/trash.ts';
-import { judgeOf, newStates } from './deletions.ts';
+import { judgeOf, liveFilesOf, newStates } from './deletions.ts';
 import type { Workbench } from './placer.ts';
 
 const FILES_PER_STEP = 128;
@@ -54,12 +54,14 @@ export class Tidier {
   }
 
   /** Removes files that were deleted over 30 days ago, the oldest first, until this much is freed. */
-  async freeSpace(neededBytes: number): Promise<void> {
+  async freeSpace(neededBytes: number, library: Library): Promise<void> {
     const isExpired = (entry: IndexEntry): boolean =>
       !isInMusic(entry) && this.#now - (entry.sinceMs ?? this.#now) >= TRASH_KEPT_MS;
+    const isNeeded = ({ song }: IndexedSong): boolean =>
+      liveFilesOf(song, library).length > 0 && !this.#index.songsWith(song).some(isInMusic);
     // The trash counts its days without trusting the clock.
     const expired = this.#index.songs.filter(
-      (entry) => isExpired(entry) && this.#trash.worthOf(entry.payload) !== 'trash',
+      (entry) => isExpired(entry) && !isNeeded(entry) && this.#trash.worthOf(entry.payload) !== 'trash',
     );
     const chosen: IndexedSong[] = [];
     let freedBytes = 0;

@@ -10,7 +10,7 @@ import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
-import type { OtherStores } from './other-stores.ts';
+import type { OtherStores } from './protection/other-stores.ts';
 import { offlineAmong, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
 import { isProtected, withoutMountsOf } from './protection/rule.ts';
 import type { Counted } from './survey.ts';

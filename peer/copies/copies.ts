@@ -52,7 +52,7 @@ import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
 import { Offline, type OfflineOptions } from './offline.ts';
 import { offsiteProgress } from './offsite.ts';
-import type { OtherStores } from './other-stores.ts';
+import type { OtherStores } from './protection/other-stores.ts';
 import { readEncodings } from './read-encodings.ts';
 import { Retention } from './retention.ts';
 import { Space } from './space.ts';

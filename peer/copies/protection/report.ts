@@ -5,7 +5,7 @@ import type { Catalog } from '../../../storage/library/catalog.ts';
 import { playersOf } from '../../../storage/library/earlier-files.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
-import type { OtherStores } from '../other-stores.ts';
+import type { OtherStores } from './other-stores.ts';
 import type { Places } from './places.ts';
 import { isProtected } from './rule.ts';
 

@@ -7,7 +7,7 @@ import { Copies } from '../../copies/copies.ts';
 import { CopyWarnings } from '../../copies/copy-warnings.ts';
 import { Favourites } from '../../copies/planning/favourites.ts';
 import { StoredNames } from '../../copies/names/stored-names.ts';
-import type { OtherStores } from '../../copies/other-stores.ts';
+import type { OtherStores } from '../../copies/protection/other-stores.ts';
 import { OutdatedCopies } from '../../copies/outdated-copies.ts';
 import { Places } from '../../copies/protection/places.ts';
 import { Trash } from '../../copies/trash.ts';

@@ -1,6 +1,6 @@
 // What the planning and counting of copies has to know about those that this computer keeps outside its cache.
-import type { ProtectionJson } from '../../lib/api/protection.ts';
-import type { Holders } from '../../storage/library/song-view.ts';
+import type { ProtectionJson } from '../../../lib/api/protection.ts';
+import type { Holders } from '../../../storage/library/song-view.ts';
 
 export interface OtherStores {
   /** While they have room, they fetch every song by themselves. */

@@ -20,5 +20,5 @@ try {
 } catch (error) {
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : USAGE;
   else fail(error, { debug: Boolean(program.opts()['debug']) });
-  deadline = endIfBlocked();
 }
+if (process.exitCode) deadline = endIfBlocked();

@@ -159,6 +159,8 @@ export const STORED_SHEET_BYTES_MAX = 64 * KiB;
 export const NAMES_MESSAGE_BYTES_MAX = 128 * KiB;
 /** A label usually has 1 KiB. This allows for several versions of a file with the longest cue sheet. */
 export const COPY_LABEL_BYTES_MAX = 32 * MiB;
+/** Parsing takes about 100 bytes of memory for each value. A file with the most names has 5,000. */
+export const COPY_LABEL_VALUES_MAX = 100_000;
 /** Machines for each song; more is a backup of everything on everything. */
 export const COPIES_MAX = 8;
 /** Songs that one machine is asked to fetch and has not fetched yet: a request of 9 KB, and minutes of work. */

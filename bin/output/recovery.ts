@@ -79,10 +79,16 @@ function problemLines(problems: readonly RestoreProblemJson[]): string[] {
     const computers = [...new Set(some.flatMap((problem) => problem.computers))].join(' or ');
     return some.length === 0
       ? []
-      : ['', printable(heading(computers)), ...some.map(({ path }) => `  ${printable(path)}`)];
+      : [
+          '',
+          printable(heading(computers)),
+          ...some.map(({ path, detail }) => `  ${printable(detail ? `${path} (${detail})` : path)}`),
+        ];
   };
   return [
     ...section('other-tags', () => "Restored with the tags of another computer's file (the audio is identical):"),
+    ...section('edited', () => 'Restored with changes that were made on the disk:'),
+    ...section('unwritable', () => "Not restored, because they couldn't be written:"),
     ...section('offline', (computers) => `Not restored yet. Turn on ${computers}, then run this command again:`),
     ...section(
       'elsewhere',
@@ -94,11 +100,12 @@ function problemLines(problems: readonly RestoreProblemJson[]): string[] {
 }
 
 export function restoredText(restore: RestoreJson): string {
-  const { state, error, to, shared, songs, restored, existing, problems } = restore;
+  const { state, error, to, shared, songs, restored, existing, unverified, problems } = restore;
   const lines = [
     `Restored ${(restored + existing).toLocaleString('en')} of ${plural(songs, 'song')} to ${printable(to)}`,
   ];
   if (existing > 0) lines[0] += ` (${existing.toLocaleString('en')} ${existing === 1 ? 'was' : 'were'} already there)`;
+  if (unverified) lines.push(`Couldn't verify ${plural(unverified, 'file')} against the disk's index.`);
   if (state !== 'done')
     lines.push(
       `${error === null ? 'Cancelled' : `Stopped: ${printable(error)}`}. To continue, run this command again.`,

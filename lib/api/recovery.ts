@@ -91,39 +91,52 @@ const VerifySchema = object({
 });
 export type VerifyJson = Infer<typeof VerifySchema>;
 
-const RestoreProblemSchema = object({
-  path: { ...text, description: 'Relative to the target folder' },
-  reason: {
-    ...oneOf(['no-copy', 'offline', 'other-tags', 'damaged', 'elsewhere']),
-    description:
-      'no-copy: no computer has a copy. offline: only computers that could not be reached have one. ' +
-      'damaged: its copy on the backup disk is damaged or missing. ' +
-      "elsewhere: with inPlace, it wasn't in any of this computer's connected music folders. " +
-      "other-tags: the audio was restored exactly, but with the tags of another computer's file.",
+const RestoreProblemSchema = object(
+  {
+    path: { ...text, description: 'Relative to the target folder' },
+    reason: {
+      ...oneOf(['no-copy', 'offline', 'other-tags', 'damaged', 'elsewhere', 'unwritable', 'edited']),
+      description:
+        'no-copy: no computer has a copy. offline: only computers that could not be reached have one. ' +
+        'damaged: its copy on the backup disk is damaged or missing. ' +
+        'unwritable: the target folder refused it. ' +
+        'edited: it was changed on the backup disk, and was restored as it is there. ' +
+        "elsewhere: with inPlace, it wasn't in any of this computer's connected music folders. " +
+        "other-tags: the audio was restored exactly, but with the tags of another computer's file.",
+    },
+    computers: array(text, { description: 'For offline, the computers that have a copy' }),
   },
-  computers: array(text, { description: 'For offline, the computers that have a copy' }),
-});
+  { detail: { ...text, description: 'For unwritable, the cause' } },
+);
 export type RestoreProblemJson = Infer<typeof RestoreProblemSchema>;
 
-export const RestoreSchema = object({
-  state: oneOf(['running', 'done', 'cancelled', 'failed']),
-  error: { ...nullable(text), description: 'Why it failed' },
-  to: text,
-  shared: {
-    ...flag,
-    description: 'Whether the target is inside a music folder, so that the songs return to the library',
+export const RestoreSchema = object(
+  {
+    state: oneOf(['running', 'done', 'cancelled', 'failed']),
+    error: { ...nullable(text), description: 'Why it failed' },
+    to: text,
+    shared: {
+      ...flag,
+      description: 'Whether the target is inside a music folder, so that the songs return to the library',
+    },
+    songs: count,
+    bytes: count,
+    doneBytes: count,
+    restored: count,
+    existing: {
+      ...count,
+      description: 'Songs that were in the target folder already, or elsewhere in the music folders',
+    },
+    missing: { ...count, description: 'Songs that could not be restored' },
+    problems: array(RestoreProblemSchema, { description: 'Songs, covers and lyrics; empty while it is running' }),
   },
-  songs: count,
-  bytes: count,
-  doneBytes: count,
-  restored: count,
-  existing: {
-    ...count,
-    description: 'Songs that were in the target folder already, or elsewhere in the music folders',
+  {
+    unverified: {
+      ...count,
+      description: "Files from a backup disk that its index doesn't list, or that were edited there",
+    },
   },
-  missing: { ...count, description: 'Songs that could not be restored' },
-  problems: array(RestoreProblemSchema, { description: 'Songs, covers and lyrics; empty while it is running' }),
-});
+);
 export type RestoreJson = Infer<typeof RestoreSchema>;
 
 const AddedSchema = object(forEachCount(count));
@@ -249,7 +262,10 @@ export const recoveryRoutes = {
         inPlace: { ...flag, description: "Put deleted songs back where they were in this computer's music folders" },
         originalNames: { ...flag, description: 'Use the stored file and folder names' },
         from: { ...diskPath, description: 'Restore from this backup disk, with the stored names' },
-        house: string({ maxLength: 64, description: 'With `from`, which library on the disk. Default: the largest.' }),
+        house: string({
+          maxLength: 64,
+          description: 'With `from`, which library on the disk. Default: the latest state of the largest.',
+        }),
         withDeleted: { ...flag, description: 'With `from`, also restore deleted songs' },
         machine: { ...peerId, description: 'The lost computer. Without it, recently deleted songs are restored.' },
         songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Restore only these deleted songs' }),

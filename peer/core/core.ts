@@ -203,6 +203,7 @@ export class Core {
       catalog: async () => (await session()).catalog,
     });
     this.restore = new Restore({
+      data: music.caches.data,
       awake: this.awake,
       session,
       self: () => this.id,

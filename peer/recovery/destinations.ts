@@ -23,7 +23,12 @@ export interface NamedSong extends SidecarFacts {
 
 export function withFolder(name: FileName): FileName {
   if (name.folder === '') return name;
-  const moved = <T extends FileName | SidecarName>(each: T): T => ({ ...each, path: `${name.folder}/${each.path}` });
+  return withPaths(name, (path) => `${name.folder}/${path}`);
+}
+
+/** Changes the paths of a song and of its sidecars. */
+export function withPaths(name: FileName, change: (path: string) => string): FileName {
+  const moved = <T extends FileName | SidecarName>(each: T): T => ({ ...each, path: change(each.path) });
   const { cover, artistPicture, lyrics, sheet } = name;
   return {
     ...moved(name),
@@ -51,12 +56,7 @@ export function destinationsInPlace(
 }
 
 export class NamedWriter {
-  readonly #options: { readonly forbidden?: string };
   readonly #targets = new Map<string, { readonly folder: NamedFolder; readonly sidecars: Sidecars }>();
-
-  constructor(options: { readonly forbidden?: string } = {}) {
-    this.#options = options;
-  }
 
   get missingSidecars(): string[] {
     return [...this.#targets.values()].flatMap(({ sidecars }) => [...sidecars.missing]);
@@ -64,7 +64,7 @@ export class NamedWriter {
 
   /** @throws PeerError SONG_UNAVAILABLE, and whatever the disk throws */
   async write(song: NamedSong, { root, name }: Destination): Promise<Place> {
-    const folder = this.#targets.get(root)?.folder ?? new NamedFolder(root, this.#options);
+    const folder = this.#targets.get(root)?.folder ?? new NamedFolder(root);
     const sidecars = this.#targets.get(root)?.sidecars ?? new Sidecars(folder);
     this.#targets.set(root, { folder, sidecars });
     const { changedMs } = name ?? song;

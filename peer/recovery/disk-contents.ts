@@ -1,14 +1,14 @@
-// Lists the songs of one house on a backup disk. Only ids are kept in memory, and labels are read as they are needed.
+// Lists the songs in folders of copies. Only ids are kept in memory, and labels are read as they are needed.
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { descriptionsIn, type LabelledFile, readLabel } from '../../storage/cache/labels.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { DiskAway } from '../../storage/disks/away.ts';
+import { DiskError, diskProblem } from '../../storage/disks/disk-error.ts';
 import { readdir } from '../../storage/gate/fs.ts';
 import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
-import { unreadableDisk, type DiskHouse } from './disk/houses.ts';
 import { layoutOf, pathFromTags } from './unlabelled-copy.ts';
 
 const STORED_FILE = /^[0-9a-f]{32}\.(?:label|[0-9a-f]{32}\.(?:edges|uses))$/;
@@ -33,6 +33,24 @@ export async function pathFromTagsOf(song: DiskSong): Promise<string> {
   return whole ? pathText(songPathOf(whole, tracks)) : pathFromTags(song.caches[0], song);
 }
 
+export function unreadableDisk(disk: string, cause: unknown): DiskError {
+  const advice = 'check the disk, and that this user may read it';
+  return new DiskError('UNREADABLE', `${diskProblem('read', disk, cause)}; ${advice}`, cause);
+}
+
+/** Visits several items at once. After an error, it only waits for the visits that have begun. */
+export async function eachAtOnce<T>(items: Iterable<T>, visit: (item: T) => Promise<void>, atOnce = 8): Promise<void> {
+  // Unlike an array's iterator, a generator ends for all workers when one of them throws.
+  const left = (function* () {
+    yield* items;
+  })();
+  const worker = async (): Promise<void> => {
+    for (const item of left) await visit(item);
+  };
+  for (const result of await Promise.allSettled(Array.from({ length: atOnce }, worker)))
+    if (result.status === 'rejected') throw result.reason;
+}
+
 interface Found {
   readonly caches: [string, ...string[]];
   readonly labels: LabelledFile[];
@@ -46,7 +64,7 @@ export class DiskContents {
     this.#listings = listings;
   }
 
-  static async of({ folders }: Pick<DiskHouse, 'folders'>): Promise<DiskContents> {
+  static async of({ folders }: { readonly folders: readonly string[] }): Promise<DiskContents> {
     const listings = new Map<string, string[]>();
     for (const folder of folders) {
       const names: string[] = [];
@@ -61,14 +79,11 @@ export class DiskContents {
     return new DiskContents(listings);
   }
 
-  /** Visits several songs at once. After an error, it waits for the visits that have begun. */
-  async each(visit: (song: DiskSong) => Promise<void> | void, atOnce = 8): Promise<void> {
-    const payloads = this.#payloads();
-    const worker = async (): Promise<void> => {
-      for (const [payload, names] of payloads) for (const song of await songsOf(payload, names)) await visit(song);
+  each(visit: (song: DiskSong) => Promise<void> | void, atOnce?: number): Promise<void> {
+    const visitAll = async ([payload, names]: [PayloadId, Map<string, string[]>]): Promise<void> => {
+      for (const song of await songsOf(payload, names)) await visit(song);
     };
-    for (const result of await Promise.allSettled(Array.from({ length: atOnce }, worker)))
-      if (result.status === 'rejected') throw result.reason;
+    return eachAtOnce(this.#payloads(), visitAll, atOnce);
   }
 
   *#payloads(): Generator<[PayloadId, Map<string, string[]>]> {

@@ -14,6 +14,9 @@ import { type Contents, hasContentsOf, type Place, sizeAt, writeNewFile } from '
 /** How file systems refuse a name. Some FAT drivers report a missing file. */
 const BAD_NAME = ['EINVAL', 'EILSEQ', 'ENAMETOOLONG', 'ENOENT'];
 
+/** The system's limit for a path, less room for numbers and a shortened file name. */
+const FOLDER_BYTES_MAX = (process.platform === 'darwin' ? 1_024 : 4_096) - 160;
+
 const numbered = (name: string, number: number): string => (number === 1 ? name : `${name} (${number})`);
 
 /** Equal for paths that may compete for one file, also where case and accents are ignored. */
@@ -79,8 +82,10 @@ export class NamedFolder {
     return this.#turns.run(keyOf(path), async () => {
       const { name, ext } = posix.parse(path);
       let folder = '';
-      for (const part of path.split('/').slice(0, -1))
-        folder = await withName(part, '', (usable) => this.#enter(posix.join(folder, usable)));
+      const parts = path.split('/').slice(0, -1);
+      // The album's own folder is the last to be left out of a path that is too long.
+      while (parts.length > 0 && Buffer.byteLength(join(this.#root, ...parts)) > FOLDER_BYTES_MAX) parts.splice(-2, 1);
+      for (const part of parts) folder = await withName(part, '', (usable) => this.#enter(posix.join(folder, usable)));
       return withName(name, ext, (usable) => use(folder === '' ? usable : `${folder}/${usable}`, ext));
     });
   }

@@ -55,6 +55,7 @@ export interface RestoreOptions {
     readonly storedNames: Pick<StoredNames, 'find'>;
     readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
   }>;
+  readonly data: string;
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
   /** The real paths of the music folders that are connected. */
@@ -100,7 +101,7 @@ export class Restore {
     const { from, to } = request;
     if (from !== undefined && to !== undefined) {
       const plan = await planDiskRestore({ ...request, from, to }, this.#options.musicFolders());
-      return this.#begin([from, plan.root], () => new DiskRestore(plan));
+      return this.#begin([], () => new DiskRestore(plan, this.#options.data));
     }
     const plan = await this.#plan(request);
     const target =

@@ -3,16 +3,14 @@
 import { basename, dirname, join } from 'node:path';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
-import { CHUNK_BYTES } from '../../lib/limits.ts';
-import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
+import { fileIdOf, payloadIdOf } from '../../lib/music/content.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { diskProblem } from '../../storage/disks/disk-error.ts';
 import { makeFolder, putInPlace } from '../../storage/files/durable.ts';
 import { lstat, open, rm } from '../../storage/gate/fs.ts';
-import { readAt } from '../../storage/open-files.ts';
-import { isFileError } from '../../storage/files/read-hashes.ts';
+import { hashOfPart, isFileError, manifestOfPart } from '../../storage/files/read-hashes.ts';
 import type { SongPath } from './file-names.ts';
 
 export interface Place {
@@ -38,14 +36,11 @@ export async function hasContentsOf(path: string, file: StoredLayout): Promise<b
   const { prefixBytes, payloadBytes, suffixBytes } = file;
   const handle = await open(pathOnDisk(path));
   try {
-    const hashAt = async (position: number, length: number): Promise<Buffer> =>
-      sha256(await readAt(handle, position, length));
-    const hashes: Buffer[] = [];
-    for (let at = 0; at < payloadBytes; at += CHUNK_BYTES)
-      hashes.push(await hashAt(prefixBytes + at, Math.min(CHUNK_BYTES, payloadBytes - at)));
-    const prefixHash = await hashAt(0, prefixBytes);
-    const suffixHash = await hashAt(prefixBytes + payloadBytes, suffixBytes);
-    return fileIdOf({ prefixHash, payload: payloadIdOf(Buffer.concat(hashes)), suffixHash }) === file.file;
+    const pace = (): void => undefined;
+    const prefixHash = await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace);
+    const manifest = await manifestOfPart(handle, { position: prefixBytes, bytes: payloadBytes }, pace);
+    const suffixHash = await hashOfPart(handle, { position: prefixBytes + payloadBytes, bytes: suffixBytes }, pace);
+    return fileIdOf({ prefixHash, payload: payloadIdOf(manifest), suffixHash }) === file.file;
   } finally {
     await handle.close();
   }

@@ -7,6 +7,7 @@ import { readEntry } from '../../storage/cache/entry.ts';
 import { chunksName, edgesName } from '../../storage/cache/folder.ts';
 import { readStoredCompanion, type StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { ignoreUnlessAway } from '../../storage/disks/away.ts';
+import { statRegular } from '../../storage/files/read-verified.ts';
 import type { ByteSource } from '../../storage/scanner/byte-source.ts';
 import { withSource } from '../../storage/scanner/loaded-source.ts';
 import { readNamingTags } from '../../storage/scanner/scan-file.ts';
@@ -28,11 +29,12 @@ const joined = (parts: readonly (readonly [source: ByteSource, start: number, by
   },
 });
 
-function withCopy<T>(
+async function withCopy<T>(
   cache: string,
   { payload, file }: CopiedFile,
   use: (layout: StoredLayout, whole: ByteSource) => Promise<T>,
 ): Promise<T> {
+  for (const name of [edgesName(payload, file), chunksName(payload)]) await statRegular(join(cache, name));
   return withSource(join(cache, edgesName(payload, file)), (edges) =>
     withSource(join(cache, chunksName(payload)), async (chunks) => {
       const header = edgesFromHeader(payload, file, edges.read(0, EDGES_AT), edges.size);
@@ -59,16 +61,31 @@ export async function pathFromTags(cache: string, ids: CopiedFile): Promise<stri
   return found ? pathText(songPathOf(found, [])) : `${untitled}.audio`;
 }
 
+type CompanionKind = 'artist' | 'cover' | 'lyrics' | 'damaged';
+/** The companions that were read so far, by their cache and id. */
+export type CompanionKinds = Map<string, CompanionKind>;
+
+async function kindOf(cache: string, id: string): Promise<CompanionKind> {
+  const bytes = await readStoredCompanion(cache, id).catch(ignoreUnlessAway);
+  if (!bytes) return 'damaged';
+  return coverId(bytes) === id ? 'cover' : artistPictureId(bytes) === id ? 'artist' : 'lyrics';
+}
+
 /** @param companions the ids of the pictures and lyrics that are stored for the copy */
-export async function sidecarsAmong(cache: string, companions: readonly string[]): Promise<SidecarFacts> {
+export async function sidecarsAmong(
+  cache: string,
+  companions: readonly string[],
+  kinds: CompanionKinds = new Map(),
+): Promise<SidecarFacts> {
   const found = { coverId: '', lyricsId: '', cueTracks: [] };
   let artistPicture: SidecarFacts['artistPicture'] = null;
   for (const id of companions) {
-    const bytes = await readStoredCompanion(cache, id).catch(ignoreUnlessAway);
+    const kind = kinds.get(join(cache, id)) ?? (await kindOf(cache, id));
+    kinds.set(join(cache, id), kind);
     // A damaged one is most likely a cover, and is reported as such.
-    if (!bytes) found.coverId ||= id;
-    else if (artistPictureId(bytes) === id) artistPicture = { id, place: 'artist folder' };
-    else found[coverId(bytes) === id ? 'coverId' : 'lyricsId'] = id;
+    if (kind === 'damaged') found.coverId ||= id;
+    else if (kind === 'artist') artistPicture = { id, place: 'artist folder' };
+    else found[kind === 'cover' ? 'coverId' : 'lyricsId'] = id;
   }
   return { ...found, artistPicture };
 }

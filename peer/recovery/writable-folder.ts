@@ -1,5 +1,5 @@
 // Checks a folder that somebody has chosen on this computer's disks.
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/system/home-path.ts';
 import { diskProblem } from '../../storage/disks/disk-error.ts';
@@ -34,6 +34,12 @@ export async function checkWritable(folder: string, { root }: { readonly root: s
   let existing = folder;
   while (existing.length > root.length && !(await exists(existing))) existing = dirname(existing);
   await rmdir(await mkdtemp(join(existing, '.spotify-peer-')));
+}
+
+/** Whether a writable folder takes names that differ only in case for one. @throws the system's errors */
+export async function ignoresCase(folder: string): Promise<boolean> {
+  const trial = await mkdtemp(join(folder, '.spotify-peer-'));
+  return exists(join(folder, basename(trial).toUpperCase())).finally(() => rmdir(trial));
 }
 
 const realPathsOf = (paths: readonly string[]): Promise<string[]> =>

@@ -29,7 +29,7 @@ export interface FileName {
 
 const isPart = (part: string): boolean => part !== '' && part !== '..' && !isHidden(part) && !/[/\0]/.test(part);
 
-const isPath = (path: unknown): path is string =>
+export const isPath = (path: unknown): path is string =>
   typeof path === 'string' && path.length <= STORED_PATH_CHARACTERS_MAX && path.split('/').every(isPart);
 
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => Object(value);

@@ -3,12 +3,12 @@
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { contentId, type FileId, isId, type PayloadId, type SongId } from '../../lib/ids.ts';
-import { COPY_LABEL_BYTES_MAX } from '../../lib/limits.ts';
+import { COPY_LABEL_BYTES_MAX, COPY_LABEL_VALUES_MAX } from '../../lib/limits.ts';
 import { decodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { ignoreUnlessAway, readFromDisk } from '../disks/away.ts';
 import { saveFile } from '../files/durable.ts';
 import { ifReadable } from '../stores/file-rows.ts';
-import { readFile, rm, stat } from '../gate/fs.ts';
+import { lstat, readFile, rm } from '../gate/fs.ts';
 import { fieldsOf, type FileName, parseFileNames } from './file-name.ts';
 import { labelName } from './folder.ts';
 
@@ -41,10 +41,18 @@ function parseFile(value: unknown): LabelledFile[] {
 }
 
 async function bytesAt(path: string): Promise<Buffer | undefined> {
-  const stats = await stat(path).catch((error: unknown) =>
+  const stats = await lstat(path).catch((error: unknown) =>
     codeOf(error) === 'ENOENT' ? undefined : Promise.reject(error),
   );
   return stats?.isFile() && stats.size <= COPY_LABEL_BYTES_MAX ? readFile(path) : undefined;
+}
+
+function hasTooManyValues(json: Buffer): boolean {
+  let values = 0;
+  for (const mark of ',[{')
+    for (let at = json.indexOf(mark); at >= 0; at = json.indexOf(mark, at + 1))
+      if (++values > COPY_LABEL_VALUES_MAX) return true;
+  return false;
 }
 
 /** A missing or damaged label is empty. Its copy can still be restored, under a name made from its tags.
@@ -52,8 +60,9 @@ async function bytesAt(path: string): Promise<Buffer | undefined> {
 export async function readLabel(cache: string, payload: PayloadId): Promise<LabelledFile[]> {
   const path = join(cache, labelName(payload));
   const bytes = await readFromDisk(path, () => bytesAt(path)).catch(ignoreUnlessAway);
+  if (!bytes || hasTooManyValues(bytes)) return [];
   try {
-    const { files, checksum } = fieldsOf(bytes && JSON.parse(bytes.toString()));
+    const { files, checksum } = fieldsOf(JSON.parse(bytes.toString()));
     return Array.isArray(files) && checksum === checksumOf(files) ? files.flatMap(parseFile) : [];
   } catch {
     return [];

@@ -60,7 +60,7 @@ t.test('a restore names the disk that failed, and calls nothing damaged', async 
     fault?.resume();
     return restore.latest;
   };
-  t.match(await run(failWith('EFBIG', to, ['write'])), { error: /out \(.*FAT32/, missing: 0 });
+  t.match(await run(failWith('EFBIG', to, ['write'])), { missing: 1, problems: [{ detail: /FAT32/ }] });
   t.match(await run(failWith('ETIMEDOUT', disk, ['read'])), { error: /usb.*not responding/, missing: 0 });
   t.match(await run(), { state: 'done', restored: 1 });
   t.same(Object.values(await hashesIn(to)), Object.values(await hashesIn(folders.music)));

@@ -25,7 +25,7 @@ export const BACKUP_DISK: readonly Mutation[] = [
     why: 'Damaged audio on a backup disk is reported as restored.',
     patches: [
       {
-        file: 'storage/cache/stored-copies.js',
+        file: 'storage/files/read-verified.js',
         find: 'payloadIdOf(Buffer.concat(hashes)) !== payload',
         replace: 'false',
       },

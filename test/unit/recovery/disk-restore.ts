@@ -25,9 +25,9 @@ async function setUp(t: Test) {
     await job.finished;
     return job.progress;
   };
+  const rest = { computer: randomId<PeerId>(), folderId: randomId(), folder: '', changedMs: 0 };
   const label = (index: number, ...paths: string[]): Promise<void> => {
     const [payload, file] = ids[index]!;
-    const rest = { computer: randomId<PeerId>(), folderId: randomId(), folder: '', changedMs: 0 };
     const names = paths.map((path) => ({ path, ...rest }));
     return writeLabel(cache, payload, [{ file, song: randomId<SongId>(), state: 'current', names, descriptions: [] }]);
   };

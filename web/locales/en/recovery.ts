@@ -72,6 +72,8 @@ export const recovery = {
     offline: (computers: string): string => `Not restored yet. Turn on ${computers}, then restore again`,
     damaged: (): string => 'Not restored, because the copy on the disk is damaged or missing',
     elsewhere: (): string => 'Not restored, because their music folder is on another computer',
+    unwritable: (): string => 'Not restored, because they couldn’t be written',
+    edited: (): string => 'Restored with changes that were made on the disk',
     'other-tags': (): string => 'Restored with the tags of another computer’s file',
   },
   others: (files: number): string => `And ${number(files)} more.`,

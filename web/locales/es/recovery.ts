@@ -74,6 +74,8 @@ export const recovery: Texts['recovery'] = {
     offline: (computers) => `Pendientes. Enciende ${computers} y vuelve a restaurar`,
     damaged: () => 'Sin restaurar, porque la copia del disco falta o está dañada',
     elsewhere: () => 'Sin restaurar, porque su carpeta de música está en otro ordenador',
+    unwritable: () => 'Sin restaurar, porque no se han podido escribir',
+    edited: () => 'Restauradas con los cambios hechos en el disco',
     'other-tags': () => 'Restauradas con las etiquetas del archivo de otro ordenador',
   },
   others: (files) => `Y ${number(files)} más.`,

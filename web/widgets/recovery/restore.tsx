@@ -125,9 +125,11 @@ export function RestoreProgress(): VNode | null {
           <b>{words.done(done, songs, to)}</b>
           {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
           {!shared && done > 0 && <p>{words.notShared}</p>}
-          {(['offline', 'no-copy', 'damaged', 'elsewhere', 'other-tags'] as const).map((reason) => (
-            <Problems key={reason} reason={reason} all={problems} />
-          ))}
+          {(['offline', 'no-copy', 'damaged', 'unwritable', 'elsewhere', 'edited', 'other-tags'] as const).map(
+            (reason) => (
+              <Problems key={reason} reason={reason} all={problems} />
+            ),
+          )}
         </>
       )}
     </section>

@@ -1,0 +1,193 @@
+// Lists what a backup of ordinary files can restore, by comparing its index with its folders.
+import { join, posix } from 'node:path';
+import { codeOf } from '../../../lib/errors.ts';
+import { TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
+import { isCompanion } from '../../../lib/music/sidecars.ts';
+import { sizeOf } from '../../../lib/music/song.ts';
+import {
+  type IndexedSidecar,
+  type IndexedSong,
+  type IndexEntry,
+  isInMusic,
+  isTagsOnly,
+} from '../../../storage/backup-disk/entry.ts';
+import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
+import { DELETED, MUSIC, OLD_TAGS, OURS } from '../../../storage/backup-disk/layout.ts';
+import { isPath } from '../../../storage/cache/file-name.ts';
+import { ignoreUnlessAway, readFromDisk } from '../../../storage/disks/away.ts';
+import {
+  layoutAsItIs,
+  readSmallFile,
+  readVerified,
+  type SongParts,
+  statRegular,
+  unavailable,
+} from '../../../storage/files/read-verified.ts';
+import { entriesOf, isAudioName, isSkippedName } from '../../../storage/scanner/folders/folder.ts';
+import { foldedPath } from '../file-names.ts';
+import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy, groupBy } from './disk-file.ts';
+
+const SIDECAR = /\.(?:jpe?g|png|webp|gif|avif|bmp|lrc|txt|cue)$/i;
+const TOP_FOLDER = new RegExp(`^(?:${MUSIC}|${DELETED}(?:/[^/]+)?)/(?=.)`);
+/** FAT stores local time, so its files seem to change by a multiple of this in another time zone. */
+const TIME_ZONE_STEP_MS = 15 * 60_000;
+
+/** Yields regular files, without following links. A folder that can't be read is yielded with its slash. */
+export async function* pathsIn(root: string, folder = ''): AsyncGenerator<string> {
+  const whole = join(root, folder, '.');
+  const entries = await readFromDisk(whole, () => entriesOf(whole)).catch((error: unknown) => {
+    ignoreUnlessAway(error);
+    return codeOf(error) === 'ENOTDIR' ? [] : undefined;
+  });
+  if (!entries) yield folder;
+  for (const entry of entries ?? []) {
+    const path = folder + entry.name;
+    const isWanted = path === OURS || [MUSIC, DELETED, OLD_TAGS].some((top) => `${path}/`.startsWith(`${top}/`));
+    if (!isWanted || entry.isSymbolicLink()) continue;
+    if (entry.isFile()) yield path;
+    else yield* pathsIn(root, `${path}/`);
+  }
+}
+
+async function copyAsItIs(path: string, signal: AbortSignal): Promise<DiskCopy> {
+  const [layout, start] = [await layoutAsItIs(path, signal), [path, 0] as const];
+  return { layout, open: () => readVerified({ prefix: start, audio: start, suffix: start }, layout, signal) };
+}
+
+/** An index is untrusted, so a name must stay inside the target and suit its kind of file. */
+function nameOf(entry: IndexEntry): string {
+  const suits = (name: string): boolean => (entry.kind === 'song' ? isAudioName(name) : SIDECAR.test(name));
+  const safe = [entry.name, entry.path.replace(TOP_FOLDER, '')].find((name) => isPath(name) && suits(name));
+  return safe ?? `Untitled ${entry.key}.${entry.kind === 'song' ? 'audio' : 'txt'}`;
+}
+
+const contentOf = (entry: IndexEntry): string => (entry.kind === 'song' ? entry.payload : entry.content);
+
+export class BackupContents {
+  readonly #root: string;
+  readonly #entries: ReadonlyMap<string, IndexEntry>;
+  readonly #byContent: ReadonlyMap<string, IndexEntry[]>;
+  /** By their folded paths, because a disk may list a name in another case or Unicode form than it was given. */
+  readonly #paths: ReadonlyMap<string, string[]>;
+
+  private constructor(root: string, entries: readonly IndexEntry[], paths: readonly string[]) {
+    this.#root = root;
+    this.#entries = new Map(entries.map((entry) => [entry.key, entry]));
+    this.#byContent = groupBy(entries, contentOf);
+    this.#paths = groupBy(paths, foldedPath);
+  }
+
+  /** @throws DiskAway */
+  static async of(root: string): Promise<BackupContents> {
+    const paths: string[] = [];
+    for await (const path of pathsIn(root)) paths.push(path);
+    return new BackupContents(root, await new IndexFile(root).read(), paths);
+  }
+
+  songsWith(payload: string): IndexedSong[] {
+    return (this.#byContent.get(payload) ?? []).filter((entry) => entry.kind === 'song');
+  }
+
+  /** @param sparesOf returns further copies of a file */
+  songs(sparesOf: (file: string) => FindCopy[]): DiskFile[] {
+    const songs = new Map<string, DiskFile>();
+    for (const entry of this.#entries.values()) {
+      if (entry.kind !== 'song' || entry.state === 'retagged') continue;
+      const twins = this.songsWith(entry.payload).filter(({ file }) => file === entry.file);
+      if (entry.fault === 'edited' && twins.some(({ fault }) => !fault)) continue;
+      const name = nameOf(entry);
+      const key = `${entry.file} ${name}`;
+      if (songs.get(key)?.isDeleted === false) continue;
+      songs.set(key, {
+        song: entry.song,
+        name,
+        names: entry.names,
+        changedMs: entry.names[0]?.changedMs || entry.mtimeMs,
+        bytes: sizeOf(entry),
+        isSong: true,
+        isDeleted: !isInMusic(entry),
+        isInPlace: posix.dirname(entry.path) === posix.dirname(`${MUSIC}/${name}`),
+        copies: () => [...this.#intactCopies(entry, twins), ...sparesOf(entry.file), ...this.#editedCopies(twins)],
+        sidecars: () =>
+          entry.sidecars
+            .map((key) => this.#entries.get(key))
+            .flatMap((sidecar) => (sidecar?.kind === 'sidecar' ? this.#sidecar(sidecar) : [])),
+      });
+    }
+    return [...songs.values()];
+  }
+
+  /** The files that the index doesn't list, apart from those that systems leave behind. */
+  async *unlisted(): AsyncGenerator<DiskFile & { unlistedAt: string }> {
+    const listed = new Set([...this.#entries.values()].flatMap((entry) => this.#placesOf(entry)));
+    for (const path of [...this.#paths.values()].flat()) {
+      const whole = join(this.#root, path);
+      if (listed.has(whole) || path.split('/').some(isSkippedName)) continue;
+      const stats = await statRegular(whole).catch(ignoreUnlessAway);
+      yield {
+        song: path,
+        unlistedAt: whole,
+        name: path.replace(TOP_FOLDER, ''),
+        names: [],
+        changedMs: stats?.mtimeMs ?? 0,
+        bytes: stats?.size ?? 0,
+        // An unreadable folder counts as a song, so that the restore doesn't pass for complete.
+        isSong: isAudioName(path) || path.endsWith('/'),
+        isDeleted: path.startsWith(DELETED),
+        copies: () => [async (signal) => ({ ...(await copyAsItIs(whole, signal)), doubt: 'unlisted' })],
+      };
+    }
+  }
+
+  #placesOf({ path, movingTo }: IndexEntry): string[] {
+    return (movingTo ? [path, movingTo] : [path]).flatMap((wanted) => {
+      const alike = this.#paths.get(foldedPath(wanted)) ?? [];
+      return (alike.includes(wanted) ? [wanted] : alike).map((found) => join(this.#root, found));
+    });
+  }
+
+  /** Each twin's tags are tried with its own audio, and then the song's tags with that of any other version. */
+  #intactCopies(song: IndexedSong, twins: readonly IndexedSong[]): FindCopy[] {
+    const copy = (tags: IndexedSong, path: string, audio: SongParts['audio']): FindCopy => {
+      const suffixAt = song.prefixBytes + (isTagsOnly(tags) ? 0 : song.payloadBytes);
+      const parts: SongParts = { prefix: [path, 0], audio, suffix: [path, suffixAt] };
+      return async (signal) => ({ layout: song, open: () => readVerified(parts, song, signal) });
+    };
+    const audioOf = (entry: IndexedSong): SongParts['audio'][] =>
+      isTagsOnly(entry) ? [] : this.#placesOf(entry).map((path) => [path, entry.prefixBytes]);
+    const others = this.songsWith(song.payload).filter((entry) => entry !== song);
+    return [
+      ...twins.flatMap((twin) => audioOf(twin).map((audio) => copy(twin, audio[0], audio))),
+      ...this.#placesOf(song).flatMap((path) => others.flatMap(audioOf).map((audio) => copy(song, path, audio))),
+    ];
+  }
+
+  /** An edit since the last catch-up shows in the file's time, which damage leaves alone. */
+  #editedCopies(entries: readonly IndexEntry[]): FindCopy[] {
+    const copy =
+      (entry: IndexEntry, path: string): FindCopy =>
+      async (signal) => {
+        const shiftMs = Math.trunc((await statRegular(path)).mtimeMs - entry.mtimeMs);
+        const isEdited = entry.fault ? entry.fault === 'edited' : !entry.movingTo && shiftMs % TIME_ZONE_STEP_MS !== 0;
+        if (!isEdited || isTagsOnly(entry)) throw unavailable();
+        return { ...(await copyAsItIs(path, signal)), doubt: 'edited' };
+      };
+    return entries.flatMap((entry) => this.#placesOf(entry).map((path) => copy(entry, path)));
+  }
+
+  #sidecar(entry: IndexedSidecar): DiskSidecar {
+    const copy =
+      (path: string): FindCopy =>
+      async (signal) => {
+        const bytes = await readSmallFile(path, TAG_READ_BYTES_MAX);
+        if (!isCompanion(entry.content, bytes)) throw unavailable();
+        return { layout: await layoutAsItIs(path, signal), open: () => [bytes] };
+      };
+    const twins = this.#byContent.get(entry.content) ?? [];
+    return {
+      name: nameOf(entry),
+      changedMs: entry.mtimeMs,
+      copies: () => [...twins.flatMap((twin) => this.#placesOf(twin)).map(copy), ...this.#editedCopies([entry])],
+    };
+  }
+}

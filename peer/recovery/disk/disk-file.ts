@@ -1,0 +1,57 @@
+// A file that a restore can take from a backup disk, whichever format it is stored in.
+import { codeOf } from '../../../lib/errors.ts';
+import { type StoredLayout, unavailable } from '../../../storage/files/read-verified.ts';
+import type { FolderMember } from '../album-folders.ts';
+import type { SidecarFacts } from '../sidecars.ts';
+import type { Contents } from '../target-folder.ts';
+
+export interface DiskCopy {
+  readonly layout: StoredLayout;
+  readonly open: () => Contents;
+  /** Why it can't be verified. */
+  readonly doubt?: 'edited' | 'unlisted';
+}
+
+/** @throws PeerError SONG_UNAVAILABLE, as does reading the copy */
+export type FindCopy = (signal: AbortSignal) => Promise<DiskCopy>;
+
+export interface DiskSidecar {
+  readonly name: string;
+  readonly changedMs: number;
+  /** The best first. */
+  readonly copies: () => FindCopy[];
+}
+
+export interface DiskFile extends DiskSidecar, FolderMember {
+  readonly bytes: number;
+  readonly isSong: boolean;
+  readonly isDeleted: boolean;
+  /** Whether the disk has it in its true folder, which no other album can then take. */
+  readonly isInPlace?: boolean;
+  /** Its full path on the disk, if the index doesn't list it. */
+  readonly unlistedAt?: string;
+  readonly sidecars?: () => DiskSidecar[];
+  /** A folder of copies describes its sidecars, instead of listing them. */
+  readonly companions?: {
+    readonly facts: () => Promise<SidecarFacts>;
+    readonly read: (id: string) => Promise<Uint8Array>;
+  };
+}
+
+/** @throws PeerError SONG_UNAVAILABLE if no source is intact */
+export async function fromAny<Source, T>(sources: readonly Source[], read: (source: Source) => Promise<T>): Promise<T> {
+  for (const source of sources) {
+    try {
+      return await read(source);
+    } catch (error) {
+      if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
+    }
+  }
+  throw unavailable();
+}
+
+export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) if (!groups.get(keyOf(item))?.push(item)) groups.set(keyOf(item), [item]);
+  return groups;
+}

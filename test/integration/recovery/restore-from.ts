@@ -1,0 +1,32 @@
+// The command and the route restore a backup of ordinary files, and hand on its library.
+import { join } from 'node:path';
+import t from 'tap';
+import { restoredLibraries } from '../../../peer/recovery/disk/restored-libraries.ts';
+import { quickly } from '../../fixtures/command.ts';
+import { computer } from '../../fixtures/computer.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+
+const { from, to, data, backup } = await writtenDisk(t);
+const { root, library, song } = await backup();
+await song('1.mp3', 'one');
+await song('2.mp3', 'two', { state: 'deleted', path: 'Deleted/2026-01-01/2.mp3' });
+await put(join(root, 'Music/3.mp3'), 'three');
+
+t.test('the command needs no peer, and the next start is still the first', async (t) => {
+  const run = (...args: string[]) => quickly('restore', '--from', from, '--data', data, ...args);
+  t.match(await run(), { code: 0, stdout: /^1.mp3\n3.mp3\n\n2 songs .* from attic.*1 deleted song/s });
+  t.strictSame(await restoredLibraries(data), []);
+  t.match(await run('--to', to), { code: 0, stdout: /Restored 2 of 2.*Couldn't verify 1 file.*1 deleted song/s });
+  const { peer } = await computer(t, 'laptop', { music: to, data });
+  t.ok(peer.isFirstStart);
+  t.strictSame(await restoredLibraries(data), [library]);
+});
+
+t.test('the route hands on the library too', async (t) => {
+  const { api, music, data } = await computer(t, 'hall');
+  await api.post('restore', { from, to: music });
+  await eventually(async () => (await api.get('restore')).state, 'done');
+  t.match(await api.get('restore'), { restored: 2, unverified: 1 });
+  t.strictSame(await restoredLibraries(data), [library]);
+});

@@ -93,7 +93,11 @@ export class FollowedFiles {
     });
     if (typeof answer !== 'string') return undefined;
     const followed = JSON.parse(answer) as Followed;
-    for (let i = 0; i < ARRIVAL.tries && !(await this.#options.people()).playlists.following.isOn(followed.id); i++)
+    for (
+      let i = 0;
+      i < ARRIVAL.tries && !(await this.#options.people()).playlists.following.isFollowed(followed.id);
+      i++
+    )
       await sleep(ARRIVAL.everyMs);
     return { ...followed, missing: missingIn(await this.#options.people(), followed.id) };
   }

@@ -74,6 +74,11 @@ export class Following {
     return follows.get(id)?.isOn === true && playlists.has(id);
   }
 
+  /** Whether a file chooses its songs. A restored playlist is an ordinary one until a computer finds its file. */
+  isFollowed(id: PlaylistId): boolean {
+    return this.isOn(id) && this.sourcesOf(id).some(({ isRestored }) => !isRestored);
+  }
+
   all(): PlaylistId[] {
     return [...this.#options.data().follows.keys()].filter((id) => this.isOn(id));
   }
@@ -106,9 +111,10 @@ export class Following {
     return this.#itemIds(id, entries, this.#roundOf(id)).ids.map((item) => songs.get(item));
   }
 
-  /** @throws PeerError BAD_USAGE if the playlist follows a file */
-  refuseEdit({ id, shownName }: { readonly id: PlaylistId; readonly shownName: string }): void {
+  /** An edit ends the search for a restored playlist's file. @throws PeerError BAD_USAGE if it follows a file */
+  async prepareEdit({ id, shownName }: { readonly id: PlaylistId; readonly shownName: string }): Promise<void> {
     if (!this.isOn(id)) return;
+    if (!this.isFollowed(id)) return void (await this.#turnOff(id));
     const problem = `${shownName} follows a playlist file, so songs cannot be added, moved or removed`;
     const advice = `edit the file, or detach it in the web app or with: ${command()} playlist detach ${shortId(id)}`;
     throw new PeerError('BAD_USAGE', `${problem}; ${advice}`);

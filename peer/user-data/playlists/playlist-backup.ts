@@ -165,7 +165,7 @@ export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<Peopl
     return { id, changes, isNew: true, visibility, songs: items.length, overflow: 0 };
   }
   const present = playlists.items(id);
-  const wanted = playlists.following.isOn(id) ? [] : lacking(items, present, context.library);
+  const wanted = playlists.following.isFollowed(id) ? [] : lacking(items, present, context.library);
   const added = wanted.slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
   const changes = added.map((item) => ({ key: itemKey(id, item.id), value: encodeItem(item) }));
   const overflow = wanted.length - added.length;

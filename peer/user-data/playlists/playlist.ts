@@ -205,7 +205,7 @@ class Playlists {
           shownName: names.get(playlist.id) as string,
           owner: this.#writer.nameOf(playlist.profile),
           rules: rulesIn(playlist),
-          isFollowing: this.following.isOn(playlist.id),
+          isFollowing: this.following.isFollowed(playlist.id),
           songs: this.#shown().items.get(playlist.id)?.size ?? 0,
         }));
       })
@@ -502,7 +502,7 @@ class Playlists {
     return this.#inTurn(id, async (playlist) => {
       await this.#writer.settledRecordings();
       if (playlist.rules !== null) throw new PeerError('BAD_USAGE', `${playlist.shownName} is a smart playlist, so songs cannot be added, moved or removed`);
-      this.following.refuseEdit(playlist);
+      await this.following.prepareEdit(playlist);
       return command(playlist);
     });
   }

@@ -187,6 +187,8 @@ export const DISK_LAYOUT_MAX = { disks: 4, ids: 48 };
 export const RESTORE_SONGS_MAX = 10_000;
 /** A backup, packed or unpacked: 100,000 covers of the largest size. Backups are streamed, so this costs no memory. */
 export const BACKUP_BYTES_MAX = 65_536 * MiB;
+/** A house gains a series of backups with each new database or key, and a restore writes a register for each. */
+export const BACKUP_SERIES_MAX = 10_000;
 /** A backup that is sent inside a JSON request, which is held in memory. Larger ones are uploaded as files. */
 export const BACKUP_INLINE_BYTES_MAX = 64 * MiB;
 /** The longest line of a backup is a playlist. This fits 20,000 songs that are known only by tags of full length. */

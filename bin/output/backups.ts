@@ -22,9 +22,14 @@ export const diskBackupText = ({ people, createdAtMs, items }: DiskBackupJson): 
     `playlists, likes and history of ${people.join(', ')} (${plural(items, 'item')}, ${dateText(createdAtMs)})`,
   );
 
-export function dataOnDiskText({ withData, savedAtMs, error }: DataOnDiskJson, isDiskMissing: boolean): string {
+export function dataOnDiskText(
+  { withData, savedAtMs, error, isOutranked }: DataOnDiskJson,
+  isDiskMissing: boolean,
+): string {
   if (!withData) return `off; to save playlists, likes and history there too, run: ${program} storage --with-data`;
   if (isDiskMissing) return 'paused until its disk is connected';
   if (error !== null) return `could not be saved (${printable(error)})`;
+  if (isOutranked)
+    return `saved, but a restore would choose the disk's earlier ones; to combine them, run: ${program} restore --from DISK --with-data`;
   return `daily, unencrypted; ${savedAtMs === null ? 'nothing saved yet' : `last saved on ${dateText(savedAtMs)}`}`;
 }

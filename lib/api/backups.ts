@@ -20,12 +20,15 @@ const PreviewSchema = object({
 });
 export type BackupPreviewJson = Infer<typeof PreviewSchema>;
 
-const DataOnDiskSchema = object({
-  withData: { ...flag, description: 'Whether unencrypted backups of user data are saved on the backup disk' },
-  folder: text,
-  savedAtMs: { ...nullable(time), description: 'Null if there is no backup yet, or the disk is disconnected' },
-  error: { ...nullable(text), description: 'Why the latest attempt failed' },
-});
+const DataOnDiskSchema = object(
+  {
+    withData: { ...flag, description: 'Whether unencrypted backups of user data are saved on the backup disk' },
+    folder: text,
+    savedAtMs: { ...nullable(time), description: 'Null if there is no backup yet, or the disk is disconnected' },
+    error: { ...nullable(text), description: 'Why the latest attempt failed' },
+  },
+  { isOutranked: { ...flag, description: 'Set if a restore would choose earlier user data that this house lacks' } },
+);
 export type DataOnDiskJson = Infer<typeof DataOnDiskSchema>;
 
 const DiskBackupSchema = object({

@@ -371,8 +371,7 @@ export class Core {
       if (kind === 'userData' && (changes?.some((one) => one.kind === 'alarms' || one.kind === 'accounts') ?? true))
         this.alarms.check();
       if (kind === 'userData' || kind === 'playing') this.scrobbling.wake();
-      if (changes?.some((change) => ['accounts', 'playlists', 'privacy'].includes(change.kind)))
-        this.diskBackups.refresh({ replace: false });
+      if (kind === 'userData') this.diskBackups.userDataChanged(changes);
       // A queue shows its station's name, and stops when the station is removed.
       if (changes?.some((change) => change.kind === 'stations')) this.emit('playing');
       if (kind !== 'playing') return;
@@ -383,7 +382,7 @@ export class Core {
 
   /** Connects the parts that outlive sessions to a new one. */
   subscribeTo(session: Session): void {
-    this.diskBackups.refresh();
+    this.diskBackups.subscribeTo(session);
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
     session.neighbours.serve(this.followedFiles.handlers());

@@ -1,5 +1,5 @@
 // The user data on a backup disk: agreeing to save it there, and restoring it.
-import { resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
@@ -53,7 +53,11 @@ export async function restoreDisk(
   if (!withData) await restoreFrom(from, options);
   if (!withData && json) return;
   const { backups, unreadable } = await readBackupDisk(from);
-  const backup = backups.find((one) => house === undefined || one.house === house);
+  // After a conversion, only the names of its series still have a library's old id.
+  const named =
+    backups.find((one) => one.house === house) ??
+    backups.find(({ path }) => basename(dirname(path)).startsWith(`${house}-`));
+  const backup = backups.find((one) => house === undefined || one.house === named?.house);
   for (const path of unreadable) warn(`Warning: ${path} is damaged or can't be read.`);
   if (!withData)
     return backup && print(`The disk also has ${diskBackupText(backup)}. To restore them, add --with-data`);

@@ -1,5 +1,5 @@
 // A backup of the user data is saved in the data folder once a day, and older ones are thinned out.
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { BackupsJson } from '../../../lib/api/recovery.ts';
 import type { Task } from '../../../lib/async/task.ts';
@@ -9,7 +9,8 @@ import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readdir, rm, stat } from '../../../storage/gate/fs.ts';
 
-const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)\.jsonl\.gz$/;
+const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)(?:\.(\d{1,16}))?\.jsonl\.gz$/;
+export const UNFINISHED = 'unfinished';
 const WEEK_MS: Millis = 7 * 86_400_000;
 const DAILY_KEPT = 3;
 const WEEKLY_KEPT = 4;
@@ -23,6 +24,11 @@ export function backupName(at: WallClock, person?: string): string {
   return `spotify-peer-${whose}${new Date(at).toISOString().slice(0, 10)}.jsonl.gz`;
 }
 
+/** A number orders backups whatever the clock says, and keeps a new one from being renamed over that day's last one. */
+export const numbered = (name: string, number: number): string => name.replace('.', `.${number}.`);
+export const numberOf = (path: string): number => Number(NAME.exec(basename(path))?.[2] ?? 0);
+const dayOf = (path: string): WallClock => Date.parse(NAME.exec(basename(path))?.[1] ?? '');
+
 export const backupsFolder = (dataFolder: string): string => join(dataFolder, 'backups');
 
 /** The names of the automatic backups in a folder, the latest first. */
@@ -30,16 +36,13 @@ export async function backupsIn(folder: string): Promise<string[]> {
   return datedAmong(await readdir(folder).catch(() => []));
 }
 
-export function datedAmong(names: readonly string[]): string[] {
-  return names
-    .filter((name) => NAME.test(name))
-    .sort()
-    .reverse();
-}
+export const datedAmong = (paths: readonly string[]): string[] =>
+  paths.filter((path) => NAME.test(basename(path))).sort((a, b) => numberOf(b) - numberOf(a) || dayOf(b) - dayOf(a));
 
-/** The latest few, and the first of each of the latest weeks. @param names the latest first */
-function keptOf(names: readonly string[]): ReadonlySet<string> {
-  const byWeek = new Map(names.map((name) => [Math.floor(Date.parse(NAME.exec(name)?.[1] ?? '') / WEEK_MS), name]));
+/** One for each of the latest few days, and the first of each of the latest weeks. @param all the latest first */
+function keptOf(all: readonly string[]): ReadonlySet<string> {
+  const names = all.filter((name) => name === all.find((other) => Object.is(dayOf(other), dayOf(name))));
+  const byWeek = new Map(names.map((name) => [Math.floor(dayOf(name) / WEEK_MS), name]));
   return new Set([...names.slice(0, DAILY_KEPT), ...[...byWeek.values()].slice(0, WEEKLY_KEPT)]);
 }
 
@@ -50,7 +53,7 @@ export async function saveDated(
 ): Promise<void> {
   try {
     await makeFolder(folder);
-    await saveFile(join(folder, name), backup, { temporary: join(folder, 'unfinished') });
+    await saveFile(join(folder, name), backup, { temporary: join(folder, UNFINISHED) });
   } finally {
     backup.destroy();
   }

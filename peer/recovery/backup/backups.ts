@@ -17,13 +17,14 @@ import type { Profile } from '../../user-data/base/profile.ts';
 import { AutomaticBackups, backupsFolder } from './automatic.ts';
 import { exportUserData, type UserData } from './export.ts';
 import { type BackupFile, checkHeader, encodeBackup } from './file.ts';
+import { inclusionsOf } from './included-series.ts';
 import type { MergeOptions } from './merge.ts';
 import { restoreBackup, type RestoreChoices } from './restore-backup.ts';
 
 export interface BackupSession extends Omit<UserData, 'library'> {
   readonly network: Network;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
-  readonly replica: Pick<Replica, 'writeForUser'>;
+  readonly replica: Pick<Replica, 'listen' | 'write' | 'writeForUser'>;
   readonly household: Pick<Household, 'lacking'>;
   readonly members: { online(): Parameters<Household['lacking']>[1] };
 }
@@ -102,7 +103,12 @@ export class Backups {
       const { household, members, network } = session;
       await checkStaysPrivate(file, network);
       const canRename = household.lacking('renames', members.online()).length === 0;
-      return restoreBackup(file, { ...(await targetIn(session)), match, canRename, profile, ask, only, playlist });
+      const target = await targetIn(session);
+      const inclusions = (only ?? playlist) === undefined ? await inclusionsOf(file, target.store) : [];
+      const merged = await restoreBackup(file, { ...target, match, canRename, profile, ask, only, playlist });
+      if (inclusions.length > 0 && !merged.question && merged.skipped.unsupported === 0)
+        await session.replica.write(inclusions);
+      return merged;
     });
   }
 

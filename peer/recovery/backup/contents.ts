@@ -1,12 +1,11 @@
 // The first reading of a backup. It validates the whole file, and collects what must be known before anything is written.
 import { PeerError } from '../../../lib/errors.ts';
-import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { type Identity, NO_IDENTITY } from '../../user-data/base/identity.ts';
 import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
 import { isRedacted } from '../../user-data/stations/station-secrets.ts';
-import { type BackupFile, decodeBackup, type PrivateHouse } from './file.ts';
+import { type BackupFile, decodeBackup, type Header } from './file.ts';
 import { backupOf, hasOwner, type KindRecord, ownerOf, type SongRecord } from './records.ts';
 
 interface SavedPlaylist extends Pick<PlaylistRecord, 'id' | 'name' | 'createdAtMs'> {
@@ -28,10 +27,7 @@ export interface SavedPerson {
   items: number;
 }
 
-export interface Contents {
-  readonly createdAtMs: WallClock;
-  readonly isPersonal: boolean;
-  readonly privateHouse: PrivateHouse | undefined;
+export interface Contents extends Omit<Header, 'type'> {
   readonly persons: readonly SavedPerson[];
   readonly incompleteStations: readonly string[];
   /** The songs whose ids the library doesn't have. */
@@ -77,17 +73,16 @@ export async function readContents(file: BackupFile, library?: Library): Promise
   const missing: SongRecord[] = [];
   const incompleteStations: string[] = [];
   const persons = new Map<Profile, SavedPerson>();
-  let [createdAtMs, isPersonal] = [0, false];
-  let privateHouse: PrivateHouse | undefined;
+  let header: Omit<Header, 'type'> = { createdAtMs: 0, isPersonal: false };
   for await (const record of decodeBackup(file)) {
-    if (record.type === 'header') ({ createdAtMs, isPersonal, privateHouse } = record);
+    if (record.type === 'header') header = record;
     else if (record.type === 'song') {
       if (library && !library.entry(record.id)) missing.push(record);
     } else if (record.type === 'station') {
       if (isRedacted(record)) incompleteStations.push(record.name);
     } else if (record.type !== 'cover' && record.type !== 'unknown') addTo(persons, record);
   }
-  if (isPersonal && persons.size > 1)
+  if (header.isPersonal && persons.size > 1)
     throw new PeerError('BAD_FILE', "this one-person backup has several people's data, so nothing was restored");
-  return { createdAtMs, isPersonal, privateHouse, persons: [...persons.values()], incompleteStations, missing };
+  return { ...header, persons: [...persons.values()], incompleteStations, missing };
 }

@@ -6,7 +6,7 @@ import { createGunzip, createGzip } from 'node:zlib';
 import { formatBytes } from '../../../lib/text/bytes-text.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { JsonLimits, type JsonLine, jsonLines } from '../../../lib/text/json-limits.ts';
-import { BACKUP_BYTES_MAX, BACKUP_LINE_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { BACKUP_BYTES_MAX, BACKUP_LINE_CHARACTERS_MAX, BACKUP_SERIES_MAX } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { blocksOf } from '../../../storage/gate/fs.ts';
 import { parse } from '../../user-data/base/backup.ts';
@@ -27,11 +27,24 @@ export interface PrivateHouse {
   readonly accounts: readonly { readonly name: string; readonly rank: 'member' | 'owner' }[];
 }
 
+/** The hash of a network's key, and the id of a database. */
+export const SERIES_NAME = /^[0-9a-f]{8}-[0-9a-f]{8}$/;
+
+/** A backup's place among the others on a backup disk. */
+export interface Series {
+  readonly name: string;
+  /** The series whose latest backup has the highest rank is restored. */
+  readonly rank: number;
+  /** For each series, the number of the latest backup whose data this one includes. */
+  readonly includes: Readonly<Record<string, number>>;
+}
+
 export type Header = {
   readonly type: 'header';
   readonly createdAtMs: WallClock;
   readonly isPersonal: boolean;
-  readonly privateHouse?: PrivateHouse;
+  readonly privateHouse?: PrivateHouse | undefined;
+  readonly series?: Series | undefined;
 };
 
 /** Stands for a record whose type a later version has added. */
@@ -61,7 +74,7 @@ function lineOf(record: BackupRecord): string {
 export function encodeBackup(
   records: AsyncIterable<BackupRecord>,
   createdAtMs: WallClock,
-  { isPersonal, privateHouse }: { isPersonal?: boolean; privateHouse?: PrivateHouse | undefined } = {},
+  { isPersonal, privateHouse, series }: Partial<Pick<Header, 'isPersonal' | 'privateHouse' | 'series'>> = {},
 ): Readable {
   let bytes = 0;
   const counted = (text: string): Buffer => {
@@ -76,6 +89,7 @@ export function encodeBackup(
       createdAtMs,
       ...(isPersonal && { personal: true }),
       privateHouse,
+      series,
     };
     let text = `${JSON.stringify(header)}\n`;
     let count = 0;
@@ -154,8 +168,16 @@ function parsePrivateHouse(value: unknown): PrivateHouse {
   }
 }
 
+/** An invalid series counts as none, because the data can be restored without it. */
+function parseSeries(value: unknown): Series | undefined {
+  const { name, rank, includes } = Object(value) as Series;
+  const numbers = Object.values(Object(includes));
+  const isValid = typeof name === 'string' && includes && [rank, ...numbers].every(Number.isSafeInteger);
+  return isValid && numbers.length <= BACKUP_SERIES_MAX ? { name, rank, includes } : undefined;
+}
+
 function parseHeader(line: string): Header {
-  const { format, version, createdAtMs, personal, privateHouse } = parseJson(line) ?? {};
+  const { format, version, createdAtMs, personal, privateHouse, series } = parseJson(line) ?? {};
   if (format !== FORMAT || !Number.isSafeInteger(createdAtMs)) throw refused('this file is not a spotify-peer backup');
   if (version !== VERSION) throw refused('this backup needs a newer version of spotify-peer');
   return {
@@ -163,6 +185,7 @@ function parseHeader(line: string): Header {
     createdAtMs: Math.max(0, createdAtMs as number),
     isPersonal: Boolean(personal),
     ...(privateHouse !== undefined && { privateHouse: parsePrivateHouse(privateHouse) }),
+    ...(series !== undefined && { series: parseSeries(series) }),
   };
 }
 

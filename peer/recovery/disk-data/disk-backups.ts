@@ -1,28 +1,58 @@
-// Saves dated backups of the user data on the backup disk, if someone has agreed to that.
+// Saves dated backups of the user data on each connected backup disk for which someone has agreed to that.
 //
 // Backups are only replaced or thinned out within a series, which is a folder. The name of the series is stored in the
 // database, so a new or rebuilt database starts another one and can't touch what its predecessor saved.
 import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import { type Network, networkHash } from '../../../lib/crypto/network-key.ts';
-import { PeerError } from '../../../lib/errors.ts';
+import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
-import type { Clock } from '../../../lib/time.ts';
+import type { Clock, Millis } from '../../../lib/time.ts';
+import { FOLDER_MODE, USER_DATA } from '../../../storage/backup-disk/layout.ts';
 import { type Database, type Section, section, written } from '../../../storage/database.ts';
-import { exists } from '../../../storage/files/durable.ts';
+import { exists, makeFolder } from '../../../storage/files/durable.ts';
+import { stat } from '../../../storage/gate/fs.ts';
+import { withGate } from '../../../storage/gate/gates.ts';
 import { redactStation } from '../../user-data/stations/station-secrets.ts';
 import type { DatabaseHealth } from '../database-health.ts';
-import { backupName, backupsFolder, backupsIn, CHECK_MS, saveDated } from '../backup/automatic.ts';
+import { backupName, backupsFolder, backupsIn, CHECK_MS, numbered, numberOf, saveDated } from '../backup/automatic.ts';
 import { type BackupSession, userDataOf } from '../backup/backups.ts';
 import { exportUserData, type UserData } from '../backup/export.ts';
-import { checkHeader, encodeBackup } from '../backup/file.ts';
+import { checkHeader, encodeBackup, type PrivateHouse, type Series } from '../backup/file.ts';
+import { includedSeries, inclusion, SERIES_PREFIX } from '../backup/included-series.ts';
 import type { BackupRecord } from '../backup/records.ts';
 import { failureText } from '../target-folder.ts';
+import { moveOldSeries } from './old-series.ts';
+import { SeriesReader, standingOn } from './series.ts';
+
+/** A backup of this size takes about a second, so it is also renewed hourly, after a catch-up and at a stop. */
+const SMALL_BYTES_MAX = 1_000_000;
+const STOP_WAIT_MS: Millis = 3_000;
+const FAILURE = 'cannot save a backup on the backup disk';
+
+interface Disk {
+  readonly id: string;
+  readonly root: string;
+  readonly withData: boolean;
+}
+
+type ConnectedDisk = Disk & { readonly isPaused: boolean; check(): Promise<void> };
+
+interface DiskSession extends BackupSession {
+  readonly backupDisks: {
+    readonly connected: readonly ConnectedDisk[];
+    readonly shown: Disk | undefined;
+    setWithData(id: string, withData: boolean): Promise<void>;
+    whileWriting(id: string, work: () => Promise<void>): Promise<void>;
+    on(event: 'change' | 'progress', listener: () => void): unknown;
+  };
+}
 
 export interface DiskBackupsOptions {
   readonly location: { readonly chosenFolder: string; readonly isChosen: boolean; readonly isMissing: boolean };
@@ -32,18 +62,31 @@ export interface DiskBackupsOptions {
   };
   readonly database: Database;
   readonly health: Pick<DatabaseHealth, 'damage' | 'loss'>;
-  readonly session: () => Promise<BackupSession>;
+  readonly session: () => Promise<DiskSession>;
   readonly clock: Clock;
   readonly tasks: Tasks;
   readonly log: Log;
   readonly onChange: () => void;
 }
 
-interface Series {
-  readonly id: string;
-  /** When the database last lost changes before this series began. */
-  readonly lossAtMs?: number | undefined;
+/** The latest attempt to save on a disk. */
+interface Attempt {
+  /** The backup's day, accounts and privacy settings. A rebuilt house would undo any later change to those, so such a
+   *  change doesn't wait for the next day. */
+  summary?: string;
+  isSmall?: boolean;
+  isOutdated?: boolean;
+  outrankedBy?: string | undefined;
+  error?: string | undefined;
 }
+
+const isWorthRenewing = ({ isSmall = false, isOutdated = false }: Attempt): boolean => isSmall && isOutdated;
+const seriesName = (network: Network, id: string): string => `${hex(networkHash(network))}-${id}`;
+const isEmpty = ({ profiles, accounts }: UserData['people']): boolean =>
+  profiles.all().length + accounts.all().length === 0;
+
+const accountsOf = ({ accounts }: UserData['people']): PrivateHouse['accounts'] =>
+  accounts.all().flatMap(({ name, rank }) => (rank === 'guest' ? [] : { name, rank }));
 
 const restrictionsOf = ({ playlists, privacy, profiles }: UserData['people']): string[] =>
   [
@@ -65,112 +108,210 @@ export class DiskBackups {
   readonly #task: Task;
   readonly #rows: Section;
   #writing: Readable | undefined;
-  /** Whether the next run saves a backup even if `#saved` still describes the house. */
-  #mustReplace = false;
-  /** The latest backup's path, accounts and privacy settings. A rebuilt house would undo any later change to those, so
-   *  such a change doesn't wait for the next day. */
-  #saved = '';
-  #error: string | null = null;
+  /** By a disk's id, or the folder of a moved cache. */
+  readonly #attempts = new Map<string, Attempt>();
+  /** The keys of the attempts to repeat, whatever their summaries say. */
+  readonly #due = new Set<string>();
+  readonly #stopping = new AbortController();
+  #isSaving = false;
 
   constructor(options: DiskBackupsOptions) {
     this.#options = options;
-    const { database, tasks, location } = options;
-    const onError = (error: unknown): void => this.#ended(failureText(error, location.chosenFolder));
-    this.#task = tasks.add('backup on the disk', { kind: 'backups', mayHang: true, onError }, async () => {
-      await this.#write();
-      this.#ended(null);
-    });
+    const { database, tasks, log } = options;
+    const onError = (error: unknown): void => log('trouble', { what: FAILURE, why: messageOf(error) });
+    this.#task = tasks.add('backup on the disk', { kind: 'backups', mayHang: true, onError }, () => this.#saveAll());
+    const renew = (): void => this.#renew((attempt) => isWorthRenewing(attempt) || attempt.error !== undefined);
+    tasks.add('hourly backup on the disk', { repeatMs: CHECK_MS, onError }, renew).runWithin(CHECK_MS);
     this.#rows = section(database, 'disk-backups');
   }
 
   /** Consent is for one folder, because the next disk may be one that other people can read. */
-  get #isOn(): boolean {
+  get #isOnBesideCache(): boolean {
     const { location, settings } = this.#options;
     return location.isChosen && settings.copies.withDataIn === location.chosenFolder;
   }
 
-  /** Call this when a session starts, which it also does when the disk returns. */
-  refresh({ replace } = { replace: true }): void {
-    if (!this.#isOn) return;
-    this.#mustReplace ||= replace;
-    this.#task.request();
+  subscribeTo({ backupDisks, replica }: DiskSession): void {
+    backupDisks.on('change', () => {
+      this.#renew(
+        ({ error }, key) =>
+          error !== undefined || !backupDisks.connected.some(({ id, withData }) => id === key && withData),
+      );
+    });
+    backupDisks.on('progress', () => {
+      // Saving a backup is reported as progress too.
+      if (!this.#isSaving && [...this.#attempts.values()].some(isWorthRenewing)) this.#renew(isWorthRenewing);
+    });
+    replica.listen({
+      prefix: SERIES_PREFIX,
+      changed: (_, winners) => {
+        const names = new Set<unknown>(winners.map(({ key }) => key.slice(SERIES_PREFIX.length)));
+        const isIncludedNow = ({ outrankedBy }: Attempt): boolean => names.has(outrankedBy);
+        if ([...this.#attempts.values()].some(isIncludedNow)) this.#renew(isIncludedNow);
+      },
+    });
+    this.#renew(() => true);
   }
 
-  stop(): void {
+  userDataChanged(changes: readonly { readonly kind: string }[] | undefined): void {
+    for (const attempt of this.#attempts.values()) attempt.isOutdated = true;
+    if (changes?.some(({ kind }) => ['accounts', 'playlists', 'privacy', 'profiles'].includes(kind)) ?? true)
+      this.#task.request();
+  }
+
+  async stop(): Promise<void> {
+    if ([...this.#attempts.values()].some(isWorthRenewing)) {
+      this.#renew(isWorthRenewing);
+      const saving = this.#task.exclusive(() => this.#saveAll()).catch(() => undefined);
+      await Promise.race([saving, sleep(STOP_WAIT_MS, undefined, { ref: false })]);
+    }
+    this.#stopping.abort();
     this.#writing?.destroy();
   }
 
   /** Turning it on saves a backup at once. Turning it off deletes nothing. @throws PeerError BAD_USAGE */
   async set(withData: boolean): Promise<DataOnDiskJson> {
-    const { location, settings } = this.#options;
-    if (withData && !location.isChosen) throw new PeerError('BAD_USAGE', 'choose a folder on the backup disk first');
-    await settings.saveCopies({ withDataIn: withData ? location.chosenFolder : undefined });
-    this.#mustReplace = true;
+    const { location, settings, session } = this.#options;
+    const { backupDisks } = await session();
+    const { shown } = backupDisks;
+    if (withData && !shown && !location.isChosen)
+      throw new PeerError('BAD_USAGE', 'choose a folder on the backup disk first');
+    if (shown) await backupDisks.setWithData(shown.id, withData);
+    else await settings.saveCopies({ withDataIn: withData ? location.chosenFolder : undefined });
+    this.#due.add(shown?.id ?? location.chosenFolder);
     await this.#task.runNow();
     return this.describe();
   }
 
   async describe(): Promise<DataOnDiskJson> {
     const { location, session } = this.#options;
-    const state = { withData: this.#isOn, folder: backupsFolder(location.chosenFolder) };
-    if (!state.withData) return { ...state, savedAtMs: null, error: null };
-    const series = await this.#storedSeries();
-    const folder = series && !location.isMissing && this.#folderOf(series, (await session()).network);
-    const [latest] = folder ? await backupsIn(folder) : [];
-    const header = folder && latest ? await checkHeader(join(folder, latest)).catch(() => undefined) : undefined;
-    return { ...state, savedAtMs: header?.createdAtMs ?? null, error: this.#error };
+    const { backupDisks, network } = await session();
+    const { shown, connected } = backupDisks;
+    const withData = shown?.withData ?? this.#isOnBesideCache;
+    const folder = shown ? join(shown.root, USER_DATA) : backupsFolder(location.chosenFolder);
+    if (!withData) return { withData, folder, savedAtMs: null, error: null };
+    const isConnected = shown ? connected.some(({ id }) => id === shown.id) : !location.isMissing;
+    const stored = await this.#storedSeries();
+    const folders = stored && isConnected ? [join(folder, seriesName(network, stored.id))] : [];
+    const [latest] = await new SeriesReader().latestIn(folders, checkHeader);
+    const { error = null, outrankedBy } = this.#attempts.get(shown?.id ?? location.chosenFolder) ?? {};
+    return {
+      withData,
+      folder,
+      savedAtMs: latest?.createdAtMs ?? null,
+      error,
+      ...(outrankedBy && { isOutranked: true }),
+    };
   }
 
-  #folderOf({ id }: Series, network: Network): string {
-    return join(backupsFolder(this.#options.location.chosenFolder), `${hex(networkHash(network))}-${id}`);
+  #renew(isDue: (attempt: Attempt, key: string) => boolean): void {
+    for (const [key, attempt] of this.#attempts) if (isDue(attempt, key)) this.#due.add(key);
+    this.#task.request();
   }
 
-  /** A damaged row counts as none. */
-  async #storedSeries(): Promise<Series | undefined> {
+  /** A damaged row counts as none. `lossAtMs` is when the database last lost changes before the series began. */
+  async #storedSeries(): Promise<{ id: string; lossAtMs: number } | undefined> {
     const row = await this.#rows.get('series');
     const [, id, lossAtMs] = /^([0-9a-f]{8}) (\d+)$/.exec(Buffer.from(row ?? []).toString()) ?? [];
     return id === undefined ? undefined : { id, lossAtMs: Number(lossAtMs) };
   }
 
-  async #currentSeries(): Promise<Series> {
+  async #seriesId(): Promise<string> {
     const lossAtMs = this.#options.health.loss?.noticedAtMs;
     const stored = await this.#storedSeries();
-    if (stored && (lossAtMs === undefined || lossAtMs === stored.lossAtMs)) return stored;
-    const series = { id: randomBytes(4).toString('hex'), lossAtMs };
-    const { database } = this.#options;
-    await written(database, () => this.#rows.put('series', Buffer.from(`${series.id} ${lossAtMs ?? 0}`)));
-    return series;
+    if (stored && (lossAtMs === undefined || lossAtMs === stored.lossAtMs)) return stored.id;
+    const id = randomBytes(4).toString('hex');
+    await written(this.#options.database, () => this.#rows.put('series', Buffer.from(`${id} ${lossAtMs ?? 0}`)));
+    return id;
   }
 
-  /** @param why the reason for a failure, which is logged, shown and tried again */
-  #ended(why: string | null): void {
-    const { log, onChange } = this.#options;
+  async #saveAll(): Promise<void> {
+    const { location } = this.#options;
+    const session = await this.#options.session();
+    const { backupDisks } = session;
+    for (const disk of backupDisks.connected)
+      await this.#attempt(session, disk, (attempt) =>
+        backupDisks.whileWriting(disk.id, () =>
+          withGate(dirname(disk.root), () => this.#saveOnDisk(session, disk, attempt)),
+        ),
+      );
+    if (!this.#isOnBesideCache || location.isMissing) return;
+    const root = location.chosenFolder;
+    await this.#attempt(session, { id: root, root, withData: true }, async () => {
+      const data = await this.#dataToSave(session);
+      const folder = join(backupsFolder(root), seriesName(session.network, await this.#seriesId()));
+      // A disk that was just pulled must not be recreated in its mount point.
+      if (data && (await exists(root)) && this.#isOnBesideCache) await this.#write(data, session.network, folder);
+    });
+  }
+
+  /** Calls `save` if a backup is due. A failure is logged, shown and tried again. */
+  async #attempt(
+    session: DiskSession,
+    { id, root, withData }: Disk,
+    save: (attempt: Attempt) => Promise<void>,
+  ): Promise<void> {
+    const { clock, log, onChange } = this.#options;
+    const { people } = session;
+    await people.settled();
+    const summary = JSON.stringify(
+      withData && [backupName(clock.wall()), isEmpty(people), accountsOf(people), restrictionsOf(people)],
+    );
+    const attempt = this.#attempts.get(id) ?? {};
+    if (!this.#due.delete(id) && summary === attempt.summary) return;
+    this.#attempts.set(id, Object.assign(attempt, { summary, isOutdated: false }));
+    this.#isSaving = true;
+    const why = await save(attempt).then(
+      () => undefined,
+      (error: unknown) => failureText(error, root),
+    );
+    this.#isSaving = false;
     if (this.#task.isStopped) return;
-    if (why !== null && why !== this.#error) log('trouble', { what: 'cannot save a backup on the backup disk', why });
-    this.#error = why;
-    if (this.#isOn) this.#task.runWithin(CHECK_MS);
+    if (why && why !== attempt.error) log('trouble', { what: FAILURE, why });
+    attempt.error = why;
     onChange();
   }
 
-  async #write(): Promise<void> {
-    const { location, health, clock } = this.#options;
-    const replace = this.#mustReplace || this.#error !== null;
-    this.#mustReplace = false;
-    if (!this.#isOn) return;
-    const session = await this.#options.session();
+  async #saveOnDisk(session: DiskSession, disk: ConnectedDisk, attempt: Attempt): Promise<void> {
+    // Once the cache has taken over from the disks, no setting would show that they still get user data.
+    const hasConsent = (): boolean => disk.withData && !(disk.isPaused && !session.backupDisks.shown);
+    const check = (): Promise<void> => disk.check().then(() => this.#stopping.signal.throwIfAborted());
+    // Backups that can't be moved still restore from where they are, and must not hold up a new one.
+    await moveOldSeries(disk.root, check).catch((error: unknown) =>
+      this.#options.log('trouble', { what: 'cannot convert earlier backups', why: failureText(error, disk.root) }),
+    );
+    const includes = await includedSeries(session.store);
+    const data = hasConsent() && (await this.#dataToSave(session));
+    if (!data) return;
+    const name = seriesName(session.network, await this.#seriesId());
+    const folder = join(disk.root, USER_DATA, name);
+    const { rank, outrankedBy } = await standingOn(disk.root, name, includes);
+    attempt.outrankedBy = outrankedBy;
+    includes[name] = 1 + Math.max(includes[name] ?? 0, ...(await backupsIn(folder)).map(numberOf));
+    await check();
+    await session.replica.write([inclusion(name, includes[name])]);
+    if (!hasConsent()) return;
+    await makeFolder(folder, FOLDER_MODE);
+    const path = await this.#write(data, session.network, folder, { name, rank, includes });
+    attempt.isSmall = (await stat(path)).size <= SMALL_BYTES_MAX;
+  }
+
+  async #dataToSave(session: DiskSession): Promise<UserData | undefined> {
+    const { health } = this.#options;
     const data = await userDataOf(session);
     if (health.damage !== undefined) throw new PeerError('DATA_FOLDER_UNUSABLE', "this computer's database is damaged");
-    if (data.people.profiles.all().length + data.people.accounts.all().length === 0) return;
-    const folder = this.#folderOf(await this.#currentSeries(), session.network);
-    const name = backupName(clock.wall());
-    const accounts = data.people.accounts.all().flatMap(({ name, rank }) => (rank === 'guest' ? [] : { name, rank }));
-    const summary = JSON.stringify([folder, name, accounts, restrictionsOf(data.people)]);
-    if (!replace && summary === this.#saved) return;
-    // A disk that was just pulled must not be recreated in its mount point.
-    if (location.isMissing || !(await exists(location.chosenFolder)) || !this.#isOn || this.#task.isStopped) return;
-    const privateHouse = session.network.open ? undefined : { accounts };
-    this.#writing = encodeBackup(withoutSecrets(data), Math.round(clock.wall()), { privateHouse });
+    return isEmpty(data.people) ? undefined : data;
+  }
+
+  /** @returns the backup's path */
+  async #write(data: UserData, network: Network, folder: string, series?: Series): Promise<string> {
+    this.#stopping.signal.throwIfAborted();
+    const atMs = Math.round(this.#options.clock.wall());
+    const number = series?.includes[series.name];
+    const name = number ? numbered(backupName(atMs), number) : backupName(atMs);
+    const privateHouse = network.open ? undefined : { accounts: accountsOf(data.people) };
+    this.#writing = encodeBackup(withoutSecrets(data), atMs, { privateHouse, series });
     await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));
-    this.#saved = summary;
+    return join(folder, name);
   }
 }

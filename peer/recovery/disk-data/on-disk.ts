@@ -1,16 +1,15 @@
 // Finds the backups of user data on a backup disk. It only reads the disk.
 import { isAbsolute, join, resolve } from 'node:path';
 import type { BackupDiskJson, DiskBackupJson } from '../../../lib/api/backups.ts';
-import { codeOf, PeerError } from '../../../lib/errors.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
+import { backupRootsIn, readIdentity } from '../../../storage/backup-disk/layout.ts';
 import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
-import { readdir } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
-import { housesOn } from '../disk/houses.ts';
-import { backupsFolder, datedAmong } from '../backup/automatic.ts';
+import { chooseHouse, housesOn } from '../disk/houses.ts';
+import { backupsFolder } from '../backup/automatic.ts';
 import { currentNameOf, readContents } from '../backup/contents.ts';
-
-const SERIES = /^([0-9a-f]+)-[0-9a-f]{8}$/;
+import { bestFirst, itemsIn, SeriesReader } from './series.ts';
 
 /** Lists the latest intact backup of each series, the best one to restore first. @throws PeerError BAD_USAGE, UNREADABLE */
 export async function readBackupDisk(typed: string): Promise<BackupDiskJson> {
@@ -21,50 +20,37 @@ export async function readBackupDisk(typed: string): Promise<BackupDiskJson> {
 
 async function backupsOn(disk: string): Promise<BackupDiskJson> {
   const houses = await housesOn(disk);
-  const unreadable: string[] = [];
-  const namesIn = (folder: string): Promise<string[]> =>
-    readdir(folder).catch((error: unknown) => {
-      if (!['ENOENT', 'ENOTDIR'].includes(codeOf(error) ?? '')) unreadable.push(folder);
-      return [];
-    });
-  const latestIn = async (series: string, house: string): Promise<DiskBackupJson[]> => {
-    for (const name of datedAmong(await namesIn(series))) {
-      const path = join(series, name);
-      const contents = await readContents(path).catch(() => void unreadable.push(path));
-      if (!contents) continue;
-      const { createdAtMs, persons, privateHouse, incompleteStations } = contents;
-      return [
-        {
-          path,
-          house,
-          createdAtMs,
-          hasMusic: houses.some(({ id }) => id === house),
-          items: persons.reduce((sum, { items }) => sum + items, 0),
-          people: persons.map(currentNameOf),
-          isPrivate: privateHouse !== undefined,
-          accounts: privateHouse?.accounts ?? [],
-          incompleteStations,
-        },
-      ];
-    }
-    return [];
-  };
-
-  const backups: DiskBackupJson[] = [];
-  for (const computer of ['.', ...(await namesIn(disk)).filter((name) => COPIES_FOLDER.test(name))]) {
-    const folder = backupsFolder(join(disk, computer));
-    for (const name of await namesIn(folder)) {
-      const house = SERIES.exec(name)?.[1];
-      if (house) backups.push(...(await latestIn(join(folder, name), house)));
-    }
+  const reader = new SeriesReader();
+  const found = [];
+  const listed: string[] = [];
+  for (const root of await backupRootsIn(disk)) {
+    const house = houses.find((one) => one.root === root)?.id ?? (await readIdentity(root))?.library ?? '';
+    const folders = await reader.seriesOf(root);
+    listed.push(...folders);
+    for (const latest of await reader.latestIn(folders, readContents)) found.push({ ...latest, house });
   }
-  // Size counts before age, because the latest backup may be that of a new installation.
-  const current = new Set(houses.flatMap(({ id, isFormer }) => (isFormer ? [] : id)));
-  backups.sort(
-    (a, b) =>
-      Number(current.has(b.house)) - Number(current.has(a.house)) || b.items - a.items || b.createdAtMs - a.createdAtMs,
-  );
-  return { hasMusic: houses.length > 0, backups, unreadable };
+  for (const computer of ['.', ...(await reader.namesIn(disk)).filter((name) => COPIES_FOLDER.test(name))]) {
+    const folders = (await reader.seriesIn(backupsFolder(join(disk, computer)))).filter((one) => !listed.includes(one));
+    for (const latest of await reader.latestIn(folders, readContents))
+      found.push({ ...latest, house: latest.seriesName.replace(/-.*/, '') });
+  }
+  // Ranks only compare within a library, so the one whose music would be restored comes first.
+  const chosen = houses.length > 1 ? (await chooseHouse(disk)).id : undefined;
+  const weightOf = (house: string): number =>
+    Number(house === chosen) + Number(houses.some(({ id, isFormer }) => id === house && !isFormer));
+  found.sort((a, b) => weightOf(b.house) - weightOf(a.house) || bestFirst(a, b));
+  const backups = found.map((backup) => ({
+    path: backup.path,
+    house: backup.house,
+    createdAtMs: backup.createdAtMs,
+    hasMusic: houses.some(({ id }) => id === backup.house),
+    items: itemsIn(backup),
+    people: backup.persons.map(currentNameOf),
+    isPrivate: backup.privateHouse !== undefined,
+    accounts: backup.privateHouse?.accounts ?? [],
+    incompleteStations: backup.incompleteStations,
+  }));
+  return { hasMusic: houses.length > 0, backups, unreadable: reader.unreadable };
 }
 
 /** @throws PeerError BAD_USAGE, NOT_FOUND, UNREADABLE */

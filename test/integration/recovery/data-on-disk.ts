@@ -43,17 +43,21 @@ t.test('user data is only saved on a disk that someone has agreed to, and then d
   t.strictSame(await backupsOn(disk), []);
   await carryOut({ args, input: 'y\n', isTerminal: true });
   await nextDay();
-  const saved = await backupsOn(disk);
-  t.equal(saved.length, 2);
+  t.equal((await backupsOn(disk)).length, 2);
 
   const other = (await home(t)).music;
   t.match(await laptop.run('storage', '--folder', other), {
     code: 0,
     stdout: /playlists +off/,
-    stderr: /earlier backups stay/,
   });
   await nextDay();
-  t.strictSame([await backupsOn(disk), await backupsOn(other)], [saved, []]);
+  t.strictSame([(await backupsOn(disk)).length, await backupsOn(other)], [3, []]);
+
+  await laptop.api.post('storage/folder', { folder: null });
+  await settled(laptop);
+  const saved = await backupsOn(disk);
+  await nextDay();
+  t.strictSame(await backupsOn(disk), saved, 'going back to the data folder ends the backups');
 });
 
 t.test('a disk that returns gets a backup', async (t) => {

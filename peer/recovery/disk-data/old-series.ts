@@ -1,0 +1,42 @@
+// Moves the user data of a disk of release 0.5 into the backup that replaces its folder.
+import { createHash } from 'node:crypto';
+import { basename, dirname, join } from 'node:path';
+import { PeerError } from '../../../lib/errors.ts';
+import { FOLDER_MODE, readConverted, USER_DATA } from '../../../storage/backup-disk/layout.ts';
+import { removeNoteIfAlone } from '../../../storage/cache/disk-note.ts';
+import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
+import { blocksOf, rm, rmdir } from '../../../storage/gate/fs.ts';
+import { backupsFolder, backupsIn, UNFINISHED } from '../backup/automatic.ts';
+import { SeriesReader } from './series.ts';
+
+const removeIfEmpty = (folder: string): Promise<void> => rmdir(folder).catch(() => undefined);
+
+async function hashOf(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const block of blocksOf(path)) hash.update(block);
+  return hash.digest('hex');
+}
+
+/** Files are copied, because FAT can lose one during a rename. @param check throws if the disk must be left alone */
+export async function moveOldSeries(root: string, check: () => Promise<void>): Promise<void> {
+  for (const cache of await readConverted(root)) {
+    for (const old of await new SeriesReader().seriesBeside(cache)) {
+      const folder = join(root, USER_DATA, basename(old));
+      for (const name of await backupsIn(old)) {
+        const [from, to] = [join(old, name), join(folder, name)];
+        await check();
+        await makeFolder(folder, FOLDER_MODE);
+        await saveFile(to, blocksOf(from), { temporary: join(folder, UNFINISHED) });
+        if ((await hashOf(to)) !== (await hashOf(from)))
+          throw new PeerError('UNREADABLE', `${to} was not written correctly; check the disk`);
+        await check();
+        await rm(from);
+      }
+      await rm(join(old, UNFINISHED), { force: true });
+      await removeIfEmpty(old);
+    }
+    await removeIfEmpty(backupsFolder(dirname(cache)));
+    await removeNoteIfAlone(dirname(cache));
+    await removeIfEmpty(dirname(cache));
+  }
+}

@@ -60,10 +60,10 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('storage')
-    .description('Show or change where this computer stores copies, and how much space they may take')
+    .description("Show or change the backup disks, and this computer's space for copies")
     .option('--cache <size>', 'Set the limit for copies, such as 50GB')
-    .option('--full-copy', 'Keep a full copy of the library on this computer')
-    .option('--no-full-copy', 'Stop keeping a full copy')
+    .option('--full-copy', 'Keep a full copy of the library on this computer, or with --folder on a backup disk')
+    .option('--no-full-copy', "Stop keeping a full copy, and pause this computer's backup disks")
     .option('--with-data', "Also save everyone's playlists, likes and history on the backup disk, unencrypted")
     .option('--no-with-data', 'Stop saving them there')
     .option('--offsite', 'Keep a copy of the songs at another location on this computer, as an off-site backup')
@@ -71,8 +71,9 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--offsite-limit <rate>', 'Set the rate limit of the off-site backup, such as 5Mbit (default: 2Mbit)')
     .option('--verify', "Check this computer's files for damage once a month (default)")
     .option('--no-verify', 'Turn the monthly check off')
-    .option('--folder <dir>', 'Move the copies to this folder, such as one on an external disk', filePath)
-    .option('--no-folder', 'Move the copies back to the data folder')
+    .option('--folder <dir>', 'With full copy on, add this backup disk; otherwise move the copies there', filePath)
+    .option('--no-folder', 'Move the copies back to the data folder, or pause the backup disks')
+    .option('--forget-disk <name>', 'Stop using and counting a backup disk, and leave its files alone')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
     .addHelpText(
@@ -80,6 +81,7 @@ export function declareCopiesAndRecovery(program: Command): void {
       examples(
         'storage --cache 50GB',
         'storage --full-copy --folder /mnt/usb --with-data',
+        'storage --forget-disk usb',
         'storage --offsite --offsite-limit 5Mbit',
       ),
     )
@@ -159,7 +161,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('empty-trash')
-    .description('Permanently delete the copies of songs in the trash from all computers')
+    .description('Permanently delete the copies of songs in the trash from all computers and backup disks')
     .argument('[words...]', 'Only the songs whose title, artist, album or format match')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')

@@ -1,4 +1,4 @@
-// Shows and changes where this computer stores copies, and how much space they may take.
+// Shows and changes the backup disks, and this computer's space for copies.
 import { resolve } from 'node:path';
 import type { DataOnDiskJson } from '../../lib/api/backups.ts';
 import type { OffsiteJson, StorageJson } from '../../lib/api/copies.ts';
@@ -8,11 +8,12 @@ import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseRate, parseSize } from '../options/sizes.ts';
-import { backupDiskLines, onlyThereText } from '../output/protection.ts';
+import { backupDiskLines, onlyThereText } from '../output/backup-disks.ts';
 import { FAILED } from '../exit.ts';
 import { dataOnDiskText } from '../output/backups.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
+import { addDisk, forgetDiskNamed } from './backup-disks.ts';
 import { chooseDataOnDisk, dataOnDisk, warnAboutEarlierBackups } from './recovery/disk-data.ts';
 
 export interface StorageOptions extends DataOptions {
@@ -25,6 +26,7 @@ export interface StorageOptions extends DataOptions {
   readonly yes?: boolean;
   /** False for --no-folder. */
   readonly folder?: string | false;
+  readonly forgetDisk?: string;
   readonly json?: boolean;
 }
 
@@ -72,30 +74,59 @@ function offsiteLines(offsite: OffsiteJson): string[] {
 }
 
 function storageText(storage: StorageJson, data: DataOnDiskJson | undefined): string {
-  const { folder, isFolderMissing, cacheBytes, usedBytes, freeBytes, fullCopy } = storage;
-  const limit = fullCopy && !isFolderMissing ? '' : ` of ${formatBytes(cacheBytes)}`;
+  const { folder, isFolderMissing, cacheBytes, usedBytes, freeBytes, fullCopy, diskId } = storage;
+  const limit = diskId || (fullCopy && !isFolderMissing) ? '' : ` of ${formatBytes(cacheBytes)}`;
+  const missing = diskId ? ' (missing)' : ' (missing, so the data folder is used for now)';
+  const used = `used       ${formatBytes(usedBytes)}${limit}, with ${formatBytes(freeBytes)} free on the disk`;
   return [
-    `folder     ${printable(folder)}${isFolderMissing ? ' (missing, so the data folder is used for now)' : ''}`,
-    `used       ${formatBytes(usedBytes)}${limit}, with ${formatBytes(freeBytes)} free on the disk`,
+    `folder     ${printable(folder)}${isFolderMissing ? missing : ''}`,
+    ...(diskId && isFolderMissing ? [] : [used]),
     `full copy  ${fullCopyText(storage)}`,
     ...(data ? [`playlists  ${dataOnDiskText(data, isFolderMissing)}`] : []),
+    ...(diskId ? [`copies     up to ${formatBytes(cacheBytes)} on this computer`] : []),
     ...(storage.offsite ? offsiteLines(storage.offsite) : []),
     ...(storage.verify === undefined ? [] : [`verify     ${storage.verify ? 'once a month' : 'off'}`]),
-    ...backupDiskLines(storage.backupDisk),
+    ...backupDiskLines(storage),
   ].join('\n');
 }
 
-export async function storage({
-  cache,
-  fullCopy,
-  offsite,
-  offsiteLimit,
-  withData,
-  verify,
-  folder,
-  json,
-  ...options
-}: StorageOptions): Promise<void> {
+async function moveCopies(client: Client, current: StorageJson, options: StorageOptions): Promise<StorageJson> {
+  const { folder, fullCopy, json } = options;
+  // Nothing is moved off a backup disk.
+  const isCache = current.diskId === undefined;
+  if (isCache && current.isFolderMissing)
+    process.stderr.write(`The copies in ${printable(current.folder)} can't be moved while its disk is disconnected.\n`);
+  if (isCache && current.backupDisk?.onlyThere) {
+    const remedy =
+      'To keep that music in your library, choose that disk again when it is connected, and then move the copies.';
+    process.stderr.write(`${onlyThereText(current.backupDisk.onlyThere)} ${remedy}\n`);
+    await confirm('Switch to another folder without it?', options);
+  }
+  const before = current.isFolderChosen ? await dataOnDisk(client) : undefined;
+  // With full copy still on, the folder would become a backup disk.
+  if (folder && fullCopy === false && current.backupDisks)
+    await client.api('POST /api/storage', { body: { fullCopy, cacheBytes: typedLimit(current, options.cache) } });
+  if (isCache && !json && current.usedBytes > 0)
+    process.stderr.write(`Moving ${formatBytes(current.usedBytes)} of copies…\n`);
+  const moved = await client.api('POST /api/storage/folder', { body: { folder: folder ? resolve(folder) : null } });
+  if (before?.withData && moved.folder !== current.folder) warnAboutEarlierBackups(before);
+  return moved;
+}
+
+const typedLimit = ({ freeBytes }: StorageJson, cache: string | undefined): number | undefined =>
+  cache === undefined ? undefined : parseSize(cache, freeBytes);
+
+function mayEvictTrash(current: StorageJson, { cache, fullCopy }: StorageOptions): boolean {
+  const limitBytes = typedLimit(current, cache) ?? current.cacheBytes;
+  if (current.trashBytes === 0) return false;
+  // `usedBytes` is then the backup disk's, which has no limit.
+  if (current.diskId) return limitBytes < current.cacheBytes;
+  const isChanged = cache !== undefined || fullCopy === false;
+  return isChanged && !(fullCopy ?? current.fullCopy) && limitBytes < current.usedBytes;
+}
+
+export async function storage(options: StorageOptions): Promise<void> {
+  const { cache, fullCopy, offsite, offsiteLimit, withData, verify, folder, forgetDisk, json } = options;
   if (folder === '')
     throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
   // A mistyped size is refused before anything is moved.
@@ -106,36 +137,23 @@ export async function storage({
   let current = await client.api('GET /api/storage');
   if (withData && !(folder ?? current.isFolderChosen))
     throw new PeerError('BAD_USAGE', '--with-data needs a backup disk; add --folder DIR');
-  const limitBytes = cache === undefined ? current.cacheBytes : parseSize(cache, current.freeBytes);
-  const isLowered =
-    (cache !== undefined || fullCopy === false) && !(fullCopy ?? current.fullCopy) && limitBytes < current.usedBytes;
-  if (isLowered && current.trashBytes > 0)
+  if (mayEvictTrash(current, options))
     await confirm('This may permanently remove the last copies of songs in the trash. Continue?', options);
-  if (folder !== undefined && current.isFolderMissing)
-    process.stderr.write(`The copies in ${printable(current.folder)} can't be moved while its disk is disconnected.\n`);
-  if (folder !== undefined && current.backupDisk?.onlyThere) {
-    const remedy =
-      'To keep that music in your library, choose that disk again when it is connected, and then move the copies.';
-    process.stderr.write(`${onlyThereText(current.backupDisk.onlyThere)} ${remedy}\n`);
-    await confirm('Switch to another folder without it?', options);
-  }
-  if (folder !== undefined) {
-    const before = current.isFolderChosen ? await dataOnDisk(client) : undefined;
-    const formerFolder = current.folder;
-    if (!json && current.usedBytes > 0) process.stderr.write(`Moving ${formatBytes(current.usedBytes)} of copies…\n`);
-    current = await client.api('POST /api/storage/folder', {
-      body: { folder: folder === false ? null : resolve(folder) },
-    });
-    if (before?.withData && current.folder !== formerFolder) warnAboutEarlierBackups(before);
-  }
+  if (forgetDisk !== undefined) await forgetDiskNamed(client, forgetDisk, options);
+  // Release 0.5 and earlier make a backup disk by moving the copies.
+  const isAddingDisk = folder && (fullCopy ?? current.fullCopy) && current.backupDisks;
+  if (isAddingDisk) await addDisk(client, resolve(folder), options);
+  else if (folder !== undefined) current = await moveCopies(client, current, options);
+  if (isAddingDisk || forgetDisk !== undefined) current = await client.api('GET /api/storage');
   if ([cache, fullCopy, offsite, offsiteLimit, verify].some((option) => option !== undefined)) {
-    const cacheBytes = cache === undefined ? undefined : parseSize(cache, current.freeBytes);
+    const cacheBytes = typedLimit(current, cache);
     current = await client.api('POST /api/storage', {
       body: { cacheBytes, fullCopy, offsite, offsiteBytesPerSecond, verify },
     });
   }
   const mayAsk = current.fullCopy && (folder ?? fullCopy) !== undefined && !options.yes;
   const data = current.isFolderChosen ? await chooseDataOnDisk(client, { withData, mayAsk }) : undefined;
+  if (current.diskId && (mayAsk || withData !== undefined)) current = await client.api('GET /api/storage');
   if (withData && data?.error) process.exitCode = FAILED;
   process.stdout.write(`${json ? JSON.stringify({ ...current, data }) : storageText(current, data)}\n`);
 }

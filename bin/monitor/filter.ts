@@ -50,7 +50,7 @@ export function filterOf(
     if (content.kind === 'names') return isNamed(content.packet, machine);
     if (!('sender' in content) || !content.sender) return false;
     const { peer: id } = content.sender;
-    return machine.some((asked) => isMeant({ id, name: names.of(id), state: 'alive' }, asked));
+    return machine.some((asked) => isMeant({ id, name: names.of(id) }, asked));
   };
   return (reading) =>
     (places.length === 0 || places.includes(reading.place)) &&

@@ -70,7 +70,7 @@ const pendingIn = ({ toDo, shortfall }: Pick<Counted, 'shortfall' | 'toDo'>): nu
 
 /** Lines of status: how many songs are on as many machines as is wanted, and what is to be done. */
 export function copiesLines(counted: Counted, colors: Colors): string[] {
-  const { wanted, songs, missing, shortfall } = counted;
+  const { wanted, songs, missing, shortfall, protection } = counted;
   const toDo = pendingIn(counted);
   const on = Object.entries(songs).map(([machines, count]) => ({ machines: Number(machines), count }));
   const sum = (some: typeof on): number => some.reduce((total, { count }) => total + count, 0);
@@ -82,11 +82,12 @@ export function copiesLines(counted: Counted, colors: Colors): string[] {
     ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} unavailable`)] : []),
   ];
   return [
-    ...protectionLines(counted.protection, colors.yellow),
+    ...protectionLines(protection, colors.yellow),
     on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
     ...(left.length > 0 ? [left.join(', ')] : []),
     ...(counted.unreadable ?? []).map((computer) => colors.yellow(unreadableText(computer))),
     ...(shortfall ? shortfallLines(shortfall).map((line) => colors.yellow(line)) : []),
+    ...(protection && protection.songs < protection.total ? elsewhereLines(counted) : []),
   ];
 }
 

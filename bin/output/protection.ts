@@ -1,41 +1,25 @@
 // How many songs are protected, and what stands in the way of the others.
-import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
+import type { ProtectionJson } from '../../lib/api/protection.ts';
 import { shortId } from '../../lib/ids.ts';
 import { program } from '../program.ts';
+import { backupDiskLines, dateOf, type Paint } from './backup-disks.ts';
 import { plural, printable } from './text.ts';
-
-const dateOf = (atMs: number): string => new Date(atMs).toLocaleDateString('en-GB', { dateStyle: 'medium' });
 
 export const offlineText = ({ id, name, seenAtMs }: ProtectionJson['offline'][number]): string =>
   `${printable(name) || shortId(id)}, which is offline (last seen ${dateOf(seenAtMs)})`;
 
-export const onlyThereText = (songs: number): string =>
-  `The unplugged disk has the last ${songs === 1 ? 'copy' : 'copies'} of ${plural(songs, 'song')}. Don't erase it.`;
-
-type Paint = (line: string) => string;
-
-export function backupDiskLines(disk: BackupDiskJson | null | undefined, warn: Paint = String): string[] {
-  if (!disk) return [];
-  const { state, seenAtMs, onlyThere } = disk;
-  if (state === 'same-disk')
-    return [
-      warn("The copies seem to be on the music's own disk, so they won't survive its failure. Choose another disk."),
-    ];
-  if (seenAtMs === null) return [];
-  return [
-    state === 'overdue'
-      ? warn(`The backup disk hasn't been seen since ${dateOf(seenAtMs)}, so it no longer counts. Connect it.`)
-      : `The backup disk is unplugged (last seen ${dateOf(seenAtMs)}).`,
-    ...(onlyThere > 0 ? [warn(onlyThereText(onlyThere))] : []),
-  ];
-}
+/** A disk that has yet to catch up says itself what it needs. */
+const willCatchUp = ({ backupDisks, backupDisk }: ProtectionJson): boolean =>
+  backupDisks
+    ? backupDisks.some(({ state, songsLeft, isSameDisk }) => songsLeft > 0 && state !== 'full' && !isSameDisk)
+    : backupDisk !== null;
 
 /** Empty for a running peer that is older than this command. */
 export function protectionLines(protection: ProtectionJson | undefined, warn?: Paint): string[] {
   if (!protection) return [];
-  const { songs, total, playable, withoutSpare, sameDisk, offline, isOnlyComputer, backupDisk } = protection;
-  if (total === 0) return backupDiskLines(backupDisk, warn);
-  const needsDisk = isOnlyComputer && songs < total && backupDisk === null;
+  const { songs, total, playable, withoutSpare, sameDisk, offline } = protection;
+  if (total === 0) return backupDiskLines(protection, warn);
+  const needsDisk = songs < total && !willCatchUp(protection);
   return [
     `${songs.toLocaleString('en')} of ${plural(total, 'song')} safe, ${playable.toLocaleString('en')} playable right now`,
     ...offline.map((computer) => `That counts ${offlineText(computer)}.`),
@@ -47,7 +31,7 @@ export function protectionLines(protection: ProtectionJson | undefined, warn?: P
     ...(sameDisk > 0
       ? [`${plural(sameDisk, 'song has', 'songs have')} a copy, but it may be on the same disk or file server.`]
       : []),
-    ...backupDiskLines(backupDisk, warn),
+    ...backupDiskLines(protection, warn),
     ...(needsDisk ? [`To add a backup disk: ${program} storage --full-copy --folder DIR`] : []),
   ];
 }

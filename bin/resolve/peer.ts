@@ -28,7 +28,7 @@ export function findPeer<Peer extends Found>(peers: readonly Peer[], asked: stri
 }
 
 /** Is this its name, or the start of its id? */
-export function isMeant({ id, name }: Found, asked: string): boolean {
+export function isMeant({ id, name }: Pick<Found, 'id' | 'name'>, asked: string): boolean {
   if (asked.length >= ID_CHARACTERS_LEAST && id.startsWith(asked.toLowerCase())) return true;
   const typed = comparable(asked);
   return typed.endsWith(CUT) && typed !== CUT ? comparable(name).startsWith(typed.slice(0, -CUT.length)) : comparable(name) === typed;

@@ -31,13 +31,24 @@ export async function emptyTrash(
 ): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const songs = await deletedSongs(client, words);
+  const disks = (await client.api('GET /api/storage')).backupDisks ?? [];
+  // A disk keeps a mass deletion after the trash has stopped listing it.
+  const held = words.length > 0 ? 0 : Math.max(0, ...disks.map(({ heldSongs }) => heldSongs));
+  const heldText = plural(held, 'deleted song');
   if (songs.length > 0) {
     const output = options.json ? process.stderr : process.stdout;
     if (!options.json || (process.stdin.isTTY && !options.yes))
       output.write(`${deletedSongsText(songs, lookOf(output))}\n\n`);
-    await confirm(`Permanently delete the copies of ${plural(songs.length, 'song')} from all computers?`, options);
-  }
+    const where = disks.length > 0 ? 'all computers and backup disks' : 'all computers';
+    const more = held > songs.length ? ` The disks will lose all ${heldText} that they still keep.` : '';
+    await confirm(`Permanently delete the copies of ${plural(songs.length, 'song')} from ${where}?${more}`, options);
+  } else if (disks.length > 0)
+    await confirm(`Permanently remove ${held > 0 ? heldText : 'any deleted songs'} from the backup disks?`, options);
   const result = await (words.length > 0 ? removeFromTrash : emptyListedTrash)(client, songs);
   const line = songs.length > 0 ? `Removed ${plural(result.removed, 'song')} from the trash` : 'The trash is empty';
-  tellWritten(options, { ...result, songs }, line);
+  tellWritten(
+    options,
+    { ...result, songs },
+    held > 0 ? `${line}. The backup disks will remove their deleted songs` : line,
+  );
 }

@@ -1,0 +1,52 @@
+// Adds and forgets backup disks, for `storage`.
+import type { DiskJson } from '../../lib/api/backup-disks.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { shortId } from '../../lib/ids.ts';
+import type { Client } from '../client.ts';
+import { agrees, confirm } from '../confirm.ts';
+import { onlyThereText } from '../output/backup-disks.ts';
+import { printable, quoted } from '../output/text.ts';
+import { program } from '../program.ts';
+import { isMeant } from '../resolve/peer.ts';
+
+interface Answers {
+  readonly yes?: boolean;
+  readonly withData?: boolean;
+}
+
+const note = (text: string): void => void process.stderr.write(`${printable(text)}\n`);
+
+export async function addDisk(client: Client, folder: string, { withData, yes }: Answers): Promise<void> {
+  try {
+    await client.api('POST /api/storage/disks', { body: { folder, withData } });
+  } catch (cause) {
+    if (codeOf(cause) !== 'EXISTS') throw cause;
+    note(`${folder} already has a backup of another library.`);
+    note(`To restore it, run: ${program} restore --from ${quoted(folder)} --to DIR`);
+    if (!yes && !(await agrees('Start a second backup beside it?')))
+      throw new PeerError('EXISTS', 'nothing was changed; to start a second backup beside it, add --yes', { cause });
+    await client.api('POST /api/storage/disks', { body: { folder, withData, beside: true } });
+    note('Started a second backup beside it.');
+  }
+}
+
+function findDisk(disks: readonly DiskJson[], asked: string): DiskJson {
+  const [disk, another] = disks.filter((one) => isMeant(one, asked));
+  if (disk && !another) return disk;
+  const names = disks.map(({ id, name }) => `${printable(name)} (${shortId(id)})`).join(', ');
+  const named = `backup disk is named '${printable(asked)}'`;
+  if (another) throw new PeerError('BAD_USAGE', `more than one ${named}; use an ID instead: ${names}`);
+  throw new PeerError('NOT_FOUND', `no ${named}${names && `; choose from: ${names}`}`);
+}
+
+export async function forgetDiskNamed(client: Client, asked: string, answers: Answers): Promise<void> {
+  const { backupDisks } = await client.api('GET /api/storage');
+  if (!backupDisks) throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it');
+  const { id, name, onlyThere } = findDisk(backupDisks, asked);
+  if (onlyThere > 0) {
+    note(onlyThereText(onlyThere, name));
+    await confirm('Forget it anyway?', answers);
+  }
+  await client.api('POST /api/storage/disks/forget', { body: { id } });
+  note(`Forgot the backup disk ${name}. Its files were left alone.`);
+}

@@ -1,0 +1,79 @@
+// The state of each backup disk, and what it needs from a person.
+import type { DiskJson } from '../../lib/api/backup-disks.ts';
+import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
+import { program } from '../program.ts';
+import { formatBytes, plural, printable } from './text.ts';
+
+export type Paint = (line: string) => string;
+
+const SAME_DISK =
+  "The copies seem to be on the music's own disk, so they won't survive its failure. Choose another disk.";
+const NEEDS_HELP = new Set<DiskJson['state']>(['full', 'failing', 'unrecognised', 'overdue']);
+
+export const dateOf = (atMs: number): string => new Date(atMs).toLocaleDateString('en-GB', { dateStyle: 'medium' });
+
+export const onlyThereText = (songs: number, subject = 'The unplugged disk'): string =>
+  `${subject} has the last ${songs === 1 ? 'copy' : 'copies'} of ${plural(songs, 'song')}. Don't erase it.`;
+
+function absenceText({ state, seenAtMs }: BackupDiskJson | DiskJson): string {
+  if (seenAtMs === null) return 'is unplugged.';
+  return state === 'overdue'
+    ? `hasn't been seen since ${dateOf(seenAtMs)}, so it no longer counts. Connect it.`
+    : `is unplugged (last seen ${dateOf(seenAtMs)}).`;
+}
+
+function stateText(disk: DiskJson): string {
+  const left = plural(disk.songsLeft, 'song');
+  const run = `run this on ${printable(disk.computer.name)}: ${program} storage --full-copy --folder DIR`;
+  return {
+    copying: `is catching up, with ${formatBytes(disk.bytesLeft)} to go.`,
+    complete: 'is up to date.',
+    waiting: `is waiting for ${left} that no computer can send right now.`,
+    full: `is full, and needs ${formatBytes(disk.neededBytes)} more. Free up space on it, or add a larger disk.`,
+    paused: `is paused. To resume, ${run}`,
+    failing: `can't be updated: ${printable(disk.error ?? 'check the disk')}`,
+    unrecognised: `is a clone, or from a previous house, so it is left alone. To use it, ${run}`,
+    unplugged: `${absenceText(disk)}${disk.songsLeft > 0 ? ` Connect it to back up ${left}.` : ''}`,
+    overdue: absenceText(disk),
+  }[disk.state];
+}
+
+function progressText({ state, songs, songsLeft, completeAtMs, canUnplug }: DiskJson): string {
+  const lastComplete = completeAtMs === null ? 'not complete yet' : `last complete on ${dateOf(completeAtMs)}`;
+  const progress = `${songs.toLocaleString('en')} of ${plural(songs + songsLeft, 'song')}, ${lastComplete}`;
+  return `${state === 'unrecognised' ? 'not recognised' : progress}${canUnplug ? '; can be unplugged' : ''}`;
+}
+
+const heldLines = (songs: number): string[] => [
+  `  It still keeps ${plural(songs, 'deleted song')}, because most of its music was deleted within a week.`,
+  `  To get the music back: ${program} restore --from DISK --to DIR`,
+  `  To confirm the deletion: ${program} empty-trash`,
+];
+
+function diskLines(disk: DiskJson, all: readonly DiskJson[], warn: Paint): string[] {
+  const name = printable(disk.name);
+  const state = `The backup disk ${all.length > 1 ? `${name} ` : ''}${stateText(disk)}`;
+  const sameDisk = all.length > 1 ? `${name}: ${SAME_DISK}` : SAME_DISK;
+  return [
+    ...(disk.isSameDisk ? [warn(sameDisk)] : []),
+    NEEDS_HELP.has(disk.state) ? warn(state) : state,
+    `  ${name} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
+    ...(disk.onlyThere > 0 ? [warn(`  ${onlyThereText(disk.onlyThere, 'It')}`)] : []),
+    ...(disk.heldSongs > 0 ? heldLines(disk.heldSongs).map((line) => warn(line)) : []),
+  ];
+}
+
+export function backupDiskLines(
+  { backupDisks = [], backupDisk }: Partial<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>>,
+  warn: Paint = String,
+): string[] {
+  if (backupDisks.length > 0) return backupDisks.flatMap((disk) => diskLines(disk, backupDisks, warn));
+  // Release 0.5 and earlier only report their own disk.
+  if (backupDisk?.state === 'same-disk') return [warn(SAME_DISK)];
+  if (backupDisk?.seenAtMs == null) return [];
+  const absence = `The backup disk ${absenceText(backupDisk)}`;
+  return [
+    backupDisk.state === 'overdue' ? warn(absence) : absence,
+    ...(backupDisk.onlyThere > 0 ? [warn(onlyThereText(backupDisk.onlyThere))] : []),
+  ];
+}

@@ -66,6 +66,7 @@ import { DiskBackups } from '../recovery/disk-data/disk-backups.ts';
 import { DiskSetup } from '../recovery/disk-data/disk-setup.ts';
 import { PutBack } from '../recovery/put-back.ts';
 import { repairOriginal } from '../recovery/repair.ts';
+import { DiskRestore, planDiskRestore } from '../recovery/disk/disk-restore.ts';
 import { Restore } from '../recovery/restore.ts';
 import type { CacheLocation } from './settings/cache-location.ts';
 import { computersOf } from './computers.ts';
@@ -203,7 +204,10 @@ export class Core {
       catalog: async () => (await session()).catalog,
     });
     this.restore = new Restore({
-      data: music.caches.data,
+      prepareFromDisk: async (request) => {
+        const plan = await planDiskRestore(request, folders());
+        return () => new DiskRestore(plan, music.caches.data);
+      },
       awake: this.awake,
       session,
       self: () => this.id,

@@ -36,9 +36,6 @@ export function safeName(text: string, fallback: string): string {
 export const isWindowsName = (name: string): boolean =>
   !/[<>:"/\\|?*\p{Cc}]|[. ]$/u.test(name) && !WINDOWS_DEVICE.test(name);
 
-/** Equal for paths that Windows, macOS or a FAT disk takes for one. */
-export const foldedPath = (path: string): string => path.normalize('NFC').toLowerCase();
-
 export const pathText = ({ folders, stem, extension }: SongPath): string => `${folders.join('/')}/${stem}.${extension}`;
 
 /** `Artist/Album/NN Title.ext`. The image of a cue sheet is named after its album.

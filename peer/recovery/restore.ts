@@ -17,7 +17,6 @@ import type { Library } from '../../storage/library/library.ts';
 import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
 import type { Trash } from '../copies/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
-import { DiskRestore, planDiskRestore } from './disk-restore.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
 import { checkPutBack, ownFilesIn } from './put-back-check.ts';
@@ -48,6 +47,8 @@ export interface RestoreRequest {
   readonly copyOnly?: boolean | undefined;
 }
 
+type Job = Pick<RestoreJob, 'cancel' | 'finished' | 'progress'>;
+
 export interface RestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
@@ -55,7 +56,8 @@ export interface RestoreOptions {
     readonly storedNames: Pick<StoredNames, 'find'>;
     readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
   }>;
-  readonly data: string;
+  /** Checks a restore from a backup disk. @returns a function that starts it */
+  readonly prepareFromDisk: (request: RestoreRequest & { from: string; to: string }) => Promise<() => Job>;
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
   /** The real paths of the music folders that are connected. */
@@ -85,7 +87,7 @@ function checkRequest({ to, inPlace, from, house, withDeleted, machine, songs, c
 
 export class Restore {
   readonly #options: RestoreOptions;
-  #job: RestoreJob | DiskRestore | undefined;
+  #job: Job | undefined;
 
   constructor(options: RestoreOptions) {
     this.#options = options;
@@ -99,10 +101,8 @@ export class Restore {
   async start(request: RestoreRequest): Promise<RestoreJson> {
     checkRequest(request);
     const { from, to } = request;
-    if (from !== undefined && to !== undefined) {
-      const plan = await planDiskRestore({ ...request, from, to }, this.#options.musicFolders());
-      return this.#begin([], () => new DiskRestore(plan, this.#options.data));
-    }
+    if (from !== undefined && to !== undefined)
+      return this.#begin([], await this.#options.prepareFromDisk({ ...request, from, to }));
     const plan = await this.#plan(request);
     const target =
       to === undefined ? await this.#inPlace() : await withTypedFolders([to], () => this.#into(to, request));
@@ -185,7 +185,7 @@ export class Restore {
     return (await this.#options.session()).storedNames.find(description, providers);
   }
 
-  #begin(folders: readonly string[], create: () => RestoreJob | DiskRestore): RestoreJson {
+  #begin(folders: readonly string[], create: () => Job): RestoreJson {
     const running = this.latest;
     if (running?.state === 'running')
       throw new PeerError(

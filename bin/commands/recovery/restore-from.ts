@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { inhibitSleep } from '../../../lib/system/stay-awake.ts';
-import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk-restore.ts';
+import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk/disk-restore.ts';
 import { countDeleted, filesOf, pathsFor } from '../../../peer/recovery/disk/house-files.ts';
 import { chooseHouse, type DiskHouse, housesOn } from '../../../peer/recovery/disk/houses.ts';
 import { withTypedFolders } from '../../../peer/recovery/writable-folder.ts';

@@ -6,7 +6,7 @@ import { checkPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { People } from '../../user-data/user-data.ts';
-import { planDiskRestore } from '../disk-restore.ts';
+import { planDiskRestore } from '../disk/disk-restore.ts';
 import type { Restore } from '../restore.ts';
 import type { Backups } from '../backup/backups.ts';
 import { withTypedFolders } from '../writable-folder.ts';

@@ -4,6 +4,7 @@ import { codeOf } from '../../../lib/errors.ts';
 import { TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import { isCompanion } from '../../../lib/music/sidecars.ts';
 import { sizeOf } from '../../../lib/music/song.ts';
+import { foldedPath } from '../../../storage/backup-disk/backup-index.ts';
 import {
   type IndexedSidecar,
   type IndexedSong,
@@ -24,7 +25,6 @@ import {
   unavailable,
 } from '../../../storage/files/read-verified.ts';
 import { entriesOf, isAudioName, isSkippedName } from '../../../storage/scanner/folders/folder.ts';
-import { foldedPath } from '../file-names.ts';
 import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy, groupBy } from './disk-file.ts';
 
 const SIDECAR = /\.(?:jpe?g|png|webp|gif|avif|bmp|lrc|txt|cue)$/i;

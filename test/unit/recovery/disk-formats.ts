@@ -5,7 +5,7 @@ import t from 'tap';
 import { filesOf, pathsFor } from '../../../peer/recovery/disk/house-files.ts';
 import { chooseHouse, housesOn } from '../../../peer/recovery/disk/houses.ts';
 import { libraryOfCache, restoredLibraries } from '../../../peer/recovery/disk/restored-libraries.ts';
-import { foldedPath } from '../../../peer/recovery/file-names.ts';
+import { foldedPath } from '../../../storage/backup-disk/backup-index.ts';
 import { OLD_TAGS, OURS, writeConverted } from '../../../storage/backup-disk/layout.ts';
 import { CHANGED_MS, put, writtenDisk } from '../../fixtures/written-disk.ts';
 

@@ -1,26 +1,26 @@
 // Restores the music on a backup disk into a folder. It needs no database, and only reads the disk.
 import { dirname, isAbsolute, posix, resolve } from 'node:path';
-import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
-import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/system/home-path.ts';
-import { displayPath } from '../../lib/system/path-bytes.ts';
-import { DiskAway } from '../../storage/disks/away.ts';
-import { reasonOf } from '../../storage/disks/disk-error.ts';
-import { exists, isReachable } from '../../storage/files/durable.ts';
-import { isFileError } from '../../storage/files/read-hashes.ts';
-import { realpath } from '../../storage/gate/fs.ts';
-import { isDiskFault, isPresent, probe } from '../../storage/gate/presence.ts';
-import { withPaths } from './destinations.ts';
-import { eachAtOnce } from './disk-contents.ts';
-import { type DiskFile, type DiskSidecar, fromAny } from './disk/disk-file.ts';
-import { countDeleted, filesOf, pathsFor } from './disk/house-files.ts';
-import { chooseHouse, type DiskHouse } from './disk/houses.ts';
-import { libraryOfCache, rememberRestored } from './disk/restored-libraries.ts';
-import { foldedPath } from './file-names.ts';
-import { NamedFolder } from './named-folder.ts';
-import { Sidecars } from './sidecars.ts';
-import { failureText, type Place } from './target-folder.ts';
-import { ignoresCase, isSharedIn, isWithin, withTypedFolders, writableFolder } from './writable-folder.ts';
+import type { RestoreJson, RestoreProblemJson } from '../../../lib/api/recovery.ts';
+import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
+import { expandHome } from '../../../lib/system/home-path.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
+import { foldedPath } from '../../../storage/backup-disk/backup-index.ts';
+import { DiskAway } from '../../../storage/disks/away.ts';
+import { reasonOf } from '../../../storage/disks/disk-error.ts';
+import { exists, isReachable } from '../../../storage/files/durable.ts';
+import { isFileError } from '../../../storage/files/read-hashes.ts';
+import { realpath } from '../../../storage/gate/fs.ts';
+import { isDiskFault, isPresent, probe } from '../../../storage/gate/presence.ts';
+import { withPaths } from '../destinations.ts';
+import { eachAtOnce } from '../disk-contents.ts';
+import { type DiskFile, type DiskSidecar, fromAny } from './disk-file.ts';
+import { countDeleted, filesOf, pathsFor } from './house-files.ts';
+import { chooseHouse, type DiskHouse } from './houses.ts';
+import { libraryOfCache, rememberRestored } from './restored-libraries.ts';
+import { NamedFolder } from '../named-folder.ts';
+import { Sidecars } from '../sidecars.ts';
+import { failureText, type Place } from '../target-folder.ts';
+import { ignoresCase, isSharedIn, isWithin, withTypedFolders, writableFolder } from '../writable-folder.ts';
 
 export interface DiskRequest {
   readonly from: string;
@@ -90,7 +90,7 @@ export class DiskRestore {
   #error: string | null = null;
 
   /** @param data the data folder of the installation that carries on with this library */
-  constructor(plan: DiskPlan, data?: string) {
+  constructor(plan: DiskPlan, data: string) {
     this.#plan = plan;
     this.#folder = new NamedFolder(plan.root, { forbidden: plan.disk });
     this.#companions = new Sidecars({
@@ -112,12 +112,12 @@ export class DiskRestore {
     return this.finished;
   }
 
-  async #run(data: string | undefined): Promise<void> {
+  async #run(data: string): Promise<void> {
     const { house, root, withDeleted } = this.#plan;
     try {
       const libraries = [...(house.root ? [house.id] : []), ...house.folders.map(libraryOfCache)];
       // If this fails, the disk is still recognised by its songs.
-      if (data !== undefined) await rememberRestored(data, libraries).catch(() => undefined);
+      await rememberRestored(data, libraries).catch(() => undefined);
       const all = await filesOf(house, this.#stop.signal);
       const pathOf = pathsFor(all, (await ignoresCase(root)) ? foldedPath : undefined);
       const current = all.filter(({ isDeleted }) => !isDeleted);

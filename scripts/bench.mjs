@@ -9,6 +9,7 @@ import { basename } from 'node:path';
 const all = [
   'years',
   'own-library',
+  'backup-disk',
   'scale',
   'idle',
   'idle-abroad',

@@ -11,6 +11,16 @@ import { type CopiedFile, encodeNames, type NamedFile, parseNames } from '../cop
 import type { StoredNames } from '../copies/names/stored-names.ts';
 import { readable } from '../user-data/base/merge.ts';
 
+/** Reading all names in order takes as long as looking up this share of them. */
+const BULK_SHARE = 0.2;
+
+/** @param earlier the names that the disk has for the file */
+export type NamesOf = (
+  copied: CopiedFile,
+  owners: readonly Holding<HeldFile>[],
+  earlier: readonly FileName[],
+) => Promise<FileName[]>;
+
 export interface KnownNamesOptions {
   readonly self: PeerId;
   readonly database: Database;
@@ -36,20 +46,29 @@ export class KnownNames {
     return written(this.#options.database, () => this.#rows.batch(rows));
   }
 
-  /** @param earlier the names that the disk has for it */
-  async of(
-    copied: CopiedFile,
-    owners: readonly Holding<HeldFile>[],
-    earlier: readonly FileName[],
-  ): Promise<FileName[]> {
-    const { self, catalog, storedNames } = this.#options;
-    const { file, payload } = copied;
-    const names: FileName[] = [];
-    for (const { origin } of owners)
-      names.push(...(await (origin === self ? storedNames.own.of(file) : this.#received(file, origin))));
-    if (names.length + earlier.length > 0) return mergeNames({ earlier, newNames: names, originals: owners });
-    // The owner may never return, but the computers with copies have its names.
-    const copiers = catalog.current?.holders.copiesOf(payload).map(({ peer }) => peer) ?? [];
+  /** Prepares for looking up the names of so many songs. */
+  async lookUp(songs: number, signal: AbortSignal): Promise<NamesOf> {
+    const {
+      catalog,
+      storedNames: { own },
+    } = this.#options;
+    const all = songs > BULK_SHARE * (catalog.current?.counts.ownSongs ?? 0) ? await own.all(signal) : undefined;
+    return async (copied, owners, earlier) => {
+      const names: FileName[] = [];
+      for (const { origin } of owners) {
+        if (origin === this.#options.self) names.push(...(all?.get(copied.file) ?? (await own.of(copied.file))));
+        else names.push(...(await this.#received(copied.file, origin)));
+      }
+      return names.length + earlier.length > 0
+        ? mergeNames({ earlier, newNames: names, originals: owners })
+        : this.#fromCopies(copied);
+    };
+  }
+
+  /** The owner may never return, but the computers with copies have its names. */
+  async #fromCopies(copied: CopiedFile): Promise<FileName[]> {
+    const { catalog, storedNames } = this.#options;
+    const copiers = catalog.current?.holders.copiesOf(copied.payload).map(({ peer }) => peer) ?? [];
     return [...((await storedNames.find(copied, copiers).catch(() => undefined)) ?? [])];
   }
 

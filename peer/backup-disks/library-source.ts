@@ -1,4 +1,5 @@
 // Compares songs of the library with a backup, and supplies the files that it lacks.
+import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
@@ -7,12 +8,11 @@ import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
 import { type IndexedSong, isInMusic } from '../../storage/backup-disk/entry.ts';
 import type { Pieces } from '../../storage/backup-disk/writer.ts';
+import type { FileName } from '../../storage/cache/file-name.ts';
 import { eachOf } from '../../storage/cache/folder.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { blocksOf } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Holding } from '../../storage/library/song-view.ts';
-import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import type { Copies } from '../copies/copies.ts';
 import { withFolder } from '../recovery/destinations.ts';
 import { pathText, songPathOf } from '../recovery/file-names.ts';
@@ -22,6 +22,8 @@ import type { Reach } from '../sharing/reach.ts';
 import { liveFilesOf } from './deletions.ts';
 import type { KnownNames } from './known-names.ts';
 import { hasSidecars, pathsAmong, type Placement, type Supply, type Workbench } from './placer.ts';
+
+const READ_BYTES = 1024 * 1024;
 
 export interface LibrarySourceOptions {
   readonly self: PeerId;
@@ -47,14 +49,17 @@ export class LibrarySource {
 
   async compare(songs: readonly SongId[], { backup: { index }, signal }: Workbench): Promise<Differences> {
     const library = await this.#options.catalog.library();
+    const namesOf = await this.#options.names.lookUp(songs.length, signal);
     const differences: Differences = { placements: [], surplus: [] };
     await eachOf(songs, async (song) => {
+      // Nothing else here may have to wait, and heartbeats need their turn.
+      await setImmediate();
       signal.throwIfAborted();
       const holdings = liveFilesOf(song, library);
       for (const layout of new Map(holdings.map(({ description }) => [description.file, description])).values()) {
         const owners = holdings.filter(({ description }) => description.file === layout.file);
         if (owners.some(({ forgotten }) => !forgotten) || library.holders.copiesOf(layout.payload).length > 0)
-          await this.#compareFile({ song, layout }, owners, index, differences);
+          await this.#compareFile({ song, layout }, (earlier) => namesOf(layout, owners, earlier), index, differences);
       }
     });
     differences.placements.sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -63,13 +68,13 @@ export class LibrarySource {
 
   async #compareFile(
     { song, layout }: Pick<Placement, 'song' | 'layout'>,
-    owners: readonly Holding<HeldFile>[],
+    namesOf: (earlier: readonly FileName[]) => Promise<FileName[]>,
     index: BackupIndex,
     { placements, surplus }: Differences,
   ): Promise<void> {
     const entries = index.songsWith(layout.file).sort((a, b) => Number(isInMusic(b)) - Number(isInMusic(a)));
     const earlier = (entries.some(isInMusic) ? entries.filter(isInMusic) : entries).flatMap(({ names }) => names);
-    const paths = pathsAmong(await this.#options.names.of(layout, owners, earlier));
+    const paths = pathsAmong(await namesOf(earlier));
     if (paths.length === 0) {
       const source = await this.#sourceOf({ song, layout });
       if (!source) return;
@@ -107,7 +112,7 @@ export class LibrarySource {
     const reads: (() => Pieces)[] = (await machine.files.pathsOfFile(file.file)).map(
       ({ path }) =>
         () =>
-          readOriginal(path, signal),
+          readOriginal(path, sizeOf(file), signal),
     );
     // Downloads yield to playback.
     if (providers.some((peer) => peer === self || (!machine.guard.isPlaying && sharing.sources.reaches(peer, reach))))
@@ -134,9 +139,9 @@ export class LibrarySource {
 }
 
 /** Large reads are much quicker than the chunks that players get. The writer verifies the result. */
-async function* readOriginal(path: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+async function* readOriginal(path: string, bytes: number, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   try {
-    for await (const block of blocksOf(pathOnDisk(path))) {
+    for await (const block of blocksOf(pathOnDisk(path), Math.min(bytes + 1, READ_BYTES))) {
       signal.throwIfAborted();
       yield block;
     }

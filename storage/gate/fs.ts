@@ -54,12 +54,12 @@ export async function open(path: PathLike, flags: string | number = 'r', mode = 
 }
 
 /** Reads a whole file in blocks. */
-export async function* blocksOf(path: Path): AsyncGenerator<Buffer> {
+export async function* blocksOf(path: Path, blockBytes = BLOCK_BYTES): AsyncGenerator<Buffer> {
   const file = await open(path);
   try {
     for (;;) {
-      const block = Buffer.allocUnsafe(BLOCK_BYTES);
-      const { bytesRead } = await file.read(block, 0, BLOCK_BYTES, null);
+      const block = Buffer.allocUnsafe(blockBytes);
+      const { bytesRead } = await file.read(block, 0, blockBytes, null);
       if (bytesRead === 0) return;
       yield block.subarray(0, bytesRead);
     }

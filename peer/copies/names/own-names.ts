@@ -25,7 +25,7 @@ interface Listing {
 }
 
 export interface MusicFolders {
-  readonly files: Pick<FileStore, 'copiesOf' | 'onChange'>;
+  readonly files: Pick<FileStore, 'all' | 'copiesOf' | 'onChange'>;
   /** The real paths of the music folders. */
   readonly roots: () => Promise<readonly string[]>;
 }
@@ -58,20 +58,33 @@ export class OwnFileNames {
 
   async of(file: FileId): Promise<FileName[]> {
     const names: unknown[] = [];
-    for (const known of await this.#music.files.copiesOf(file)) {
-      const roots = await this.#music.roots();
-      const root = roots.find((each) => below(each, known.path) !== undefined);
-      if (root === undefined) continue;
-      names.push({
-        path: below(root, known.path),
-        computer: this.#self,
-        folderId: folderIdOf(root),
-        folder: folderNameOf(root, roots),
-        changedMs: Math.round(known.mtimeMs),
-        ...(await this.#sidecarsOf(known, root).catch(() => ({}))),
-      });
-    }
+    for (const known of await this.#music.files.copiesOf(file)) names.push(await this.#nameOf(known));
     return parseFileNames(names);
+  }
+
+  /** Like `of` for every file, but much quicker, because it goes folder by folder. */
+  async all(signal: AbortSignal): Promise<Map<FileId, FileName[]>> {
+    const names = new Map<FileId, FileName[]>();
+    for await (const known of this.#music.files.all()) {
+      signal.throwIfAborted();
+      const file = known.description?.file;
+      if (file) names.set(file, parseFileNames([...(names.get(file) ?? []), await this.#nameOf(known)]));
+    }
+    return names;
+  }
+
+  async #nameOf(known: KnownFile): Promise<object | undefined> {
+    const roots = await this.#music.roots();
+    const root = roots.find((each) => below(each, known.path) !== undefined);
+    if (root === undefined) return undefined;
+    return {
+      path: below(root, known.path),
+      computer: this.#self,
+      folderId: folderIdOf(root),
+      folder: folderNameOf(root, roots),
+      changedMs: Math.round(known.mtimeMs),
+      ...(await this.#sidecarsOf(known, root).catch(() => ({}))),
+    };
   }
 
   /** A sidecar that isn't found gets no path, and so counts as unknown. @throws if the folder is missing */

@@ -5,6 +5,7 @@ import { AWAY_FOLDERS } from './away-folders.ts';
 import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
 import { DATA_RULES } from './data-rules.ts';
+import { KEEPING_BACKUPS } from './keeping-backups.ts';
 import { HOMECOMING_FAULTS } from './homecoming.ts';
 import { STARTUP_FAULTS } from './startup.ts';
 import { STALLED_READS } from './stalled-reads.ts';
@@ -549,6 +550,7 @@ export const FAULTS: readonly Mutation[] = [
   ...PROTECTION,
   ...BACKUP_DISK,
   ...DATA_RULES,
+  ...KEEPING_BACKUPS,
   ...PRIVACY,
   ...PEOPLE,
   ...INVITATION_FAULTS,

@@ -26,7 +26,7 @@ export interface CatchUpResult {
 }
 
 export interface CatchUpOptions {
-  readonly catalog: Pick<Catalog, 'complete' | 'library'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'library'>;
   readonly trash: Pick<Trash, 'isEmptied' | 'settled' | 'worthOf'>;
   readonly source: LibrarySource;
 }

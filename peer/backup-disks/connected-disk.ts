@@ -232,12 +232,16 @@ export class ConnectedDisk {
     const library = await catalog.library();
     const isRetry = this.#isAllChanged || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
     let unconvertedBytes = 0;
-    for (const cache of this.#isConverted ? [] : await this.#options.oldCaches())
-      unconvertedBytes += await new Conversion(cache, bench).run(library);
-    this.#isConverted = unconvertedBytes === 0;
+    let conversionError: unknown;
+    for (const cache of this.#isConverted ? [] : await this.#options.oldCaches()) {
+      const { neededBytes, error } = await new Conversion(cache, bench, this.#options).run();
+      unconvertedBytes += neededBytes;
+      conversionError ??= error;
+    }
+    this.#isConverted = unconvertedBytes === 0 && !conversionError;
 
     const songs = this.#takeSongs(library, isRetry);
-    const { lacking, incomplete, error } = await catchUp(songs, bench, this.#options);
+    const { lacking, incomplete, error = conversionError } = await catchUp(songs, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
     if (error) this.#report(error);

@@ -1,117 +1,210 @@
 // Converts the copies that releases 0.4 and 0.5 kept on a backup disk into ordinary files, in place. A song's old files
 // are removed only after the new ones have been read back. Whatever is damaged or doesn't fit stays as it is.
 import { dirname, join } from 'node:path';
+import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
 import { ignoreMissing } from '../../storage/backup-disk/layout.ts';
 import { removeNoteIfAlone } from '../../storage/cache/disk-note.ts';
+import { readLabel } from '../../storage/cache/labels.ts';
 import { USED_FILE } from '../../storage/cache/other-caches.ts';
 import { namesOfSongs, payloadOfName, readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
 import { isDiskFull } from '../../storage/disks/room.ts';
 import { readdir, rm, rmdir, statfs } from '../../storage/gate/fs.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { withFolder } from '../recovery/destinations.ts';
 import { DiskContents, type DiskSong, pathFromTagsOf } from '../recovery/disk-contents.ts';
-import { sidecarFactsOf, sidecarsBeside } from '../recovery/sidecars.ts';
+import { sourceOf } from '../recovery/restore-plan.ts';
+import { type SidecarFacts, sidecarFactsOf, sidecarsBeside } from '../recovery/sidecars.ts';
 import { sidecarsAmong } from '../recovery/unlabelled-copy.ts';
-import { hasSidecars, pathsAmong, type Placement, Placer, type Supply, type Workbench } from './placer.ts';
+import type { LibrarySource } from './library-source.ts';
+import {
+  bytesToWrite,
+  hasSidecars,
+  pathsAmong,
+  type Placement,
+  Placer,
+  type Supply,
+  type Workbench,
+} from './placer.ts';
+
+const SONG_FILE = /^[0-9a-f]{32}\.(?:chunks|label|[0-9a-f]{32}\.(?:edges|uses))$/;
+const TEMPORARY_FILE = /^[0-9a-f]{32}.*\.(?:new|transcoded(?:\.\d+)?)$/;
+/** Besides its bytes, a song needs blocks for its folders, its hashes and both copies of the index. */
+const EXTRA_BLOCKS = 8;
+
+export interface ConversionOptions {
+  readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
+  readonly source: Pick<LibrarySource, 'compare'>;
+}
+
+export interface ConversionResult {
+  /** The free space that the rest needs, if it didn't fit. */
+  neededBytes: number;
+  /** An error of the disk that kept a song from being converted. */
+  error: unknown;
+}
 
 interface OldPlacement extends Placement {
-  readonly old: DiskSong;
+  readonly changedMs: number;
+  readonly facts: SidecarFacts;
 }
 
-async function supplyOf({ old, layout, name: path, names }: OldPlacement, signal: AbortSignal): Promise<Supply> {
-  const [cache] = old.caches;
-  const [whole, ...cueTracks] = old.descriptions;
-  const [name] = names.map(withFolder);
-  const facts = whole ? sidecarFactsOf({ planned: whole, cueTracks }) : await sidecarsAmong(cache, old.companions);
-  return {
-    changedMs: (name ?? whole?.details)?.changedMs ?? 0,
-    reads: [() => readStoredFile(cache, layout, signal)],
-    sidecars: sidecarsBeside(path, { ...facts, name }, (id) => readStoredCompanion(cache, id)),
-  };
-}
+/** One file, at each of its paths. */
+type OldFile = readonly [OldPlacement, ...OldPlacement[]];
 
 export class Conversion {
   readonly #cache: string;
   readonly #bench: Workbench;
-  /** The names of each payload's old files. */
-  readonly #oldFiles = new Map<PayloadId, string[]>();
+  readonly #options: ConversionOptions;
+  /** The names of each payload's old files, until they are removed. */
+  readonly #oldNames = new Map<PayloadId, string[]>();
   /** The files of each payload that haven't been read back yet. */
   readonly #unconverted = new Map<PayloadId, Set<FileId>>();
 
-  constructor(cache: string, bench: Workbench) {
+  constructor(cache: string, bench: Workbench, options: ConversionOptions) {
     this.#cache = cache;
     this.#bench = bench;
+    this.#options = options;
   }
 
-  /** @returns the free space that the rest needs, if it didn't fit */
-  async run(library: Library): Promise<number> {
-    const { backup, signal } = this.#bench;
+  async run(): Promise<ConversionResult> {
     const names = await readdir(this.#cache).catch(ignoreMissing);
-    if (!names) return 0;
-    for (const name of names)
-      this.#oldFiles.set(payloadOfName(name), [...(this.#oldFiles.get(payloadOfName(name)) ?? []), name]);
-    const placements = names.length > 0 ? await this.#plan(library) : [];
-    const placer = new Placer(this.#bench, placements.flat(), (placement) => supplyOf(placement, signal));
-    let neededBytes = 0;
-    for (const paths of placements) {
-      const [{ old }] = paths;
-      const bytes = paths.length * old.bytes;
-      const { bavail, bsize } = await statfs(backup.root);
-      // An interrupted conversion, or another folder, may have brought the file already.
-      const isThere = backup.index.songsWith(old.file).length > 0;
-      const fits = isThere || (bytes < bavail * bsize && ![...(await placer.place(paths)).values()].some(isDiskFull));
-      if (fits) await this.#removeIfConverted(old);
-      else neededBytes = Math.max(neededBytes, bytes);
+    if (!names) return { neededBytes: 0, error: undefined };
+    await this.#remove(names.filter((name) => TEMPORARY_FILE.test(name)));
+    // Sorting puts a label after its audio and tags, so that it still explains them after an interrupted removal.
+    for (const name of names.filter((each) => SONG_FILE.test(each)).sort())
+      this.#oldNames.set(payloadOfName(name), [...(this.#oldNames.get(payloadOfName(name)) ?? []), name]);
+    const files = this.#oldNames.size > 0 ? await this.#plan() : [];
+    const placer = new Placer(this.#bench, files.flat(), async (placement) => this.#supplyOf(placement));
+    for (;;) {
+      const songsBefore = this.#oldNames.size;
+      const result = await this.#convert(files, placer);
+      await this.#removeLeftovers();
+      // The space that was freed may be enough for a song that didn't fit.
+      if (result.neededBytes === 0 || this.#oldNames.size === songsBefore) return result;
     }
-    await this.#removeLeftovers();
-    return neededBytes;
   }
 
-  /** The paths of each file. Songs that can't play from anywhere else come first, and deleted ones last. */
-  async #plan(library: Library): Promise<[OldPlacement, ...OldPlacement[]][]> {
-    const files: [OldPlacement, ...OldPlacement[]][] = [];
+  /** Songs that can't play from anywhere else come first, and deleted ones last. */
+  async #plan(): Promise<OldFile[]> {
+    const library = await this.#options.catalog.library();
+    const files: OldFile[] = [];
     const contents = await DiskContents.of({ folders: [this.#cache] });
     await contents.each(async (old) => {
-      const { payload, file, layout, isDeleted } = old;
       this.#bench.signal.throwIfAborted();
-      this.#unconverted.set(payload, (this.#unconverted.get(payload) ?? new Set<FileId>()).add(file));
-      if (!layout) return;
-      const song = library.holders.audiosOf(payload)[0] ?? (old.id as SongId);
-      const [first = { name: await pathFromTagsOf(old), names: [] }, ...others] = pathsAmong(old.names);
-      const shared = { song, layout, isDeleted, old };
-      files.push([{ ...first, ...shared }, ...others.map((path) => ({ ...path, ...shared }))]);
+      this.#unconverted.set(old.payload, (this.#unconverted.get(old.payload) ?? new Set<FileId>()).add(old.file));
+      const file = await this.#describe(old, library);
+      if (file) files.push(file);
     });
     const rank = ({ song, isDeleted }: OldPlacement): number =>
       isDeleted ? 2 : Math.sign(library.entry(song)?.holders.owners.length ?? 0);
     return files.sort(([a], [b]) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
   }
 
-  async #removeIfConverted({ payload, file }: DiskSong): Promise<void> {
-    const { backup } = this.#bench;
-    await backup.inspect(backup.index.songsWith(file), { isThorough: true });
-    if (backup.index.songsWith(file).length > 0) this.#unconverted.get(payload)?.delete(file);
-    if (this.#unconverted.get(payload)?.size !== 0) return;
-    this.#unconverted.delete(payload);
-    await this.#remove(this.#oldFiles.get(payload) ?? []);
+  /** The library fills in for the labels that release 0.4 didn't write. Only what is needed later stays in memory. */
+  async #describe(old: DiskSong, library: Library): Promise<OldFile | undefined> {
+    const { catalog, source } = this.#options;
+    const layout = old.layout ?? this.#bench.backup.index.songsWith(old.file)[0];
+    if (!layout) return undefined;
+    const { file, payload, prefixBytes, payloadBytes, suffixBytes } = layout;
+    const song = library.holders.audiosOf(payload)[0] ?? (old.id as SongId);
+    const [planned, ...cueTracks] = old.descriptions;
+    const described = planned
+      ? { planned, cueTracks }
+      : await sourceOf({ audio: song, file, bytes: 0 }, { files: [] }, catalog);
+    const paths =
+      old.names.length > 0
+        ? pathsAmong(old.names)
+        : (await source.compare([song], this.#bench)).placements.filter((each) => each.layout.file === file);
+    const [first = { name: await pathFromTagsOf(old), names: [] }, ...others] = paths.map(({ name, names }) => ({
+      name,
+      names,
+    }));
+    const shared = {
+      song,
+      layout: { file, payload, prefixBytes, payloadBytes, suffixBytes },
+      isDeleted: old.isDeleted,
+      changedMs: described?.planned.details.changedMs ?? 0,
+      facts: described ? sidecarFactsOf(described) : await sidecarsAmong(this.#cache, old.companions),
+    };
+    return [{ ...first, ...shared }, ...others.map((path) => ({ ...path, ...shared }))];
   }
 
-  /** Removes the covers that were converted, and what was never a whole song, such as transcoded audio. */
+  #supplyOf({ layout, name: path, names, changedMs, facts }: OldPlacement): Supply {
+    const [name] = names.map(withFolder);
+    return {
+      changedMs: name?.changedMs ?? changedMs,
+      reads: [() => readStoredFile(this.#cache, layout, this.#bench.signal)],
+      sidecars: sidecarsBeside(path, { ...facts, name }, (id) => readStoredCompanion(this.#cache, id)),
+    };
+  }
+
+  async #convert(files: readonly OldFile[], placer: Placer<OldPlacement>): Promise<ConversionResult> {
+    const result: ConversionResult = { neededBytes: 0, error: undefined };
+    for (const file of files) {
+      const [{ layout }] = file;
+      this.#bench.signal.throwIfAborted();
+      if (!this.#unconverted.get(layout.payload)?.has(layout.file)) continue;
+      const paths = this.#unplaced(file);
+      const { bavail, bsize } = await statfs(this.#bench.backup.root);
+      const bytes = paths.reduce((sum, path) => sum + bytesToWrite(path) + EXTRA_BLOCKS * bsize, 0);
+      const fits = bytes <= bavail * bsize;
+      const errors = fits ? [...(await placer.place(paths)).values()] : [];
+      if (!fits || errors.some(isDiskFull)) result.neededBytes = Math.max(result.neededBytes, bytes);
+      else if (errors.length === 0) await this.#removeIfReadBack(layout);
+      else result.error ??= errors.find((error) => codeOf(error) !== 'SONG_UNAVAILABLE');
+    }
+    return result;
+  }
+
+  /** An interrupted conversion may have written some of the paths. If the file has moved since, the index is right. */
+  #unplaced(paths: OldFile): OldPlacement[] {
+    const written = this.#bench.backup.index.versionsOf(paths[0].layout.file);
+    if (written.some((entry) => !paths.some(({ name }) => name === entry.name))) return [];
+    return paths.filter(({ name }) => !written.some((entry) => entry.name === name));
+  }
+
+  async #removeIfReadBack({ payload, file }: Placement['layout']): Promise<void> {
+    const { backup } = this.#bench;
+    const { index } = backup;
+    const keys = index.versionsOf(file).flatMap(({ sidecars }) => sidecars);
+    const sidecars = keys.flatMap((key) => index.entries.get(key) ?? []);
+    const hasChanged = await backup.inspect([...index.versionsOf(payload), ...sidecars], { isThorough: true });
+    if (hasChanged || sidecars.some(({ fault }) => fault)) return;
+    if (index.versionsOf(file).length === 0 || index.songsWith(payload).length === 0) return;
+    this.#unconverted.get(payload)?.delete(file);
+    if (this.#unconverted.get(payload)?.size === 0) await this.#removeSong(payload);
+  }
+
+  /** Removes superseded versions of songs, the covers that were converted, and then the folders if they are empty. */
   async #removeLeftovers(): Promise<void> {
     const { backup } = this.#bench;
+    for (const payload of this.#oldNames.keys())
+      if (!this.#unconverted.has(payload) && (await this.#isSuperseded(payload))) await this.#removeSong(payload);
     const names = await readdir(this.#cache);
-    const needed = new Set(namesOfSongs(names, new Set(this.#unconverted.keys())));
+    const needed = new Set(namesOfSongs(names, new Set(this.#oldNames.keys())));
     const areCoversComplete = backup.index.songs.every((entry) => hasSidecars(entry, backup.index));
-    for (const name of names.filter((each) => !needed.has(each) && /^[0-9a-f]{32}/.test(each))) {
-      const converted = backup.index.sidecarsWith(payloadOfName(name));
-      if (name.endsWith('.companion') && converted.length === 0 && !areCoversComplete) continue;
-      if (!(await backup.inspect(converted, { isThorough: true }))) await this.#remove([name]);
-    }
+    for (const name of names.filter((each) => each.endsWith('.companion') && !needed.has(each)))
+      if (areCoversComplete || backup.index.sidecarsWith(payloadOfName(name)).length > 0) await this.#remove([name]);
     if (needed.size > 0) return;
     await this.#remove([USED_FILE]);
     await rmdir(this.#cache).catch(() => undefined);
     await removeNoteIfAlone(dirname(this.#cache));
     await rmdir(dirname(this.#cache)).catch(() => undefined);
+  }
+
+  /** Audio that was retagged, or has lost its tags, may still be all that is left of a song. */
+  async #isSuperseded(payload: PayloadId): Promise<boolean> {
+    const { backup } = this.#bench;
+    const [label] = await readLabel(this.#cache, payload);
+    const [successor] = backup.index.songsWith(label?.song ?? payload);
+    return successor !== undefined && backup.isIntact(successor);
+  }
+
+  async #removeSong(payload: PayloadId): Promise<void> {
+    await this.#remove(this.#oldNames.get(payload) ?? []);
+    this.#oldNames.delete(payload);
   }
 
   async #remove(names: readonly string[]): Promise<void> {

@@ -125,7 +125,10 @@ export class DiskFinder {
     const isKnown = before && !(await this.#isClone({ ...before, root }));
     const identity = isKnown
       ? before
-      : { id: randomId(), library: before?.library ?? known.all[0]?.library ?? libraries[0] ?? randomId() };
+      : (this.#expectedWith(ours) ?? {
+          id: randomId(),
+          library: before?.library ?? known.all[0]?.library ?? libraries[0] ?? randomId(),
+        });
     await this.#setUp({ ...identity, root }, ours);
     return { ...identity, root };
   }
@@ -187,6 +190,14 @@ export class DiskFinder {
       if (!isInUse) caches.push(cache);
     }
     return caches;
+  }
+
+  /** The id that awaits this computer's full copy in the old format, if that is among these folders. */
+  #expectedWith(oldCaches: readonly string[]): DiskIdentity | undefined {
+    const { known, settings } = this.#options;
+    const { folder = '' } = settings.copies.formerCopy ?? {};
+    if (!oldCaches.some((cache) => basename(dirname(cache)) === basename(folder))) return undefined;
+    return known.stored.find(({ turn, root }) => turn === 0 && dirname(root) === dirname(folder));
   }
 
   #isInHouse(peer: PeerId): boolean {

@@ -2,6 +2,7 @@
 //
 //     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too]
 //     <id> payloads   the ids of its audio, joined
+import { dirname } from 'node:path';
 import { checker } from '../../lib/check.ts';
 import { hex, type PeerId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -56,8 +57,10 @@ export class Inventories {
     const isFormer = turn === 0 && root !== '';
     const [record, ids] = await this.#rows.getMany(isFormer ? ['disk', 'payloads'] : [id, `${id} payloads`]);
     if (!record || !ids) return;
-    const inventory = readable(record, (value): Inventory => {
+    const inventory = readable(record, (value): Inventory | undefined => {
       const [completeAtMs, seenAtMs, drive, isSameDisk] = check.list(JSON.parse(Buffer.from(value).toString()), 4);
+      // Release 0.5 put the folder in the first field, and its rows outlived the choice of another disk.
+      if (isFormer && dirname(String(completeAtMs)) !== dirname(root)) return undefined;
       return {
         drive: parseDisk(drive),
         isSameDisk: isSameDisk === true,

@@ -9,7 +9,7 @@ import type { Settings } from './settings.ts';
 
 /** @param house the hash of the network's key */
 export async function migrateFullCopy(settings: Settings, house: string): Promise<void> {
-  const { folder: typed, full, withDataIn, disks = [] } = settings.copies;
+  const { folder: typed, full, withDataIn, lastDisk, disks = [] } = settings.copies;
   if (typed === undefined || !full) return;
   const folder = expandHome(typed);
   const parent = dirname(folder);
@@ -23,6 +23,8 @@ export async function migrateFullCopy(settings: Settings, house: string): Promis
     root: join(parent, BACKUP_ROOT),
     house,
   };
+  // Unless it was just chosen, a known disk may merely share the mount point, and the consent isn't for it.
+  const hasConsent = withData && (!known || known.id === lastDisk);
   const consent = { withData, decidedAtMs: disk.decidedAtMs + 1, decidedIn: house };
   await settings.saveCopies({
     folder: undefined,
@@ -30,7 +32,7 @@ export async function migrateFullCopy(settings: Settings, house: string): Promis
     withDataIn: undefined,
     areDisksPaused: undefined,
     formerCopy: { folder, withData },
-    disks: [...disks.filter((other) => other !== known), withData ? { ...disk, ...consent } : disk],
+    disks: [...disks.filter((other) => other !== known), hasConsent ? { ...disk, ...consent } : disk],
     lastDisk: disk.id,
   });
 }

@@ -1,8 +1,6 @@
 // Faults in the rules that keep songs and playlists from being lost, each of which a unit test must notice.
 import type { Mutation } from '../mutation.ts';
 
-const BACKUP_DISK = 'peer/copies/protection/backup-disk.js';
-
 export const DATA_RULES: readonly Mutation[] = [
   {
     name: 'spare-apart-from-one-disk',
@@ -19,14 +17,20 @@ export const DATA_RULES: readonly Mutation[] = [
   {
     name: 'unplugged-partial-copy-counts',
     why: 'Partial copies on an unplugged disk count as protection.',
-    patches: [{ file: BACKUP_DISK, find: 'cache.complete(id) && ', replace: '' }],
-    trace: { file: 'copies/backup-disk', claim: 'only whole copies count on an unplugged disk' },
+    patches: [{ file: 'peer/backup-disks/reports.js', find: 'isTagsOnly(entry)', replace: 'false' }],
+    trace: { file: 'backup-disks/reports', claim: 'only whole copies count on an unplugged disk' },
   },
   {
     name: 'previous-disk-counts',
     why: "The previous disk's record counts for a newly chosen folder.",
-    patches: [{ file: BACKUP_DISK, find: 'path !== folder.path', replace: 'false' }],
-    trace: { file: 'copies/backup-disk', claim: 'count for a newly chosen folder' },
+    patches: [
+      {
+        file: 'peer/backup-disks/inventory.js',
+        find: 'dirname(String(completeAtMs)) !== dirname(root)',
+        replace: 'false',
+      },
+    ],
+    trace: { file: 'backup-disks/reports', claim: 'count for a newly chosen folder' },
   },
   {
     name: 'undo-ignores-other-computers',

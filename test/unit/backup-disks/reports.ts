@@ -1,0 +1,125 @@
+// Tests the record of a backup disk's songs, which counts while the disk is unplugged.
+import t, { type Test } from 'tap';
+import { contentId, type PeerId } from '../../../lib/ids.ts';
+import { SEEN_RECENTLY_MS } from '../../../lib/limits.ts';
+import type { ConnectedDisk } from '../../../peer/backup-disks/connected-disk.ts';
+import { NEW_DISK, type StoredDisk } from '../../../peer/backup-disks/disk-record.ts';
+import type { KnownDisks } from '../../../peer/backup-disks/known-disks.ts';
+import { DiskReports } from '../../../peer/backup-disks/reports.ts';
+import { diskTuple, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
+import { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
+import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
+import { MUSIC, OLD_TAGS } from '../../../storage/backup-disk/layout.ts';
+import { openDatabase, section } from '../../../storage/database.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
+import { file, libraryWith } from '../../fixtures/library.ts';
+import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
+
+const self = contentId<PeerId>('peer');
+const ONLY_HERE = { owners: [self], copiers: [] };
+const SONG = file('Heron');
+const RED: StoredDisk = { ...NEW_DISK, id: contentId('red'), root: '/media/red/spotify-peer backup', turn: 1 };
+
+const driveNamed = (id: string) => ({ ids: [id], isShare: false });
+
+/** A computer whose only song is on the drive `internal`. */
+async function laptop(t: Test) {
+  const clock = new ManualClock(1e12);
+  const database = await openDatabase(temporaryFolder(t));
+  t.teardown(() => database.close());
+  const library = libraryWith([SONG]);
+
+  /** Starts without the disk. */
+  async function start(disk = RED, musicDrive = 'internal'): Promise<DiskReports> {
+    const drive = opaqueDisk(driveNamed(musicDrive));
+    const layout = { music: [drive], spares: drive, addresses: [] };
+    const reports = new DiskReports({
+      self,
+      clock,
+      database,
+      known: { all: [{ ...disk, computer: self }] } as unknown as KnownDisks,
+      catalog: {
+        complete: async () => undefined,
+        leaves: () => false,
+        library: async () => library,
+        async *encodings(isWanted) {
+          yield [...library.encodings(isWanted)];
+        },
+      },
+      members: { isOnline: () => true, nameOf: () => 'laptop' },
+      places: { recent: { layoutOf: () => layout, counts: () => true }, seenAt: () => clock.wall() },
+      connected: new Map(),
+      unusable: new Map(),
+    });
+    await reports.inventories.load(disk);
+    await reports.count();
+    return reports;
+  }
+
+  /** Runs once with the song on the red disk. */
+  async function backUp(drive: string, entry: Partial<IndexedSong> = {}): Promise<void> {
+    const index = new BackupIndex();
+    index.apply(['key', { ...SONG, kind: 'song', key: 'key', path: `${MUSIC}/Heron.mp3`, ...entry } as IndexedSong]);
+    const disk = {
+      id: RED.id,
+      connection: { drive: driveNamed(drive) },
+      backup: { index },
+    } as unknown as ConnectedDisk;
+    const reports = await start();
+    reports.saw(disk);
+    reports.list(disk);
+    await reports.inventories.save();
+  }
+
+  const safeSongs = async (...args: Parameters<typeof start>) => (await start(...args)).protectedAmong(ONLY_HERE);
+  return { clock, database, start, backUp, safeSongs };
+}
+
+t.test('only whole copies count on an unplugged disk', async (t) => {
+  const { backUp, safeSongs } = await laptop(t);
+  await backUp('usb');
+  t.equal(await safeSongs(), 1);
+  for (const entry of [{ fault: 'damaged' }, { fault: 'edited' }, { path: `${OLD_TAGS}/key` }] as const) {
+    await backUp('usb', entry);
+    t.equal(await safeSongs(), 0, JSON.stringify(entry));
+  }
+});
+
+t.test("one disk's record doesn't count for another at the same mount point", async (t) => {
+  const { backUp, safeSongs } = await laptop(t);
+  await backUp('usb');
+  t.equal(await safeSongs({ ...RED, id: contentId('blue') }), 0);
+});
+
+t.test("the record of release 0.5 doesn't count for a newly chosen folder", async (t) => {
+  const { clock, database, safeSongs } = await laptop(t);
+  const rows = section(database, 'backup-disk');
+  const record = [
+    '/media/red/spotify-peer copies (laptop)',
+    clock.wall(),
+    diskTuple(opaqueDisk(driveNamed('usb'))),
+    false,
+  ];
+  await rows.put('disk', Buffer.from(JSON.stringify(record)));
+  await rows.put('payloads', Buffer.from(SONG.payload, 'hex'));
+  t.equal(await safeSongs({ ...RED, turn: 0 }), 1);
+  t.equal(await safeSongs({ ...RED, turn: 0, root: '/media/blue/spotify-peer backup' }), 0);
+});
+
+t.test('an unplugged disk stops protecting songs after 30 days', async (t) => {
+  const { clock, start, backUp } = await laptop(t);
+  await backUp('usb');
+  const reports = await start();
+  await clock.skip(SEEN_RECENTLY_MS - 1);
+  t.equal(reports.protectedAmong(ONLY_HERE), 1);
+  await clock.skip(1);
+  t.equal(reports.protectedAmong(ONLY_HERE), 0);
+  t.equal(reports.of(RED.id).state, 'overdue');
+});
+
+t.test("a missing folder that was on the music's own disk protects nothing", async (t) => {
+  const { backUp, safeSongs } = await laptop(t);
+  await backUp('internal');
+  t.equal(await safeSongs(), 0);
+  t.equal(await safeSongs(RED, 'renamed'), 0, 'even if that disk has another name now');
+});

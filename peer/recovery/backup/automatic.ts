@@ -43,7 +43,8 @@ export const datedAmong = (paths: readonly string[]): string[] =>
 function keptOf(all: readonly string[]): ReadonlySet<string> {
   const names = all.filter((name) => name === all.find((other) => Object.is(dayOf(other), dayOf(name))));
   const byWeek = new Map(names.map((name) => [Math.floor(dayOf(name) / WEEK_MS), name]));
-  return new Set([...names.slice(0, DAILY_KEPT), ...[...byWeek.values()].slice(0, WEEKLY_KEPT)]);
+  // A restore may be reading the backup that has just been replaced.
+  return new Set([...all.slice(0, 2), ...names.slice(0, DAILY_KEPT), ...[...byWeek.values()].slice(0, WEEKLY_KEPT)]);
 }
 
 /** Saves a backup, and then thins out the older ones in its folder, except the `needed` one. */

@@ -1,5 +1,5 @@
 // Finds the backups of user data on a backup disk. It only reads the disk.
-import { isAbsolute, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { BackupDiskJson, DiskBackupJson } from '../../../lib/api/backups.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
@@ -7,7 +7,7 @@ import { backupRootsIn, readIdentity } from '../../../storage/backup-disk/layout
 import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { chooseHouse, housesOn } from '../disk/houses.ts';
-import { backupsFolder } from '../backup/automatic.ts';
+import { backupsFolder, numberOf } from '../backup/automatic.ts';
 import { currentNameOf, readContents } from '../backup/contents.ts';
 import { bestFirst, itemsIn, SeriesReader } from './series.ts';
 
@@ -61,7 +61,9 @@ export async function backupOnDisk({
   readonly from: string;
   readonly backup: string;
 }): Promise<DiskBackupJson> {
-  const found = (await readBackupDisk(from)).backups.find(({ path }) => path === backup);
+  // A connected disk may have got a later backup since it was listed.
+  const isLater = (path: string): boolean => dirname(path) === dirname(backup) && numberOf(path) > numberOf(backup);
+  const found = (await readBackupDisk(from)).backups.find(({ path }) => path === backup || isLater(path));
   if (found) return found;
   throw new PeerError(
     'NOT_FOUND',

@@ -1,6 +1,6 @@
 // Backups of user data on the backup disk: when they are written, and where they may be restored.
 import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { DatabaseHealth } from '../../../peer/recovery/database-health.ts';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
@@ -18,6 +18,9 @@ const DAY_MS = 86_400_000;
 const REAL_DAMAGE = Object.getOwnPropertyDescriptor(DatabaseHealth.prototype, 'damage') as PropertyDescriptor;
 
 const backupsOn = async (disk: string) => Object.entries(await hashesIn(disk)).filter(([path]) => path.endsWith('.gz'));
+
+const daysOn = async (disk: string) =>
+  new Set((await backupsOn(disk)).map(([path]) => basename(path).split('.')[0])).size;
 
 async function house(t: Test) {
   const parts = { clock: new SkippingClock() };
@@ -43,7 +46,7 @@ t.test('user data is only saved on a disk that someone has agreed to, and then d
   t.strictSame(await backupsOn(disk), []);
   await carryOut({ args, input: 'y\n', isTerminal: true });
   await nextDay();
-  t.equal((await backupsOn(disk)).length, 2);
+  t.equal(await daysOn(disk), 2);
 
   const other = (await home(t)).music;
   t.match(await laptop.run('storage', '--folder', other), {
@@ -51,7 +54,7 @@ t.test('user data is only saved on a disk that someone has agreed to, and then d
     stdout: /playlists +off/,
   });
   await nextDay();
-  t.strictSame([(await backupsOn(disk)).length, await backupsOn(other)], [3, []]);
+  t.strictSame([await daysOn(disk), await backupsOn(other)], [3, []]);
 
   await laptop.api.post('storage/folder', { folder: null });
   await settled(laptop);
@@ -88,8 +91,8 @@ t.test('a new account and a private playlist reach the disk on the same day', as
   await until('Anna is on the disk', SOON_MS, accounts, (all) => all.some(({ name }) => name === 'Anna'));
   await settled(laptop);
   await laptop.api.post('playlists', { profile: 'Anna', name: 'Presents', visibility: 'private' });
-  const path = (await readBackupDisk(disk)).backups.find(({ isPrivate }) => isPrivate)?.path as string;
-  const saved = async () => linesOf(await readFile(path)).find(({ name }) => name === 'Presents');
+  const path = async () => (await readBackupDisk(disk)).backups.find(({ isPrivate }) => isPrivate)?.path as string;
+  const saved = async () => linesOf(await readFile(await path())).find(({ name }) => name === 'Presents');
   t.has((await until('her playlist is on the disk', SOON_MS, saved, Boolean)).value, { visibility: 'private' });
 });
 
@@ -145,7 +148,7 @@ t.test('a damaged database writes nothing to the disk, and says why', async (t) 
   await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
   await nextDay();
   const saved = await backupsOn(disk);
-  t.equal(saved.length, 2);
+  t.equal(await daysOn(disk), 2);
   Object.defineProperty(DatabaseHealth.prototype, 'damage', { get: () => 'a bad block' });
   t.teardown(() => void Object.defineProperty(DatabaseHealth.prototype, 'damage', REAL_DAMAGE));
   t.match((await laptop.run('storage', '--with-data')).stdout, /could not be saved.*database is damaged/);

@@ -162,6 +162,9 @@ t.test("a catch-up renews the day's backup, under another name", async (t) => {
   await hasSongs(laptop, 6);
   t.strictSame(await seriesOn(disk), ['BC']);
   t.not((await readBackupDisk(disk)).backups[0]?.path, before?.path);
+  for (let i = 0; i < 10; i++) await laptop.api.post('storage/data', { withData: true });
+  t.ok((await readdir(dirname(before!.path))).length <= 3, "the day's earlier ones are thinned out");
+  t.has(await laptop.api.post('backup-disk/restore', { from: disk, backup: before?.path }), { hadEverything: true });
 });
 
 for (const withData of [true, false])

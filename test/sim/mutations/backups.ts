@@ -20,4 +20,22 @@ export const BACKUP_FAULTS: readonly Mutation[] = [
     ],
     trace: { file: 'recovery/data-on-disk', claim: 'a new database neither replaces nor outranks' },
   },
+  {
+    name: 'largest-user-data-restored',
+    why: 'A second rebuild brings back what was deleted since the first.',
+    patches: [{ file: 'peer/recovery/disk-data/series.js', find: 'rankOf(b) - rankOf(a)', replace: '0' }],
+    trace: { file: 'recovery/rebuilt-again', claim: 'a house that was rebuilt from one disk carries on' },
+  },
+  {
+    name: 'partial-restore-outranks',
+    why: 'A database with one restored playlist hides the rest of the backup.',
+    patches: [{ file: 'peer/recovery/backup/backups.js', find: '(only ?? playlist) === undefined', replace: 'true' }],
+    trace: { file: 'recovery/rebuilt-again', claim: 'a larger database only comes first' },
+  },
+  {
+    name: 'backups-ordered-by-date',
+    why: 'A backup from a wrong clock stays the latest.',
+    patches: [{ file: 'peer/recovery/backup/automatic.js', find: 'numberOf(b) - numberOf(a)', replace: '0' }],
+    trace: { file: 'recovery/rebuilt-again', claim: 'the latest state restores after a clock is corrected' },
+  },
 ];

@@ -1,6 +1,5 @@
 // Everything that can happen in a story. docs/internals/TESTING.md says how to add an action.
 import type { Action } from './action.ts';
-import { BACKUP_DISK_ACTIONS } from './actions/backup-disks.ts';
 import { COMPUTER_ACTIONS } from './actions/computers.ts';
 import { DEPARTURE_ACTIONS } from './actions/departures.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
@@ -12,6 +11,9 @@ import { SPARE_ACTIONS } from './actions/spares.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
 import { TRASH_ACTIONS } from './actions/trash.ts';
 import { UPLOAD_ACTIONS } from './actions/uploads.ts';
+import { CATCHING_UP_ACTIONS } from './backups/actions/catching-up.ts';
+import { PLUGGING_ACTIONS } from './backups/actions/plugging.ts';
+import { RESTORE_ACTIONS } from './backups/actions/restores.ts';
 import { ALARM_ACTIONS } from './people/actions/alarms.ts';
 import { APART_ACTIONS } from './people/actions/apart.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
@@ -49,9 +51,28 @@ export const DISK_ACTIONS: Actions = {
   addComputer: { ...COMPUTER_ACTIONS.addComputer, weight: 1 },
   runShortOfSpace: { ...COMPUTER_ACTIONS.runShortOfSpace, weight: 0.5 },
   removeFromTrash: { ...RECOVERY_ACTIONS.removeFromTrash, weight: 3 },
-  ...BACKUP_DISK_ACTIONS,
+  ...PLUGGING_ACTIONS,
+  ...RESTORE_ACTIONS,
+  waitForBackups: CATCHING_UP_ACTIONS.waitForBackups,
   ...SHARED_FOLDER_ACTIONS,
   ...SPARE_ACTIONS,
+};
+
+/** What else happens while backup disks take turns, and how often. */
+const AROUND_BACKUPS = {
+  ...{ addAlbum: 4, deleteSong: 3, moveFile: 1, retag: 2, acceptChange: 0.5, damageCopy: 0.5, verify: 0.5, play: 0.5 },
+  ...{ restoreDeleted: 1, restoreComputer: 1, emptyTrash: 1.5, removeFromTrash: 1 },
+  ...{ like: 2, unlike: 2, createPlaylist: 1, deletePlaylist: 1 },
+  ...{ addComputer: 0.5, restart: 1, switchOff: 1, switchOn: 2, loseComputer: 1, forget: 1, passDays: 1, passMonth: 1 },
+};
+
+export const BACKUP_DISK_ACTIONS: Actions = {
+  ...Object.fromEntries(
+    Object.entries(AROUND_BACKUPS).map(([name, weight]) => [name, { ...(SONG_ACTIONS[name] as Action), weight }]),
+  ),
+  ...PLUGGING_ACTIONS,
+  ...CATCHING_UP_ACTIONS,
+  ...RESTORE_ACTIONS,
 };
 
 const { restart, restartAll, switchOff, switchOn, passMonth } = COMPUTER_ACTIONS;
@@ -78,4 +99,10 @@ export const PRIVACY_ACTIONS: Actions = {
   ...PHONE_ACTIONS,
 };
 
-export const ACTIONS: Actions = { ...DISK_ACTIONS, ...SONG_ACTIONS, ...OUTAGE_ACTIONS, ...PRIVACY_ACTIONS };
+export const ACTIONS: Actions = {
+  ...BACKUP_DISK_ACTIONS,
+  ...DISK_ACTIONS,
+  ...SONG_ACTIONS,
+  ...OUTAGE_ACTIONS,
+  ...PRIVACY_ACTIONS,
+};

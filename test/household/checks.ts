@@ -2,6 +2,7 @@
 import type { PlaylistId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { World } from './action.ts';
+import { checkBackups, noticeUserData } from './backups/checks.ts';
 import type { House } from './house.ts';
 import { overstatedProtection } from './protection.ts';
 import { type Breach, BreachError, disagreements, lostBytes, missingItems, type View } from './rules.ts';
@@ -67,6 +68,10 @@ async function copied({ house, model }: World): Promise<void> {
       const { copies } = await house.peer(name).core.session();
       left += Math.max(0, (copies.lastCounted?.toDo ?? 0) - (copies.space.shortfall?.songs ?? 0));
     }
+    for (const { name } of model.online) {
+      const { connected } = (await house.peer(name).core.session()).backupDisks;
+      if (connected.some(({ canUnplug }) => !canUnplug)) return false;
+    }
     return left === 0 || left === uncopied.get(house);
   });
   uncopied.set(house, left);
@@ -96,6 +101,7 @@ async function viewOf({ house }: World, computer: string): Promise<View> {
     deletedPlaylists: deleted.map(({ name }) => name),
     protectedSongs: safe.protection?.songs ?? 0,
     protectedOnline: safe.protected ?? 0,
+    backupDisks: safe.protection?.backupDisks ?? [],
   };
 }
 
@@ -113,8 +119,9 @@ export function checkProtection(world: World, computer: string): Promise<void> {
 /** @param isHurried whether the next step comes before songs have been copied. @throws BreachError */
 export async function checkAfterStep(world: World, { isHurried }: { readonly isHurried: boolean }): Promise<void> {
   const { house, model } = world;
-  model.noticeFiles(house.holdings());
+  model.noticeFiles(house.holdingsOfComputers());
   await synced(world);
+  noticeUserData(world);
   if (!isHurried) await copied(world);
   await house.time.until(async () => {
     await house.time.pause();
@@ -126,6 +133,7 @@ export async function checkAfterStep(world: World, { isHurried }: { readonly isH
       if (song) song.id ??= id;
     }
     await house.time.pause();
+    const backupBreaches = await checkBackups(world, views);
     const holdings = house.holdings();
     const [loss] = lostBytes(model, holdings);
     if (loss) throw new BreachError(loss);
@@ -134,6 +142,7 @@ export async function checkAfterStep(world: World, { isHurried }: { readonly isH
       ...[...views].flatMap(([name, view]) => missingItems(model, name, view, holdings)),
       ...[...views].flatMap(([name, view]) => overstatedProtection(model, name, view, holdings)),
       ...disagreements(model, views),
+      ...backupBreaches,
     ];
   });
 }

@@ -1,6 +1,6 @@
 // Writes the household's songs, and finds out which of them are on a disk by reading it.
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { dirname, sep } from 'node:path';
 import { soundOf, type Track, wav } from '../lab/music.ts';
 
 /** Two chunks. */
@@ -10,6 +10,8 @@ export const SONG_BYTES_MAX = SOUND_BYTES + 5_000;
 const SIGNATURE_BYTES = 32;
 /** In whole seconds, which every file system stores exactly. */
 const FIRST_WRITTEN_AT = Date.UTC(2020, 0) / 1_000;
+/** A file that changed more recently may change again without getting another time. */
+const TIME_PRECISION_MS = 50;
 
 export interface Found {
   readonly song: string;
@@ -17,15 +19,21 @@ export interface Found {
   readonly path: string;
 }
 
+/** Includes folders. Node's recursive listing is much slower, and fails if a peer removes a subfolder meanwhile. */
 export function filesBelow(folder: string): string[] {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name));
+  const entries = unlessMissing(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+  return entries.flatMap((entry) => {
+    const path = folder + sep + entry.name;
+    return entry.isDirectory() ? [path, ...filesBelow(path)] : path;
+  });
 }
 
 /** @returns undefined if a peer has removed the file since its folder was listed */
-function read(path: string): Buffer | undefined {
+export const read = (path: string): Buffer | undefined => unlessMissing(() => readFileSync(path));
+
+function unlessMissing<T>(look: () => T): T | undefined {
   try {
-    return readFileSync(path);
+    return look();
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
@@ -41,6 +49,8 @@ interface Written {
 
 export class Disks {
   readonly #songs = new Map<string, Written>();
+  /** What each file held when it was last read. Every write changes its stamp, even if it keeps the modification time. */
+  readonly #known = new Map<string, { readonly stamp: string; readonly found: Found[] }>();
   #writes = 0;
 
   /** Writes a song, or gives it other tags. It blocks, so that no scan sees half a file. */
@@ -73,9 +83,16 @@ export class Disks {
 
   originalsIn(music: string): Found[] {
     return filesBelow(music).flatMap((path) => {
-      const bytes = path.endsWith('.wav') ? read(path) : undefined;
+      const stats = path.endsWith('.wav') && statSync(path, { throwIfNoEntry: false });
+      if (!stats) return [];
+      const [stamp, known] = [`${stats.ino} ${stats.ctimeMs}`, this.#known.get(path)];
+      if (known?.stamp === stamp) return known.found;
+      const isSettled = Date.now() - stats.ctimeMs > TIME_PRECISION_MS;
+      const bytes = read(path);
       const song = bytes && this.#identify(bytes);
-      return song ? { song: song.title, path, isIntact: this.isFileOf(song.title, bytes) } : [];
+      const found = song ? [{ song: song.title, path, isIntact: this.isFileOf(song.title, bytes) }] : [];
+      if (isSettled) this.#known.set(path, { stamp, found });
+      return found;
     });
   }
 

@@ -10,6 +10,9 @@ import type { Millis } from '../../lib/time.ts';
 import { hashOf } from '../../peer/core/networks/migration.ts';
 import type { Peer } from '../../peer/peer.ts';
 import { type Home, startPeer } from '../fixtures/whole-peer.ts';
+import { contentsOf, songsOn, stampsOn } from './backups/contents.ts';
+import type { BackupDisk, Contents } from './backups/model.ts';
+import { freeSpaces } from './backups/space.ts';
 import { Disks, filesBelow } from './disks.ts';
 import type { Computer, Holding, Model } from './model.ts';
 import { Places } from './places.ts';
@@ -34,6 +37,7 @@ export class House {
   constructor(model: Model, time: HouseTime, log: (line: string) => void) {
     this.#model = model;
     this.places = new Places(this.folder, model);
+    freeSpaces.add(this.places.freeBytesAt);
     this.time = time;
     this.#log = log;
     const name = `household-${randomBytes(6).toString('hex')}`;
@@ -84,6 +88,7 @@ export class House {
       clock: this.time.clockWith(() => this.clockErrorsMs.get(computer) ?? 0),
       background: this.time,
       diskOf: this.places.diskOf,
+      listDrives: async () => this.places.drivesOf(computer),
       isOnBattery: async () => false,
       log: (event, facts) => this.#log(`${computer}: ${event} ${JSON.stringify(facts)}`),
     });
@@ -99,6 +104,7 @@ export class House {
     const peer = this.peer(computer);
     this.#running.delete(computer);
     await peer.stop();
+    this.#model.computer(computer).syncedAtMs = undefined;
     this.#model.lastSaw(computer, this.#holdingsOf(this.#model.computer(computer)));
   }
 
@@ -124,31 +130,57 @@ export class House {
       if (state === 'on') await this.client(name).api('POST /api/folders/rescan');
   }
 
+  contentsOf(disk: BackupDisk): Contents {
+    return contentsOf(this.places.folderOf(disk), this.disks, this.#model);
+  }
+
+  /** Records that no house uses a backup disk any more, so nothing on it may change. */
+  giveUp(disk: BackupDisk): void {
+    Object.assign(disk, { network: undefined, withData: false, leftAs: stampsOn(this.places.folderOf(disk)) });
+    this.#model.destroy(({ backupDisk }) => backupDisk === disk);
+  }
+
   /** Reads the disks of all computers that still exist. */
-  holdings(): Holding[] {
+  holdingsOfComputers(): Holding[] {
     return [...this.#model.computers.values()].flatMap((one) => (one.state === 'gone' ? [] : this.#holdingsOf(one)));
+  }
+
+  /** Also reads the backup disks that are in use. */
+  holdings(): Holding[] {
+    return [...this.holdingsOfComputers(), ...this.#model.backupDisks.flatMap((disk) => this.#holdingsOn(disk))];
   }
 
   #holdingsOf({ name: computer, network }: Computer): Holding[] {
     const { music, unplugged, data } = this.homeOf(computer);
-    const backup = this.places.backupOf(computer);
     const originals = [music, unplugged].flatMap((folder) => this.disks.originalsIn(folder));
-    const copiesIn = (folder: string) =>
-      this.disks.copiesIn(folder).map((found) => ({
+    return [
+      ...originals.map((found) => ({ ...found, network, kind: 'original' as const })),
+      ...this.disks.copiesIn(join(data, 'cache')).map((found) => ({
         ...found,
         kind: 'copy' as const,
         network: this.#networks.findIndex((key) => found.path.includes(hashOf(key))),
-      }));
-    return [
-      ...originals.map((found) => ({ ...found, network, kind: 'original' as const })),
-      ...copiesIn(join(data, 'cache')),
-      ...copiesIn(backup.plugged).map((copy) => ({ ...copy, isOnBackupDisk: true })),
-      ...copiesIn(backup.unplugged).map((copy) => ({ ...copy, isOnBackupDisk: true, isUnplugged: true })),
+      })),
     ].map((found) => ({ ...found, computer, disk: this.places.diskAt(found.path) }));
+  }
+
+  /** Songs that only an earlier house had stay on the disk, but aren't in this one's library. */
+  #holdingsOn(backupDisk: BackupDisk): Holding[] {
+    const { computer, network } = backupDisk;
+    if (network === undefined) return [];
+    const isFormer = (song: string): boolean => {
+      const { owners } = this.#model.song(song);
+      return owners.size > 0 && [...owners].every((owner) => this.#model.computer(owner).network !== network);
+    };
+    const folder = this.places.folderOf(backupDisk);
+    const disk = this.places.diskAt(folder);
+    return songsOn(folder, this.disks)
+      .filter(({ song }) => !isFormer(song))
+      .map((file) => ({ ...file, kind: 'copy', computer, network, backupDisk, disk }));
   }
 
   async close(): Promise<void> {
     await Promise.allSettled([...this.#running.keys()].map((computer) => this.stop(computer)));
+    freeSpaces.delete(this.places.freeBytesAt);
     rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -12,7 +12,7 @@ import { likeliestFirst } from './story.ts';
 import type { Report } from './worker.ts';
 
 const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
-  --about TOPIC       play only the stories about songs, disks, people or privacy
+  --about TOPIC       play only the stories about songs, disks, backups, people or privacy
   --jobs N            seeds to play at the same time (default: one for each core, up to 4)
   --shrink SECONDS    time to spend on shortening each failing story (default: 90)
   --patience SECONDS  time that the computers get to put something right (default: 30)
@@ -75,8 +75,8 @@ function parse() {
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-function print(seed: number, { steps, ms, failure }: Report): void {
-  console.log(`seed ${seed}: ${failure ? 'FAILED after' : 'passed'} ${steps} steps, ${seconds(ms)}`);
+function print(seed: number, { actions, ms, failure }: Report): void {
+  console.log(`seed ${seed}: ${failure ? 'FAILED after' : 'passed'} ${actions.length} steps, ${seconds(ms)}`);
   if (failure) console.log(failure);
 }
 
@@ -90,10 +90,12 @@ async function playSeeds(): Promise<boolean> {
     return true;
   };
   await runSeeds(seeds, { ...options, onReport });
-  const mean = (key: 'cpuMs' | 'ms' | 'steps'): number =>
-    reports.reduce((sum, report) => sum + report[key], 0) / reports.length;
+  const mean = (key: 'cpuMs' | 'ms'): number => reports.reduce((sum, report) => sum + report[key], 0) / reports.length;
   const failed = reports.filter(({ failure }) => failure).length;
-  const average = `${Math.round(mean('steps'))} steps in ${seconds(mean('ms'))} (${seconds(mean('cpuMs'))} of CPU)`;
+  const actions = reports.flatMap((report) => report.actions).sort();
+  const counts = [...new Set(actions)].map((name) => `${name} ${actions.filter((other) => other === name).length}`);
+  if (reports.length > 1) console.log(`Actions: ${counts.join(', ')}`);
+  const average = `${Math.round(actions.length / reports.length)} steps in ${seconds(mean('ms'))} (${seconds(mean('cpuMs'))} of CPU)`;
   console.log(`${reports.length - failed} passed, ${failed} failed. On average ${average}.`);
   return failed === 0;
 }

@@ -1,5 +1,6 @@
 // The household as its people understand it: their songs, computers, playlists and likes, and what they did to them.
 // It imports nothing from the product, so that it can't share the product's mistakes.
+import type { BackupDisk, Revision } from './backups/model.ts';
 import { type Household, People } from './people/model.ts';
 
 export interface Song {
@@ -19,9 +20,8 @@ export interface Computer {
   /** The computer whose music folder this one mounts or mirrors, or else its own name. */
   readonly folderOf: string;
   readonly isOnNas: boolean;
-  backupDisk: 'none' | 'plugged' | 'unplugged';
-  backupPlace: 'a USB disk' | 'its own disk' | 'the NAS';
-  backupDiskSeenOnDay: number;
+  /** When it was first in sync with the others after its latest start. */
+  syncedAtMs?: number | undefined;
   isClockWrong: boolean;
   isShortOfSpace: boolean;
   /** The songs whose files went with the computer, or with its previous music disk. */
@@ -38,9 +38,7 @@ export interface Holding {
   readonly isIntact: boolean;
   /** The physical disk, which has the same name for every computer that mounts it. */
   readonly disk: string;
-  readonly isOnBackupDisk?: boolean;
-  /** Whether that backup disk is unplugged. */
-  readonly isUnplugged?: boolean;
+  readonly backupDisk?: BackupDisk;
   readonly path: string;
 }
 
@@ -48,6 +46,13 @@ export interface Deletion {
   readonly day: number;
   /** The computers that were on, and so have to list it as recently deleted. */
   readonly witnesses: readonly string[];
+}
+
+export interface SongDeletion extends Deletion {
+  /** Whether a person has agreed to lose the song's cached copies. */
+  mayGo: boolean;
+  /** Whether a person has emptied it from the trash, which also lets it go from the backup disks. */
+  isEmptied: boolean;
 }
 
 export interface Upload {
@@ -64,8 +69,9 @@ export interface Network {
   /** The songs of each playlist, by its name. */
   readonly playlists: Map<string, readonly string[]>;
   readonly deletedPlaylists: Map<string, Deletion & { readonly songs: readonly string[] }>;
-  /** `mayGo` is set once a person has agreed to lose the song's copies. */
-  readonly deletedSongs: Map<string, Deletion & { mayGo: boolean }>;
+  readonly deletedSongs: Map<string, SongDeletion>;
+  /** Its likes, playlists and stations after the latest step. */
+  revision?: Revision;
   /** The computers that have left or were forgotten. */
   readonly departed: Set<string>;
   /** What each computer had when it last stopped, or moved to another network. */
@@ -85,8 +91,8 @@ export const emptyNetwork = (): Network => ({
   lastSeen: new Map(),
 });
 
-const keyOf = ({ computer, song, kind, network }: Holding): string =>
-  [computer, song, kind, kind === 'copy' ? network : ''].join('/');
+const keyOf = ({ computer, song, kind, network, backupDisk }: Holding): string =>
+  (backupDisk ? [backupDisk.name, song] : [computer, song, kind, kind === 'copy' ? network : '']).join('/');
 
 export class Model {
   day = 0;
@@ -95,6 +101,7 @@ export class Model {
   readonly songs = new Map<string, Song>();
   readonly computers = new Map<string, Computer>();
   readonly networks: Network[] = [];
+  readonly backupDisks: BackupDisk[] = [];
   /** The uploads by album. */
   readonly uploads = new Map<string, Upload>();
   /** The holdings after the latest step, without those that the current step has destroyed. */
@@ -112,6 +119,24 @@ export class Model {
 
   song(title: string): Song {
     return this.songs.get(title) as Song;
+  }
+
+  titleOf(id: string): string {
+    return [...this.songs.values()].find((song) => song.id === id)?.title ?? id;
+  }
+
+  backupDisk(name: string): BackupDisk {
+    return this.backupDisks.find((disk) => disk.name === name) as BackupDisk;
+  }
+
+  /** The backup disks that a computer's house uses, wherever they are. */
+  backupDisksOf(computer: string): BackupDisk[] {
+    return this.backupDisks.filter(({ network }) => network === this.computer(computer).network);
+  }
+
+  /** Whether a backup disk is plugged into a running computer of the house that uses it. */
+  isConnected({ computer, port, network }: BackupDisk): boolean {
+    return port !== undefined && this.online.some((one) => one.name === computer && one.network === network);
   }
 
   networkOf(computer: string): Network {
@@ -148,16 +173,16 @@ export class Model {
   }
 
   addComputer(name: string, network: number, { folderOf = name, isOnNas = false } = {}): void {
-    const backup = { backupDisk: 'none', backupPlace: 'a USB disk', backupDiskSeenOnDay: 0 } as const;
     const fresh = { disk: 'plugged', isClockWrong: false, isShortOfSpace: false, lostSongs: [] } as const;
-    this.computers.set(name, { name, network, state: 'on', folderOf, isOnNas, ...backup, ...fresh });
+    this.computers.set(name, { name, network, state: 'on', folderOf, isOnNas, ...fresh });
   }
 
   /** Call this just before a computer goes out of its network's sight. */
   lastSaw(name: string, now: readonly Holding[]): void {
     const holdings = now.filter(
-      (each) => each.computer === name && this.isReachable(each, name) && this.seemsIntact(each),
+      (each) => each.computer === name && !each.backupDisk && this.isReachable(each, name) && this.seemsIntact(each),
     );
+    for (const disk of this.backupDisks) if (this.isConnected(disk)) disk.seenOnDay = this.day;
     this.networkOf(name).lastSeen.set(name, { day: this.day, holdings });
   }
 
@@ -169,7 +194,8 @@ export class Model {
   isReachable(holding: Holding, viewer: string): boolean {
     const { state, network, disk } = this.computer(holding.computer);
     const isShared = network === holding.network && network === this.computer(viewer).network;
-    return state === 'on' && isShared && (holding.kind === 'copy' ? !holding.isUnplugged : disk === 'plugged');
+    if (holding.backupDisk) return isShared && this.isConnected(holding.backupDisk);
+    return state === 'on' && isShared && (holding.kind === 'copy' || disk === 'plugged');
   }
 
   /** Whether a computer can get a song's bytes from its own disks or from another computer. */
@@ -203,12 +229,13 @@ export class Model {
     this.destroy((each) => names.includes(each.computer) && each.song === song && each.kind === 'original');
     const hasFile = ({ name }: Computer): boolean => this.originalsOn(name).some((other) => other.song === song);
     if (this.othersOf(computer).some(hasFile)) return;
-    this.networkOf(computer).deletedSongs.set(song, { ...this.deletionOn(computer), mayGo: false });
+    this.networkOf(computer).deletedSongs.set(song, { ...this.deletionOn(computer), mayGo: false, isEmptied: false });
   }
 
   damage(damaged: Holding): void {
     this.holdings = this.holdings.map((holding) => (holding === damaged ? { ...holding, isIntact: false } : holding));
     this.#unnoticedDamage.add(keyOf(damaged));
+    damaged.backupDisk?.reportedSongs.delete(damaged.song);
   }
 
   /** A computer has been made to read these holdings, so their damage is no longer an excuse. */

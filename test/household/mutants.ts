@@ -1,4 +1,5 @@
-// Faults that the product once had, and that the simulation has to find: `npm run household -- --mutants`.
+// Faults that the product once had or could easily get, and that the simulation has to find:
+// `npm run household -- --mutants`.
 import type { Mutation } from '../sim/mutation.ts';
 import { FAULTS } from '../sim/mutations/faults.ts';
 
@@ -78,7 +79,50 @@ const DISK_MUTANTS: readonly Mutant[] = [
     revealedBy: ['shareFolder', 'waitForSpares', 'deleteInTurns'],
     patches: [{ file: PROTECTION_RULE, find: '!copiers.includes(peer)', replace: 'false' }],
   },
-  fault('one-disk-counts-twice', ['rebuildWithData', 'addBackupFolder']),
+  fault('one-disk-counts-twice', ['addComputer', 'addAlbum', 'addAlbum', 'addBackupFolder']),
+];
+
+const SERIES = 'peer/recovery/disk-data/series.js';
+
+const BACKUP_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'full-disk-evicts',
+    why: 'A full disk removes songs that it has, to make room for new ones.',
+    revealedBy: ['deleteSong', 'fillBackupDisk', 'addAlbum', 'waitForBackups'],
+    patches: [
+      { file: 'peer/backup-disks/tidy.js', find: 'of expired.sort(', replace: 'of this.#index.songs.toSorted(' },
+    ],
+  },
+  {
+    name: 'mass-deletion-reaches-disk',
+    why: 'Deleting most songs takes them out of the backup, although nobody confirmed it.',
+    revealedBy: ['deleteMostSongs', 'swapBackupDisks'],
+    patches: [{ file: 'peer/backup-disks/deletions.js', find: 'lost.size > remaining.size', replace: 'false' }],
+  },
+  {
+    name: 'disk-known-by-path',
+    why: 'A disk is taken for the one that had its mount point before.',
+    revealedBy: ['addAlbum', 'swapBackupDisks', 'waitForBackups'],
+    patches: [
+      {
+        file: 'peer/backup-disks/connected-disk.js',
+        find: 'identity?.id === this.id',
+        replace: 'Boolean(identity) || false',
+      },
+    ],
+  },
+  {
+    name: 'largest-data-restores',
+    why: "A second rebuild brings back the first computer's likes and playlists, because there were more of them.",
+    revealedBy: ['rebuildWithData', 'unlike', 'deletePlaylist', 'saveUserData'],
+    patches: [{ file: SERIES, find: 'rankOf(b) - rankOf(a) || ', replace: '' }],
+  },
+  {
+    name: 'new-database-outranks',
+    why: "A computer that hasn't restored a disk's user data replaces it with its own.",
+    revealedBy: ['rebuildFromDisk', 'like', 'saveUserData', 'restoreEveryDisk'],
+    patches: [{ file: SERIES, find: 'return isIncluded', replace: 'return true' }],
+  },
 ];
 
 const PEOPLE_MUTANTS: readonly Mutant[] = [
@@ -124,6 +168,7 @@ const PEOPLE_MUTANTS: readonly Mutant[] = [
 export const MUTANTS = [
   ...SONG_MUTANTS.map((mutant) => ({ ...mutant, topic: 'songs' as const })),
   ...DISK_MUTANTS.map((mutant) => ({ ...mutant, topic: 'disks' as const })),
+  ...BACKUP_MUTANTS.map((mutant) => ({ ...mutant, topic: 'backups' as const })),
   { ...fault('busier-computer-loosens-privacy', ['hidePlaylistApart']), topic: 'privacy' as const },
   ...PEOPLE_MUTANTS.map((mutant) => ({ ...mutant, topic: 'people' as const })),
 ];

@@ -1,8 +1,11 @@
-// Where the household's folders are. Each disk is a folder at the top of the house, so a path tells which disk it is on.
-import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
+// Where the household's folders are. A computer's disk and the NAS are folders at the top of the house, and a backup
+// disk is a folder that is renamed when it is plugged in or unplugged.
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { access } from 'node:fs/promises';
-import { join, relative, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import type { DiskOf } from '../../storage/disks/disk.ts';
+import type { BackupDisk } from './backups/model.ts';
+import { bytesBelow } from './backups/space.ts';
 import { filesBelow } from './disks.ts';
 import type { Model } from './model.ts';
 
@@ -22,16 +25,44 @@ export class Places {
     return isOnNas ? join(this.#root, NAS, folderOf, 'music') : join(this.#root, computer, 'music');
   }
 
-  /** Unplugging a backup disk renames its folder. */
-  backupOf(computer: string): Record<'plugged' | 'unplugged', string> {
-    const disks = { 'a USB disk': `${computer}-usb`, 'its own disk': computer, 'the NAS': NAS };
-    const plugged = join(this.#root, disks[this.#model.computer(computer).backupPlace], `${computer}-backup`);
-    return { plugged, unplugged: `${plugged}-unplugged` };
+  folderOf({ name, place, computer, port }: BackupDisk): string {
+    if (!port) return join(this.#root, 'drawer', name);
+    if (place === 'a USB disk') return join(this.#root, computer, port);
+    return join(this.#root, place === 'the NAS' ? NAS : computer, name);
+  }
+
+  /** Fails if something was written to the mount point while it had no disk. */
+  plugIn(disk: BackupDisk, to: Pick<BackupDisk, 'computer' | 'port'>): void {
+    const from = this.folderOf(disk);
+    Object.assign(disk, to);
+    mkdirSync(dirname(this.folderOf(disk)), { recursive: true });
+    renameSync(from, this.folderOf(disk));
+  }
+
+  unplug(disk: BackupDisk): void {
+    this.plugIn(disk, { computer: disk.computer, port: undefined });
+  }
+
+  drivesOf(computer: string): string[] {
+    return this.#model.backupDisks.flatMap((disk) =>
+      disk.place === 'a USB disk' && disk.computer === computer && disk.port ? this.folderOf(disk) : [],
+    );
+  }
+
+  backupDiskAt(path: string): BackupDisk | undefined {
+    return this.#model.backupDisks.find((disk) => (path + sep).startsWith(this.folderOf(disk) + sep));
   }
 
   diskAt(path: string): string {
-    return relative(this.#root, path).split(sep)[0] as string;
+    const backup = this.backupDiskAt(path);
+    if (!backup) return relative(this.#root, path).split(sep)[0] as string;
+    return { 'a USB disk': backup.name, 'its own disk': backup.computer, 'the NAS': NAS }[backup.place];
   }
+
+  readonly freeBytesAt = (path: string): number | undefined => {
+    const disk = this.backupDiskAt(path);
+    return disk?.limitBytes === undefined ? undefined : disk.limitBytes - bytesBelow(this.folderOf(disk));
+  };
 
   /** Answers the peers in place of the operating system. */
   readonly diskOf: DiskOf = async (path) => {

@@ -1,6 +1,13 @@
-// The kinds of story. Those about songs and disks have one listener, and those about people and privacy have music that
-// never changes, which keeps each kind quick and lets its actions meet often.
-import { type Actions, DISK_ACTIONS, PEOPLE_ACTIONS, PRIVACY_ACTIONS, SONG_ACTIONS } from './actions.ts';
+// The kinds of story. Those about songs, disks and backups have one listener, and those about people and privacy have
+// music that never changes, which keeps each kind quick and lets its actions meet often.
+import {
+  type Actions,
+  BACKUP_DISK_ACTIONS,
+  DISK_ACTIONS,
+  PEOPLE_ACTIONS,
+  PRIVACY_ACTIONS,
+  SONG_ACTIONS,
+} from './actions.ts';
 import type { Breach } from './rules.ts';
 
 export interface Plot {
@@ -21,9 +28,11 @@ const SECRETS = ['saveBackup', 'hidePlaylist', 'hidePlaylist', 'switchListening'
 
 const ALBUMS = ['addAlbum', 'addAlbum'];
 const USER_DATA = ['like', 'createPlaylist', 'addStation'];
+const FIRST_DISK = ['addComputer', ...ALBUMS, ...USER_DATA, 'addDiskWithData'];
+const TWO_DISKS = [...FIRST_DISK, 'unplugBackupDisk', 'addBackupDisk', 'addAlbum'];
 
 /** Seeds take these in turn. */
-const TOPICS = ['disks', 'people', 'songs', 'people', 'disks', 'people', 'songs', 'privacy'] as const;
+const TOPICS = ['disks', 'people', 'songs', 'people', 'backups', 'people', 'songs', 'privacy'] as const;
 type Topic = (typeof TOPICS)[number];
 
 export const PLOTS: Readonly<Record<Topic, Plot>> = {
@@ -64,16 +73,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     actions: DISK_ACTIONS,
     beginnings: [
       ['addComputer', ...ALBUMS, 'addBackupDisk', 'waitForSpares'],
-      [
-        'addComputer',
-        ...ALBUMS,
-        'addBackupDisk',
-        'waitForSpares',
-        ...USER_DATA,
-        'rebuildWithData',
-        'addBackupFolder',
-        'waitForSpares',
-      ],
+      ['addComputer', ...ALBUMS, 'addBackupFolder', 'waitForSpares'],
       ['setUpWithNas', ...ALBUMS, 'shareFolder', 'waitForSpares'],
       ['setUpWithNas', ...ALBUMS, 'addBackupFolder', 'waitForSpares', 'shareFolder'],
       ['addComputer', ...ALBUMS, 'shareFolder', 'waitForSpares', 'deleteInTurns'],
@@ -92,7 +92,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'undoUpload',
       'putBack',
       'waitForSpares',
-      'restoreFromDisk',
+      'restoreEveryDisk',
       'rebuildFromDisk',
       'playEverything',
       'stallFolder',
@@ -103,6 +103,38 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'failBackupDisk',
     ],
     rules: ['loss', 'protection'],
+  },
+  backups: {
+    actions: BACKUP_DISK_ACTIONS,
+    beginnings: [
+      [...TWO_DISKS, 'swapBackupDisks', 'waitForBackups'],
+      [...TWO_DISKS, 'deleteMostSongs', 'swapBackupDisks', 'passMonth', 'fillBackupDisk', 'addAlbum'],
+      [...TWO_DISKS, 'deleteSong', 'fillBackupDisk', 'addAlbum', 'waitForBackups', 'passMonth'],
+      [
+        ...TWO_DISKS,
+        'rebuildWithData',
+        'unlike',
+        'deletePlaylist',
+        'saveUserData',
+        'restoreEveryDisk',
+        'chooseDiskAgain',
+      ],
+      [...FIRST_DISK, 'addBackupDisk', 'rebuildFromDisk', 'like', 'saveUserData', 'restoreEveryDisk'],
+      [...TWO_DISKS, 'addComputer', 'moveBackupDisk', 'unlike', 'addAlbum', 'saveUserData'],
+    ],
+    randomSteps: 16,
+    hurryChance: 0.2,
+    // A house can be rebuilt twice, so these only make up for what hasn't happened yet.
+    ending: [
+      'rebuildWithData',
+      'unlike',
+      'addAlbum',
+      'saveUserData',
+      'rebuildWithData',
+      'waitForBackups',
+      'restoreEveryDisk',
+    ],
+    rules: ['loss', 'protection', 'privacy'],
   },
   privacy: {
     actions: PRIVACY_ACTIONS,

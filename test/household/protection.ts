@@ -23,12 +23,15 @@ export function recentlySeen(model: Model, viewer: string, holdings: readonly Ho
     ),
     ...holdings.filter(
       (each) =>
-        each.isUnplugged && model.seemsIntact(each) && isRecent(model.computer(each.computer).backupDiskSeenOnDay),
+        each.backupDisk &&
+        !model.isConnected(each.backupDisk) &&
+        model.seemsIntact(each) &&
+        isRecent(each.backupDisk.seenOnDay),
     ),
   ];
 }
 
-/** `safe` may only count songs that would survive. drill.ts and actions/backup-disks.ts also fetch their bytes. */
+/** `safe` may only count songs that would survive. drill.ts and backups/actions/restores.ts also fetch their bytes. */
 export function overstatedProtection(model: Model, viewer: string, view: View, holdings: readonly Holding[]): Breach[] {
   const present = holdings.filter((each) => model.isReachable(each, viewer) && model.seemsIntact(each));
   const known = [...present, ...recentlySeen(model, viewer, holdings)];

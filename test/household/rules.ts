@@ -1,6 +1,7 @@
 // The rules that must hold after every step. They compare the model with what is on the disks and what the computers
 // show, and return each breach as a sentence. Like the model, they import nothing from the product.
 import { isDeepStrictEqual } from 'node:util';
+import type { DiskReport } from './backups/rules.ts';
 import { type Holding, type Model, TRASH_DAYS } from './model.ts';
 
 /** Everything that one computer shows. Songs are given by their IDs. */
@@ -14,6 +15,7 @@ export interface View {
   readonly protectedSongs: number;
   /** Those that are protected by two computers that are online. */
   readonly protectedOnline: number;
+  readonly backupDisks: readonly DiskReport[];
 }
 
 export interface Breach {
@@ -94,7 +96,7 @@ function mustKeep(model: Model, holding: Holding): boolean {
   if (!deletion) return true;
   const isFavourite = likes?.has(song) || [...(playlists?.values() ?? [])].some((songs) => songs.includes(song));
   const days = isFavourite || !model.computer(computer).isShortOfSpace ? TRASH_DAYS : LAST_COPY_DAYS;
-  return !deletion.mayGo && model.day - deletion.day < days;
+  return !deletion.mayGo && !(holding.backupDisk && deletion.isEmptied) && model.day - deletion.day < days;
 }
 
 /** The computers of a network show the same things. Each one counts the days in the trash by itself. */

@@ -20,7 +20,7 @@ function ask(worker: ChildProcess, order: Order): Promise<Report> {
     worker.once('message', resolve);
     worker.once('exit', (code, signal) => {
       const failure = `   => The process ended with ${signal ?? `code ${code}`}.`;
-      resolve({ steps: 0, ms: performance.now() - startedAt, cpuMs: 0, rule: 'progress', failure });
+      resolve({ actions: [], ms: performance.now() - startedAt, cpuMs: 0, rule: 'progress', failure });
     });
     worker.send(order);
   }).finally(() => worker.removeAllListeners('exit'));

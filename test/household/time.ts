@@ -2,7 +2,7 @@
 // so their timers cost little real time, and a slow machine only makes the story slower.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Background, BackgroundKind } from '../../lib/async/background.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import { BackgroundControl } from '../fixtures/background.ts';
 import { SkippingClock } from '../fixtures/clocks.ts';
 import { type Breach, BreachError } from './rules.ts';
@@ -51,6 +51,10 @@ export class HouseTime implements Background {
       return result;
     };
     return this.#control.run(kind, watched, signal);
+  }
+
+  wall(): WallClock {
+    return this.#clock.wall();
   }
 
   skip(ms: Millis): Promise<void> {

@@ -17,7 +17,8 @@ export interface Order {
 }
 
 export interface Report {
-  readonly steps: number;
+  /** The action of each step that happened. */
+  readonly actions: readonly string[];
   readonly ms: Millis;
   readonly cpuMs: Millis;
   readonly rule: Breach['rule'] | null;
@@ -68,7 +69,7 @@ async function carryOut(order: Order): Promise<Report> {
   const { user, system } = process.cpuUsage(cpuBefore);
   const times = { ms: performance.now() - startedAt, cpuMs: (user + system) / 1_000 };
   return {
-    steps: outcome.told.length,
+    actions: outcome.told.flatMap(({ index }) => played[index]?.[1].action ?? []),
     ...times,
     rule: outcome.breach?.rule ?? null,
     failure:

@@ -7,7 +7,6 @@ import { action, computersThat, withEach, type World } from '../action.ts';
 import { COPYING_MS, met, synced } from '../checks.ts';
 import { fetchAll, takeAway } from '../drill.ts';
 import { NETWORKS } from '../house.ts';
-import type { Model } from '../model.ts';
 import { dispensable, switchOn } from './computers.ts';
 
 const FAREWELLS = {
@@ -16,7 +15,9 @@ const FAREWELLS = {
   restartAndWipe: 'it restarts, and its music is deleted before it is switched off for good',
 };
 
-export function discard(model: Model, computer: string): void {
+/** Its backup disks go into the drawer. */
+export function discard({ house, model }: World, computer: string): void {
+  for (const disk of model.backupDisks) if (disk.computer === computer && disk.port) house.places.unplug(disk);
   const lostSongs = [...model.computer(computer).lostSongs, ...model.originalsOn(computer).map(({ song }) => song)];
   Object.assign(model.computer(computer), { state: 'gone', lostSongs });
   model.destroy((holding) => holding.computer === computer);
@@ -78,7 +79,7 @@ export const DEPARTURE_ACTIONS = {
       }
       await synced(world);
       await house.stop(computer);
-      discard(model, computer);
+      discard(world, computer);
       const computers = model.onlineOthersOf(computer).map(({ name }) => name);
       await fetchAll(world, { songs, computers }, (song) => ({
         rule: 'protection',
@@ -95,7 +96,7 @@ export const DEPARTURE_ACTIONS = {
     tell: ({ computer }) => `${computer} breaks down for good.`,
     async run(world, { computer }) {
       await takeAway(world, computer, 'stop');
-      discard(world.model, computer);
+      discard(world, computer);
     },
   }),
 

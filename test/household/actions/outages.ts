@@ -61,15 +61,15 @@ async function missingPlaces({ house, model }: World): Promise<number> {
   let count = 0;
   for (const { name } of model.online) {
     const { unreadable = [] } = await house.client(name).api('GET /api/safe');
-    const { isFolderMissing } = await house.client(name).api('GET /api/storage');
-    count += unreadable.reduce((sum, { folders }) => sum + folders, Number(isFolderMissing));
+    const { backupDisks = [] } = await house.client(name).api('GET /api/storage');
+    const away = backupDisks.filter(({ state }) => ['unplugged', 'overdue', 'failing'].includes(state));
+    count += unreadable.reduce((sum, { folders }) => sum + folders, away.length);
   }
   return count;
 }
 
 function outage(place: 'music folder' | 'backup disk', what: string, begin: Fault) {
-  const isThere = ({ kind, isOnBackupDisk }: Holding) =>
-    place === 'music folder' ? kind === 'original' : isOnBackupDisk;
+  const isThere = ({ kind, backupDisk }: Holding) => (place === 'music folder' ? kind === 'original' : backupDisk);
   return action({
     weight: 0,
     choices: (model) =>
@@ -83,8 +83,8 @@ function outage(place: 'music folder' | 'backup disk', what: string, begin: Faul
     tell: ({ computer, first }) => `The ${place} of ${computer} ${what} for a while, just as it is about to ${first}.`,
     async run(world, { computer, first }) {
       const { house, model } = world;
-      const folder =
-        place === 'music folder' ? house.places.musicOf(computer) : house.places.backupOf(computer).plugged;
+      const disk = model.backupDisks.find((one) => one.computer === computer && model.isConnected(one));
+      const folder = place === 'backup disk' && disk ? house.places.folderOf(disk) : house.places.musicOf(computer);
       const elsewhere = model.holdings.filter(({ path }) => !path.startsWith(folder + sep));
       const before = { verdicts: await verdicts(world), missing: await missingPlaces(world) };
       const checkVerdicts = async (when: string): Promise<void> => {

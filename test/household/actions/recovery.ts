@@ -250,8 +250,10 @@ export const RECOVERY_ACTIONS = {
       const client = house.client(computer);
       const listed = new Set((await client.api('GET /api/trash')).songs.map(({ id }) => id));
       await client.api('POST /api/trash/empty');
-      for (const [song, deletion] of model.networkOf(computer).deletedSongs)
+      for (const [song, deletion] of model.networkOf(computer).deletedSongs) {
         deletion.mayGo ||= listed.has(model.song(song).id ?? '');
+        deletion.isEmptied = true;
+      }
     },
   }),
 
@@ -264,7 +266,7 @@ export const RECOVERY_ACTIONS = {
       const body = { songs: [model.song(song).id as SongId] };
       const { removed } = await house.client(computer).api('POST /api/trash/remove', { body });
       const deletion = model.networkOf(computer).deletedSongs.get(song);
-      if (deletion) deletion.mayGo = removed > 0;
+      if (deletion && removed > 0) Object.assign(deletion, { mayGo: true, isEmptied: true });
       return removed > 0 ? undefined : "It isn't there.";
     },
   }),

@@ -9,10 +9,10 @@ import { passDays } from './computers.ts';
 import { FILE_ACTIONS, intactFiles } from './files.ts';
 
 /** A peer may wait for a minute before it tries again to make a spare. */
-const SPARES_POLLS_MIN = 400;
+export const SPARES_POLLS_MIN = 400;
 
 /** The songs in the library that have a readable original, and that aren't damaged anywhere. */
-const soundSongs = ({ model }: World, computer: string): string[] =>
+export const soundSongs = ({ model }: World, computer: string): string[] =>
   model.playableOn(computer).filter((song) => {
     const own = model.holdings.filter((each) => each.song === song);
     const isReadableFile = (each: Holding): boolean => each.kind === 'original' && model.isReachable(each, computer);
@@ -37,11 +37,13 @@ export const SPARE_ACTIONS = {
     weight: 6,
     followUps: ['deleteInTurns', 'loseFolder', 'switchOff', 'unplugBackupDisk', 'rebuildFromDisk'],
     choices: (model) =>
-      model.online.some(({ isShortOfSpace }) => isShortOfSpace)
+      model.online.some(({ isShortOfSpace }) => isShortOfSpace) ||
+      model.backupDisks.some(({ limitBytes }) => limitBytes)
         ? []
         : computersThat(
             model,
-            ({ name, backupDisk }) => backupDisk === 'plugged' || model.onlineOthersOf(name).length > 0,
+            ({ name }) =>
+              model.backupDisks.some((disk) => model.isConnected(disk)) || model.onlineOthersOf(name).length > 0,
           ),
     tell: ({ computer }) => `${computer} is left running until every song has a spare.`,
     run: (world, { computer }) =>

@@ -3,7 +3,7 @@ import t from 'tap';
 import { play, storyText } from '../../household/play.ts';
 import { storyOf } from '../../household/story.ts';
 
-for (const seed of [10, 12]) {
+for (const seed of [10, 0]) {
   t.test(`nothing is lost in the household's story ${seed}`, async (t) => {
     const story = storyOf(seed);
     // The outages at the end wait for checks that run in real time.
@@ -13,6 +13,15 @@ for (const seed of [10, 12]) {
     t.ok(outcome.told.length >= 20, 'most of its steps happen');
   });
 }
+
+t.test('two backup disks keep what was reported, and outlive two computers', async (t) => {
+  const story = storyOf(12);
+  const outcome = await play(story);
+  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+  const happened = outcome.told.map(({ index }) => story[index]?.action);
+  t.ok(happened.includes('swapBackupDisks'));
+  t.equal(happened.filter((action) => action === 'rebuildWithData').length, 2);
+});
 
 t.test('nothing is lost while a music folder hangs', async (t) => {
   const actions = ['addComputer', 'addComputer', 'addAlbum', 'stallFolder'];
@@ -54,7 +63,7 @@ for (const [seed, ...moves] of [
 }
 
 for (const [seed, last, house] of [
-  [0, 'rebuildWithData', 'one computer and a backup disk'],
+  [28, 'fillBackupDisk', 'two backup disks and a mass deletion'],
   [8, 'waitForSpares', 'two computers on one NAS folder'],
   [7, 'restorePart', 'privacy changes made apart'],
 ] as const) {

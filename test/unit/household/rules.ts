@@ -1,5 +1,6 @@
 // The household simulation's model and rules: what they report, and what they excuse.
 import t from 'tap';
+import { newDisk } from '../../household/backups/model.ts';
 import { type Holding, Model } from '../../household/model.ts';
 import { overstatedProtection } from '../../household/protection.ts';
 import { disagreements, lostBytes, missingItems, type View } from '../../household/rules.ts';
@@ -16,6 +17,7 @@ const EMPTY: View = {
   deletedPlaylists: [],
   protectedSongs: 0,
   protectedOnline: 0,
+  backupDisks: [],
 };
 const PROTECTED: View = { ...EMPTY, songs: [{ id: 'rain', title: 'Rain', artist: 'Noise' }], protectedSongs: 1 };
 
@@ -54,7 +56,10 @@ t.test('a computer that is off and an unplugged backup disk count for 30 days', 
   const [off, drawer] = [household(), household()];
   off.lastSaw('attic', off.holdings);
   off.computer('attic').state = 'off';
-  drawer.holdings = [original, { ...copy, isUnplugged: true }];
+  drawer.holdings = [
+    original,
+    { ...copy, backupDisk: newDisk({ name: 'RED', place: 'a USB disk', computer: 'hall' }) },
+  ];
   for (const model of [off, drawer]) {
     model.day = 29;
     t.equal(overstated(model), 0);

@@ -1,0 +1,63 @@
+// Applies the rule for backup disks after a step, and records what the computers report to be on them.
+import type { World } from '../action.ts';
+import { type Breach, BreachError, type View } from '../rules.ts';
+import { type BackupDisk, historyOf, reportData, summaryOf } from './model.ts';
+import { lostFromDisk, noticeDeletions, takeReport, unheldSongs } from './rules.ts';
+
+/** Call this when the running computers are in sync. */
+export function noticeUserData({ house, model }: World): void {
+  for (const { name } of model.onePerNetwork) {
+    const network = model.networkOf(name);
+    const { likes, playlists, stations, revision: parent } = network;
+    const summary = summaryOf(network);
+    if (summary === parent?.summary) continue;
+    const data = structuredClone({ likes, playlists, stations });
+    network.revision = { data, summary, parent, atMs: house.time.wall() };
+  }
+}
+
+/** A backup has to have everything from before the time that is reported for it. */
+async function takeDataReport({ house, model }: World, disk: BackupDisk): Promise<void> {
+  const { folder, savedAtMs } = await house.client(disk.computer).api('GET /api/storage/data');
+  if (savedAtMs === null || house.places.backupDiskAt(folder) !== disk) return;
+  // A computer that has just started saves what it has, before it hears what it has missed.
+  const { syncedAtMs = Infinity } = model.computer(disk.computer);
+  if (savedAtMs < syncedAtMs && model.othersOf(disk.computer).length > 0) return;
+  const saved = historyOf(model.networkOf(disk.computer).revision).find(({ atMs }) => atMs < savedAtMs);
+  if (saved) reportData(disk, saved);
+}
+
+/** Every computer lists the disks of its house, and knows which of them get user data. */
+function wrongLists({ model }: World, views: ReadonlyMap<string, View>): Breach[] {
+  const textOf = (disks: readonly Pick<BackupDisk, 'id' | 'withData'>[]): string => {
+    const nameOf = (id?: string): string => model.backupDisks.find((disk) => disk.id === id)?.name ?? 'another disk';
+    const names = disks.map(({ id, withData }) => `${nameOf(id)}${withData ? ' with user data' : ''}`);
+    return names.sort().join(', ') || 'no disk';
+  };
+  return [...views].flatMap(([name, view]) => {
+    const [listed, expected] = [textOf(view.backupDisks), textOf(model.backupDisksOf(name))];
+    return listed === expected ? [] : { rule: 'agreement', text: `${name} lists ${listed} instead of ${expected}.` };
+  });
+}
+
+/** @returns what may still be put right. @throws BreachError if a disk has lost something */
+export async function checkBackups(world: World, views: ReadonlyMap<string, View>): Promise<Breach[]> {
+  const { house, model } = world;
+  const breaches = wrongLists(world, views);
+  for (const disk of model.backupDisks) {
+    const view = model.isConnected(disk) ? views.get(disk.computer) : undefined;
+    if (view && disk.withData) await takeDataReport(world, disk);
+    const library = view?.songs.map(({ id }) => model.titleOf(id)) ?? [];
+    const contents = house.contentsOf(disk);
+    if (view) noticeDeletions(model, disk, contents, library);
+    const [loss] = lostFromDisk(model, disk, contents);
+    if (loss) throw new BreachError(loss);
+    breaches.push(...unheldSongs(disk, contents));
+    const report = view?.backupDisks.find(({ id }) => id === disk.id);
+    if (!report) continue;
+    disk.seenOnDay = model.day;
+    breaches.push(...takeReport(model, disk, { report, library, files: contents.files }));
+  }
+  for (const computer of model.online) computer.syncedAtMs ??= house.time.wall();
+  return breaches;
+}

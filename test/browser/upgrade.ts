@@ -99,6 +99,8 @@ t.test(
     t.strictSame(phone.errors, []);
 
     const originals = await hashesIn(tones.music);
+    const onDisk = () => hashesIn(join(disk, 'spotify-peer backup', 'Music')).catch(() => ({}));
+    t.strictSame(...(await eventually(onDisk, originals)), 'the disk now holds ordinary files');
     const restored = async () => {
       const to = join(t.testdir(), 'music');
       await quickly('restore', '--from', disk, '--to', to, '--data', `${disk}-data`);

@@ -30,6 +30,8 @@ export const computers = computed<readonly Computer[]>(() => {
   );
 });
 
+export const houseDisks = computed(() => status.value?.copies?.protection?.backupDisks ?? []);
+
 /** The name of the computer that serves this page. */
 export const computerName = (): string => status.value?.peer.name ?? location.hostname;
 

@@ -56,6 +56,7 @@ const DRAWINGS = {
   book: '<path d="M5 4h14v16H5zM9 4v16M12.5 8.5h3"/>',
   power: '<path d="M12 3v9M7 6.5a7.5 7.5 0 1 0 10 0"/>',
   computer: '<path d="M4 5h16v11H4zM2 20h20"/>',
+  disk: '<path d="M3 13 6 5h12l3 8v6H3zM3 13h18M17 16h.01"/>',
   speaker: '<path d="M6 3h12v18H6zM12 7h.01"/><circle cx="12" cy="14.5" r="3.3"/>',
   networkSpeaker:
     '<path d="M3 4h11v16H3zM8.5 8h.01M17 9.5a4 4 0 0 1 0 5M19.8 7a8 8 0 0 1 0 10"/><circle cx="8.5" cy="14.3" r="2.8"/>',

@@ -9,6 +9,7 @@ export const {
   albumPage,
   apps,
   artistPage,
+  backupDisks,
   backups,
   computer,
   copies,

@@ -4,30 +4,14 @@ import type { ProtectionJson } from '../../lib/api/protection.ts';
 import { date } from '../locales/format.ts';
 import { copies } from '../locales/later-texts.ts';
 
-export function ProtectedSongs({ protection }: { readonly protection: ProtectionJson }): VNode {
+export function ProtectedSongs({ protection }: { readonly protection: ProtectionJson }): VNode | null {
   const words = copies.protection;
-  const { songs, total, playable, withoutSpare, sameDisk, offline, isOnlyComputer, backupDisk: disk } = protection;
+  const { songs, total, playable, withoutSpare, sameDisk, offline } = protection;
   const facts = [
     total > 0 && words.summary(songs, total, playable),
     ...offline.map(({ id, name, seenAtMs }) => words.offline(name || id.slice(0, 8), date(seenAtMs))),
     withoutSpare > 0 && words.withoutSpare(withoutSpare),
     sameDisk > 0 && words.sameDisk(sameDisk),
-    disk?.state === 'unplugged' && disk.seenAtMs && words.unplugged(date(disk.seenAtMs)),
-    isOnlyComputer && songs < total && !disk && words.offer,
   ].filter(Boolean);
-  const warnings = [
-    disk?.state === 'same-disk' && words.ownDisk,
-    disk?.state === 'overdue' && disk.seenAtMs && words.overdue(date(disk.seenAtMs)),
-    disk?.onlyThere && words.onlyThere(disk.onlyThere),
-  ].filter(Boolean);
-  return (
-    <>
-      {facts.length > 0 && <p>{facts.join(' ')}</p>}
-      {warnings.length > 0 && (
-        <p>
-          <strong>{warnings.join(' ')}</strong>
-        </p>
-      )}
-    </>
-  );
+  return facts.length > 0 ? <p>{facts.join(' ')}</p> : null;
 }

@@ -1,8 +1,14 @@
-// A new installation is set up from a backup disk, gets one of its own, and restores one playlist.
+// Restoring from a backup disk, and adding and forgetting one.
+import { mkdir, readdir, rename } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
+import { addAlbums, WINDOW } from './house.ts';
 import { expand } from './sections.ts';
+import { PHONE, visit } from './visitor.ts';
 
 appTest('the first run restores a private house from its backup disk', async (t, watch) => {
   const { disk, files, data } = await lostHouse(t, { songs: 2, isPrivate: true });
@@ -24,11 +30,12 @@ appTest('the first run restores a private house from its backup disk', async (t,
   await hasSongs(fresh, 2);
   t.strictSame([peer.core.open, await hashesIn(to), await dataOn(fresh)], [false, files, data]);
 
-  await api.post('storage/folder', { folder: disk });
   await page.goto(`${peer.httpUrl}/settings/advanced#copies`);
-  await page.getByRole('switch', { name: 'Keep a copy of every song' }).click();
+  await page.getByRole('button', { name: 'Add backup disk' }).click();
+  await dialog.getByRole('textbox').fill(disk);
   await dialog.getByText('unencrypted').waitFor();
-  await press('Save on this disk');
+  await dialog.getByRole('switch', { name: 'Include playlists' }).click();
+  await press('Start backup');
   await page.getByText('Last saved').waitFor();
 
   await peer.core.backups.automatic.saveToday();
@@ -42,4 +49,71 @@ appTest('the first run restores a private house from its backup disk', async (t,
     await dataOn(fresh),
     data.filter((line) => !line.includes('For Ben')),
   );
+});
+
+appTest('a connected disk is added from Your house, appears in the house, and can be forgotten', async (t, watch) => {
+  const folders = await home(t);
+  await addAlbums(folders, [WINDOW]);
+  const disk = join(dirname((await home(t)).music), 'RED');
+  await mkdir(disk);
+  const drives: string[] = [];
+  const { peer, api } = await computer(t, 'laptop', folders, { listDrives: async () => drives });
+  const page = await watch.open(PHONE);
+  const dialog = page.getByRole('dialog');
+  const card = page.locator('.facade .backup-disk');
+  await visit(page, peer.loginLink(), 'Anna');
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await page.locator('.attention').getByRole('button', { name: 'Add backup disk' }).tap();
+  await dialog.getByText('Connect a disk to laptop').waitFor();
+  drives.push(disk);
+  await dialog.getByRole('radio', { name: /^RED .* free of / }).check();
+  t.strictSame(await faultsOf(page), []);
+  await dialog.getByRole('button', { name: 'Start backup' }).tap();
+  await card.getByText('3 of 3 songs · Last complete').waitFor();
+  await card.getByText('You can unplug it from laptop.').waitFor();
+  await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
+  t.strictSame(await faultsOf(page), []);
+  t.equal((await api.get('storage/data')).withData, false, 'playlists are only included on request');
+
+  await page.goto(`${peer.httpUrl}/recovery`);
+  await page.getByRole('button', { name: 'Empty trash' }).tap();
+  await dialog.getByText('deleted songs on your backup disks').waitFor();
+  await dialog.getByRole('button', { name: 'Empty trash' }).tap();
+  await dialog.waitFor({ state: 'hidden' });
+
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await rename(disk, `${disk} unplugged`);
+  await card.getByText('Unplugged').waitFor();
+  await card.getByRole('button', { name: 'Forget RED' }).tap();
+  await dialog.getByRole('button', { name: 'Forget' }).tap();
+  await card.waitFor({ state: 'detached' });
+  await page.getByRole('heading', { name: 'Your music isn’t safe yet.' }).waitFor();
+});
+
+appTest("another library's disk can be restored, or get a second backup", async (t, watch) => {
+  const { disk } = await lostHouse(t, { songs: 2, isPrivate: false });
+  const before = await hashesIn(disk);
+  const { peer } = await computer(t, 'fresh');
+  const page = await watch.open();
+  const dialog = page.getByRole('dialog');
+  const press = (name: string) => dialog.getByRole('button', { name, exact: true }).click();
+  const choose = async (): Promise<void> => {
+    await page.getByRole('button', { name: 'Add backup disk' }).click();
+    await dialog.getByRole('textbox').fill(disk);
+    await press('Start backup');
+    await dialog.getByText('a backup of another library').waitFor();
+  };
+  watch.expect(/status of 409.*storage\/disks$/);
+  await visit(page, peer.loginLink(), 'Anna');
+  await page.getByRole('button', { name: 'Restore from a backup disk' }).waitFor();
+  await page.goto(`${peer.httpUrl}/house`);
+  await choose();
+  await press('Restore backup');
+  await dialog.getByLabel('Folder for the restored music').waitFor();
+  await press('Cancel');
+  t.strictSame(await hashesIn(disk), before);
+  await choose();
+  await press('Start second backup');
+  await page.locator('.backup-disk').waitFor();
+  t.strictSame((await readdir(disk)).sort(), ['spotify-peer backup', 'spotify-peer backup (2)']);
 });

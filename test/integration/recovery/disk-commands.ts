@@ -67,7 +67,7 @@ t.test('forgetting a disk asks first if it has last copies', async (t) => {
   t.match(await answering(laptop, 'n', 'storage', '--forget-disk', 'red'), refused, 'while it is connected');
   await rename(disk, `${disk} unplugged`);
   t.match(await answering(laptop, 'n', 'storage', '--forget-disk', 'red'), refused, 'while it is unplugged');
-  t.match(await laptop.run('storage', '--forget-disk', 'blue'), { code: 1, stderr: /choose from: RED/ });
+  t.match(await laptop.run('storage', '--forget-disk', 'blue'), { code: 4, stderr: /choose from: RED/ });
   t.match(await answering(laptop, 'y', 'storage', '--forget-disk', 'RED'), { code: 0 });
   t.strictSame(await disksOf(laptop), []);
 });

@@ -1,5 +1,7 @@
 // What Your house says about the music's safety, and about switching a computer off.
 import t from 'tap';
+import type { DiskJson } from '../../../lib/api/backup-disks.ts';
+import { diskJson, MARCH_3 } from '../../fixtures/disk-json.ts';
 import { translatedWebModule } from '../../fixtures/web-module.ts';
 
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'] }, configurable: true });
@@ -9,7 +11,6 @@ Reflect.deleteProperty(globalThis, 'navigator');
 
 const DESK = { id: 'd', name: 'desk' };
 const LAPTOP = { id: 'l', name: 'laptop' };
-const MARCH_3 = new Date(2026, 2, 3, 12).getTime();
 
 /** The status of a house with ten safe songs, apart from these changes. */
 const statusWith = ({
@@ -44,7 +45,9 @@ t.test('music is only called safe once all of it has been counted and has copies
 
 t.test('each problem is one item, whose button leads to the computer that can fix it', async (t) => {
   const on = (computer: object, section: string) => ({ kind: 'settings', computer, section });
-  const disk = (state: string) => ({ protection: { backupDisk: { state, seenAtMs: MARCH_3, onlyThere: 2 } } });
+  const disk = (changes: Partial<DiskJson>, songs = 7) => ({ protection: { songs, backupDisks: [diskJson(changes)] } });
+  const addDisk = (computer: object) => ({ label: 'Add backup disk', addsDisk: true, computer });
+  const connect = { text: /^Connect it/ };
   const shortOf = (suggestedCacheBytes: number | null) => ({
     protection: { songs: 7 },
     copies: { toDo: 3, shortfall: { songs: 3, bytes: 5e6, computers: [{ ...LAPTOP, suggestedCacheBytes }] } },
@@ -64,9 +67,24 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [{ protection: { songs: 0, isOnlyComputer: true } }, /^desk is your only computer/, { label: 'Add backup disk' }],
     [shortOf(1e9), /^3 songs can’t be copied/, on(LAPTOP, 'copies')],
     [shortOf(null), /^3 songs can’t be copied/, { kind: 'advice', text: /laptop.*--cache/ }],
-    [disk('unplugged'), /unplugged.*3 Mar.*2 songs are only on that disk/, on(DESK, 'copies')],
-    [disk('overdue'), /^Connect the backup disk to desk/, on(DESK, 'copies')],
-    [disk('same-disk'), /same disk as its music/, on(DESK, 'copies')],
+    [{ protection: { songs: 7 } }, /^3 songs have no copy yet/, addDisk(DESK)],
+    [
+      { protection: { songs: 0 }, copies: { elsewhere: [LAPTOP] } },
+      /another location” here and on laptop/,
+      addDisk(DESK),
+    ],
+    [disk({ state: 'full', neededBytes: 2e6 }), /^The backup disk RED is full, and needs 2 MB more/, addDisk(LAPTOP)],
+    [disk({ state: 'unplugged', seenAtMs: MARCH_3 }), /RED is unplugged.*3 Mar/, connect],
+    [disk({ state: 'unplugged', onlyThere: 2 }, 10), /2 songs are only on that disk/, connect],
+    [disk({ state: 'overdue' }), /^Connect the backup disk RED/, connect],
+    [disk({ state: 'complete', isSameDisk: true }), /same disk as the music/, addDisk(LAPTOP)],
+    [disk({ state: 'unrecognised' }), /^RED is a clone/, addDisk(LAPTOP)],
+    [disk({ state: 'paused' }), /RED is paused/, on(LAPTOP, 'copies')],
+    [disk({ state: 'failing', error: 'I/O error' }), /RED can’t be updated/, { text: /I.O error/ }],
+    [disk({ state: 'waiting' }), /no copy yet/, { text: /^Switch on/ }],
+    [disk({ state: 'copying' }), /made in the background/, on(DESK, 'copies')],
+    [disk({ heldSongs: 12 }, 10), /still keeps 12 songs.*empty the trash/, { path: '/recovery' }],
+    [{ copiesDiskMissing: true }, /copies of desk is unplugged/, on(DESK, 'copies')],
     [unreadable(LAPTOP, 'Jazz'), /^laptop can’t read a music folder \(Jazz\)/, on(LAPTOP, 'folders')],
     [unreadable(LAPTOP), /^laptop has damaged/, on(LAPTOP, 'damaged')],
     [{ ...unreadable(DESK), verification: { damaged: 1 }, copyOnly: { songs: 1 } }, /^desk has/, on(DESK, 'damaged')],
@@ -83,7 +101,8 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     const { items } = assess(statusWith({ ...changes }));
     t.match({ count: items.length, ...items[0] }, { count: 1, text, action }, text.source);
   }
-  t.strictSame(assess(statusWith(disk('connected'))).items, []);
+  for (const state of ['complete', 'unplugged'] as const)
+    t.strictSame(assess(statusWith(disk({ state }, 10))).items, []);
 });
 
 t.test('a computer may only be switched off once its songs, alarms and listeners have been checked', async (t) => {

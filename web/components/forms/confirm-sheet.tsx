@@ -27,7 +27,7 @@ function AskSheet({ title, text, items, action, isHarmless, worksOffline, act }:
   return (
     <Sheet worksOffline={worksOffline} title={title} onClose={closeSheet}>
       <p>{text}</p>
-      {items && (
+      {items && items.length > 0 && (
         <ul class="confirm-items small soft" tabIndex={0}>
           {items.map((item, i) => (
             <li key={i} dir="auto">

@@ -66,10 +66,8 @@ export const backups = {
 
   dataOnDisk: {
     label: 'Save playlists, likes and history on this disk',
-    question: 'Also save playlists, likes and history?',
     unencrypted:
       'The daily backups are unencrypted, so anyone who has the disk can read everyone’s data, including what is private. They contain no passwords, and stay on the disk if you turn this off.',
-    agree: 'Save on this disk',
     saved: (date: string): string => `Last saved: ${date}.`,
     failed: (why: string): string => `Couldn’t save the backup (${why}).`,
   },
@@ -77,7 +75,7 @@ export const backups = {
     title: 'Restore from a backup disk',
     choose: 'Choose backup disk',
     next: 'Continue',
-    notFound: 'There are no copies in that folder. Choose the one that contains “spotify-peer copies”.',
+    notFound: 'There’s no backup in that folder. Choose the one that contains “spotify-peer backup”.',
     to: 'Folder for the restored music',
     withData: (names: string, date: string): string =>
       `Music, and the playlists, likes and history of ${names} (${date})`,

@@ -54,6 +54,9 @@ const byRoute = {
     BUSY: 'Other songs are still being put back. Wait for that to finish, or cancel it.',
     NOT_FOUND: 'There’s nothing left to put back.',
   },
+  'POST /api/storage/disks': {
+    DATA_FOLDER_UNUSABLE: 'Couldn’t write to that disk. Check that it isn’t full or read-only.',
+  },
   'POST /api/backup/restore': badBackup,
   'POST /api/backup/upload': badBackup,
   'POST /api/backup/upload/preview': badBackup,

@@ -102,12 +102,8 @@ export const attention = {
   loading: 'Loading…',
   noSongList: 'Couldn’t load the songs.',
   more: (songs: number): string => `And ${number(songs)} more.`,
-  ownDisk: (name: string): string => `The copies on ${name} seem to be on the same disk as its music.`,
-  chooseDisk: 'Choose another disk',
-  unplugged: (name: string): string => `The backup disk of ${name} is unplugged, so it gets no new songs.`,
-  overdue: (name: string): string => `Connect the backup disk to ${name}. It has been away too long to count.`,
+  copiesDisk: (name: string): string => `The disk with the copies of ${name} is unplugged.`,
   lastSeen: (date: string): string => `It was last seen on ${date}.`,
-  onlyThere: (songs: number): string => `${songsAre(songs)} only on that disk.`,
   checkDisk: 'Check backup disk',
   shortfall: (songs: number, space: string): string =>
     `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
@@ -115,11 +111,12 @@ export const attention = {
   restartOlder: (name: string): string => `Update spotify-peer on ${name}, or restart it with a larger --cache.`,
   onlyComputer: (name: string): string => `${name} is your only computer, and it has no backup disk.`,
   sameDisk: (songs: number): string => `${songsHave(songs)} a copy, but it may be on the same disk as the original.`,
-  addDisk: 'Add backup disk',
   copiesOff: (songs: number): string => `${songsHave(songs)} no copy, because copies are turned off.`,
   turnOnCopies: 'Turn on copies',
   copying: (songs: number): string => `${songsHave(songs)} no copy yet. Copies are made in the background.`,
   noCopy: (songs: number): string => `${songsHave(songs)} no copy yet.`,
+  elsewhere: (name: string): string =>
+    `Add a backup disk, or turn on “Keep copies of songs from another location” here and on ${name}.`,
   checkCopies: 'Check copies',
   stillOpen: (names: readonly string[]): string =>
     `Your house is private, but ${and(names)} ${plural(names.length, { one: 'is', other: 'are' })} still open to everyone nearby.`,

@@ -17,13 +17,6 @@ export const copies = {
       `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} on more than one computer, but only as original files.`,
     sameDisk: (songs: number): string =>
       `${common.songs(songs)} ${plural(songs, { one: 'has', other: 'have' })} a copy, but it may be on the same disk or file server.`,
-    offer: 'To add a backup disk, choose it below and keep a copy of every song.',
-    unplugged: (date: string): string => `The backup disk is unplugged, and was last seen on ${date}.`,
-    overdue: (date: string): string =>
-      `The backup disk hasn’t been seen since ${date}, so it no longer counts. Connect it.`,
-    ownDisk: 'The copies seem to be on the music’s own disk, so they won’t survive its failure. Choose another disk.',
-    onlyThere: (songs: number): string =>
-      `The unplugged disk has the last ${plural(songs, { one: 'copy', other: 'copies' })} of ${common.songs(songs)}. Connect it before you choose another folder.`,
   },
   shortfall: (songs: number, space: string): string =>
     `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
@@ -53,8 +46,9 @@ export const copies = {
   lowerTitle: 'Use less space?',
   lowerMore: 'This may permanently remove the last copies of songs in the trash.',
   lower: 'Continue',
-  location: 'Folder or backup disk',
-  change: 'Change',
+  location: 'Folder for copies',
+  disk: 'Backup disk',
+  updateDisks: 'Keep backup disks up to date',
   locationTitle: 'Where to store copies',
   folder: 'Folder',
   folderMore: 'Enter the full path of a folder, for example on an external disk. Leave it empty for the default.',

@@ -65,10 +65,8 @@ export const backups: Texts['backups'] = {
 
   dataOnDisk: {
     label: 'Guardar listas, me gusta e historial en este disco',
-    question: '¿Guardar también las listas, los me gusta y el historial?',
     unencrypted:
       'Las copias diarias no están cifradas: quien tenga el disco podrá leer los datos de todos, incluidos los privados. No contienen contraseñas y permanecen en el disco si desactivas esta opción.',
-    agree: 'Guardar en este disco',
     saved: (date) => `Última copia: ${date}.`,
     failed: (why) => `No se ha podido guardar la copia (${why}).`,
   },
@@ -76,7 +74,7 @@ export const backups: Texts['backups'] = {
     title: 'Restaurar desde un disco de respaldo',
     choose: 'Elegir disco de respaldo',
     next: 'Continuar',
-    notFound: 'No hay copias en esa carpeta. Elige la que contiene «spotify-peer copies».',
+    notFound: 'No hay ningún respaldo en esa carpeta. Elige la que contiene «spotify-peer backup».',
     to: 'Carpeta para la música restaurada',
     withData: (names, date) => `La música, y las listas, los me gusta y el historial de ${names} (${date})`,
     onlyMusic: 'Solo la música',

@@ -56,6 +56,9 @@ export const routeErrors: Texts['routeErrors'] = {
     BUSY: 'Aún se están recuperando otras canciones. Espera a que termine o cancélalo.',
     NOT_FOUND: 'No queda nada por recuperar.',
   },
+  'POST /api/storage/disks': {
+    DATA_FOLDER_UNUSABLE: 'No se puede escribir en ese disco. Comprueba que no está lleno ni es de solo lectura.',
+  },
   'POST /api/backup/restore': badBackup,
   'POST /api/backup/upload': badBackup,
   'POST /api/backup/upload/preview': badBackup,

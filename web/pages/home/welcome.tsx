@@ -20,7 +20,7 @@ import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
-import { openRestoreDisk } from './restore-disk-sheet.tsx';
+import { openRestoreDisk } from '../../widgets/backup-disks/restore-disk-sheet.tsx';
 import './welcome.css';
 import { addDevices as devices, inbox, backups, welcome as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';

@@ -1,14 +1,15 @@
 // Answers "is my music safe?" and lists what needs attention. Every figure comes from the status.
+import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { command } from '../../../lib/system/command.ts';
 import { date, size } from '../../locales/format.ts';
-import { attention as words, house, networkTrouble, unreachable } from '../../locales/later-texts.ts';
+import { attention as words, backupDisks, house, networkTrouble, unreachable } from '../../locales/later-texts.ts';
 
 /** The one button of an item. */
 export type Action = { readonly label: string } & (
   | { readonly kind: 'page'; readonly path: string }
   /** Opens a section of the advanced settings, which only that computer's own page can change. */
-  | { readonly kind: 'settings'; readonly computer: Named; readonly section: string }
+  | { readonly kind: 'settings'; readonly computer: Named; readonly section: string; readonly addsDisk?: boolean }
   /** Lists the songs that only this computer has. */
   | { readonly kind: 'songs'; readonly computer: Named }
   /** Explains something that can't be fixed from a browser. */
@@ -35,12 +36,16 @@ interface Named {
 
 const nameOf = ({ id, name }: Named): string => name || id.slice(0, 8);
 
-const settings = (label: string, computer: Named, section: string): Action => ({
+const settings = (label: string, computer: Named, section: string): Action & { readonly kind: 'settings' } => ({
   kind: 'settings',
   label,
   computer: { id: computer.id, name: nameOf(computer) },
   section,
 });
+
+const addDisk = (computer: Named): Action => ({ ...settings(backupDisks.add, computer, 'copies'), addsDisk: true });
+
+const openTrash: Action = { kind: 'page', label: words.openTrash, path: '/recovery' };
 
 const advice = (text: string, run?: string): Action => ({ kind: 'advice', label: words.howToFix, text, command: run });
 
@@ -54,10 +59,9 @@ function answerOf({ copies, catalog }: StatusJson): string {
 }
 
 function* vanishedSongs({ trash }: StatusJson): Iterable<Item> {
-  const action: Action = { kind: 'page', label: words.openTrash, path: '/recovery' };
   if (trash?.massDeletion)
-    yield { text: words.vanished(trash.massDeletion.songs, date(trash.massDeletion.atMs)), action };
-  if (trash?.wipedTags) yield { text: words.wipedTags(trash.wipedTags), action };
+    yield { text: words.vanished(trash.massDeletion.songs, date(trash.massDeletion.atMs)), action: openTrash };
+  if (trash?.wipedTags) yield { text: words.wipedTags(trash.wipedTags), action: openTrash };
 }
 
 function* songsWithoutOriginal({ copyOnly, verification, peer }: StatusJson): Iterable<Item> {
@@ -91,19 +95,35 @@ function* offlineSongs({ copies, members, offline = [], unreachable: cutOff = []
   }
 }
 
-function* backupDisk({ copies, peer }: StatusJson): Iterable<Item> {
-  const disk = copies?.protection?.backupDisk;
-  if (!disk || disk.state === 'connected') return;
-  if (disk.state === 'same-disk') {
-    yield { text: words.ownDisk(peer.name), action: settings(words.chooseDisk, peer, 'copies') };
-    return;
+function absence(text: string, { seenAtMs, onlyThere }: DiskJson): string {
+  const lastSeen = seenAtMs !== null && words.lastSeen(date(seenAtMs));
+  return [text, lastSeen, onlyThere > 0 && backupDisks.onlyThere(onlyThere)].filter(Boolean).join(' ');
+}
+
+/** A disk in a drawer only needs attention once the house depends on it for something. */
+function diskProblem(disk: DiskJson, hasUnsafeSongs: boolean): Item | undefined {
+  const { name, computer, state } = disk;
+  if (state === 'full') return { text: backupDisks.full(name, size(disk.neededBytes)), action: addDisk(computer) };
+  if (state === 'unrecognised') return { text: backupDisks.unrecognised(name), action: addDisk(computer) };
+  if (state === 'failing')
+    return { text: backupDisks.failing(name), action: advice(`${words.diskAdvice.failing} (${disk.error})`) };
+  if (state === 'overdue' || (state === 'unplugged' && (hasUnsafeSongs || disk.onlyThere > 0)))
+    return { text: absence(backupDisks[state](name), disk), action: advice(backupDisks.connect) };
+  if (state === 'paused' && hasUnsafeSongs)
+    return { text: backupDisks.paused(name), action: settings(words.checkDisk, computer, 'copies') };
+  return disk.isSameDisk ? { text: backupDisks.sameDisk(name), action: addDisk(computer) } : undefined;
+}
+
+function* disks({ copies, copiesDiskMissing, peer }: StatusJson): Iterable<Item> {
+  if (!copies?.protection) return;
+  const { songs, total, backupDisk, backupDisks: all = [] } = copies.protection;
+  for (const disk of all) {
+    if (disk.heldSongs > 0) yield { text: backupDisks.held(disk.name, disk.heldSongs), action: openTrash };
+    const problem = diskProblem(disk, songs < total);
+    if (problem) yield problem;
   }
-  const sentences = [
-    words[disk.state](peer.name),
-    disk.seenAtMs !== null && words.lastSeen(date(disk.seenAtMs)),
-    disk.onlyThere > 0 && words.onlyThere(disk.onlyThere),
-  ];
-  yield { text: sentences.filter(Boolean).join(' '), action: settings(words.checkDisk, peer, 'copies') };
+  if (copiesDiskMissing && !backupDisk)
+    yield { text: words.copiesDisk(peer.name), action: settings(words.checkCopies, peer, 'copies') };
 }
 
 function* missingCopies({ copies, peer }: StatusJson): Iterable<Item> {
@@ -121,10 +141,19 @@ function* missingCopies({ copies, peer }: StatusJson): Iterable<Item> {
   const unsafe = protection.total - protection.songs;
   if (unsafe === 0) return;
   const item = (text: string, label: string): Item => ({ text, action: settings(label, peer, 'copies') });
-  if (protection.isOnlyComputer && !protection.backupDisk) yield item(words.onlyComputer(peer.name), words.addDisk);
-  else if (protection.sameDisk === unsafe) yield item(words.sameDisk(unsafe), words.addDisk);
-  else if (wanted === 1 && !protection.isOnlyComputer) yield item(words.copiesOff(unsafe), words.turnOnCopies);
-  else yield item((toDo > 0 ? words.copying : words.noCopy)(unsafe), words.checkCopies);
+  const needsDisk = (text: string): Item => ({ text, action: addDisk(peer) });
+  const { backupDisks: all = [], isOnlyComputer } = protection;
+  const [distant] = copies.elsewhere ?? [];
+  if (all.some(({ state }) => state === 'copying')) yield item(words.copying(unsafe), words.checkCopies);
+  // That disk's own item says what would help.
+  else if (all.some((disk) => diskProblem(disk, true))) return;
+  else if (isOnlyComputer && all.length === 0) yield needsDisk(words.onlyComputer(peer.name));
+  else if (protection.sameDisk === unsafe) yield needsDisk(words.sameDisk(unsafe));
+  else if (wanted === 1 && !isOnlyComputer) yield item(words.copiesOff(unsafe), words.turnOnCopies);
+  else if (toDo > 0) yield item(words.copying(unsafe), words.checkCopies);
+  else if (all.some(({ state }) => state === 'waiting'))
+    yield { text: words.noCopy(unsafe), action: advice(backupDisks.waiting) };
+  else yield needsDisk(distant ? `${words.noCopy(unsafe)} ${words.elsewhere(nameOf(distant))}` : words.noCopy(unsafe));
 }
 
 function* connections({ network, peer, unreachable: cutOff = [] }: StatusJson): Iterable<Item> {
@@ -146,7 +175,7 @@ function* connections({ network, peer, unreachable: cutOff = [] }: StatusJson): 
 }
 
 // Reconnecting a folder brings its originals back, so that advice comes before restoring them.
-const CHECKS = [vanishedSongs, badFiles, songsWithoutOriginal, offlineSongs, backupDisk, missingCopies, connections];
+const CHECKS = [vanishedSongs, badFiles, songsWithoutOriginal, offlineSongs, disks, missingCopies, connections];
 
 export const assess = (status: StatusJson): Assessment => ({
   answer: answerOf(status),

@@ -2,11 +2,12 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import { machines } from '../../api/machines.ts';
-import { isGuest } from '../../api/session.ts';
+import { isGuest, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { attention as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { AddDiskButton } from '../../widgets/backup-disks/add-disk.tsx';
 import type { Action, Item } from './assess.ts';
 
 const SONGS_SHOWN = 10;
@@ -57,6 +58,8 @@ function ActionButton({ action }: { readonly action: Action }): VNode {
   if (action.kind === 'page') return <Link label={label} href={action.path} />;
   if (action.kind === 'settings') {
     const address = addressOf(action.computer.id);
+    const isHere = action.computer.id === status.value?.peer.id;
+    if (action.addsDisk && isHere && session.value?.machine) return <AddDiskButton />;
     if (address !== undefined) return <Link label={label} href={`${address}/settings/advanced#${action.section}`} />;
     return <ActionButton action={{ kind: 'advice', label, text: words.openThere(action.computer.name) }} />;
   }

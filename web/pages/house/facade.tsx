@@ -1,6 +1,7 @@
 // The house from outside: a window for each computer, and wires between them.
 import type { Room, Wire } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';
+import { BackupDisks } from '../../widgets/backup-disks/disk-list.tsx';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
 import { house as words } from '../../locales/later-texts.ts';
@@ -52,6 +53,7 @@ export function Facade({
         ))}
         <Wires wires={inOrder} rooms={rooms} isMany={isMany} />
       </div>
+      <BackupDisks />
     </div>
   );
 }

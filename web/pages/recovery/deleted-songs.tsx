@@ -5,11 +5,11 @@ import type { DeletedSongJson, TrashJson } from '../../../lib/api/recovery.ts';
 import { readTrash } from '../../../lib/api/trash-client.ts';
 import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
-import { computerName } from '../../api/status.ts';
+import { computerName, houseDisks } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { recovery as words } from '../../locales/later-texts.ts';
+import { backupDisks, recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { FilterField } from '../../components/filter-field.tsx';
@@ -106,6 +106,11 @@ export function DeletedSongs(): VNode {
       <ComputerNotice />
       {trash === undefined && error !== undefined && <LoadError error={error} />}
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
+      {houseDisks.value.map(
+        ({ id, name, heldSongs }) => heldSongs > 0 && <p key={id}>{backupDisks.held(name, heldSongs)}</p>,
+      )}
+      {/* Backup disks keep deleted songs for longer than the trash lists them. */}
+      {trash?.total === 0 && houseDisks.value.length > 0 && session.value?.owner && <EmptyTrashButton search="" />}
       {trash !== undefined && trash.total > 0 && (
         <>
           {!session.value?.owner && <WhoMayPutBack />}

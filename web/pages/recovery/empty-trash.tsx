@@ -3,10 +3,11 @@ import type { VNode } from 'preact';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import { emptyListedTrash, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
 import { api } from '../../api/client.ts';
+import { houseDisks } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
-import { recovery as words } from '../../locales/later-texts.ts';
+import { backupDisks, recovery as words } from '../../locales/later-texts.ts';
 
 const LISTED_MAX = 1_000;
 
@@ -14,9 +15,10 @@ export function askToDelete(songs: readonly DeletedSongJson[], { isWholeTrash = 
   const lines = songs
     .slice(0, LISTED_MAX)
     .map(({ title, artist, album }) => [title, artist, album].filter(Boolean).join(' · '));
+  const onDisks = houseDisks.value.length > 0 ? ` ${backupDisks.emptyMore}` : '';
   askToConfirm({
     title: isWholeTrash ? words.emptyTitle : words.deleteTitle,
-    text: words.emptyMore(songs.length),
+    text: isWholeTrash && songs.length === 0 ? backupDisks.emptyHeld : words.emptyMore(songs.length) + onDisks,
     items: songs.length > LISTED_MAX ? [...lines, words.more(songs.length - LISTED_MAX)] : lines,
     action: isWholeTrash ? words.empty : words.delete,
     act: () => (isWholeTrash ? emptyListedTrash : removeFromTrash)({ api }, songs),

@@ -11,6 +11,7 @@ import { Choice } from '../../components/forms/choice.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { Pinned } from './pinned.tsx';
+import { BackupDisks } from '../../widgets/backup-disks/disk-list.tsx';
 import { pendingCopies, Protection } from '../../widgets/shortfall.tsx';
 import { Storage } from './storage.tsx';
 
@@ -54,6 +55,7 @@ export function Copies(): VNode | null {
           {pendingCopies(copies) > 0 && <p class="soft">{words.toDo(pendingCopies(copies))}</p>}
         </>
       )}
+      <BackupDisks />
       <h3>{words.on(peer.name)}</h3>
       <Meter label={words.space} value={cache.bytes} max={cache.bytesMax} />
       <p class="soft small">{words.used(size(cache.bytes), size(cache.bytesMax))}</p>

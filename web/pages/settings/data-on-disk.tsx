@@ -1,23 +1,12 @@
 // Whether the backup disk also gets everyone's playlists, likes and history.
 import type { VNode } from 'preact';
-import type { StorageJson } from '../../../lib/api/copies.ts';
 import { apiHere } from '../../api/client.ts';
-import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Switch } from '../../components/forms/switch.tsx';
-import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { date } from '../../locales/format.ts';
 import { backups } from '../../locales/later-texts.ts';
 
 const set = (withData: boolean): Promise<unknown> => apiHere('POST /api/storage/data', { body: { withData } });
-
-/** Asks for consent if a change has just made the folder a backup disk. */
-export async function offerDataOnDisk({ fullCopy, isFolderChosen }: StorageJson): Promise<void> {
-  if (!fullCopy || !isFolderChosen || !session.value?.machine || (await apiHere('GET /api/storage/data')).withData)
-    return;
-  const { question, unencrypted, agree } = backups.dataOnDisk;
-  askToConfirm({ title: question, text: unencrypted, action: agree, isHarmless: true, act: () => set(true) });
-}
 
 export function DataOnDisk(): VNode | null {
   const words = backups.dataOnDisk;

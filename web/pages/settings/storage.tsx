@@ -12,7 +12,7 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from '../../components/forms/limit-form.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
-import { DataOnDisk, offerDataOnDisk } from './data-on-disk.tsx';
+import { DataOnDisk } from './data-on-disk.tsx';
 import { Offsite } from './offsite.tsx';
 import { copies as words } from '../../locales/later-texts.ts';
 
@@ -25,9 +25,8 @@ function LocationSheet(): VNode {
     event.preventDefault();
     const body = { folder: folder.value.trim() || null };
     await attempt(async () => {
-      const moved = await apiHere('POST /api/storage/folder', { body });
+      await apiHere('POST /api/storage/folder', { body });
       closeSheet();
-      await offerDataOnDisk(moved);
     });
   };
   return (
@@ -52,10 +51,12 @@ function LocationSheet(): VNode {
 /** Asks first if the new limit could evict recently deleted songs. */
 async function save(storage: StorageJson, body: BodyOf<'POST /api/storage'>): Promise<void> {
   const act = (): Promise<StorageJson> => apiHere('POST /api/storage', { body });
-  const isLowered = !(body.fullCopy ?? storage.fullCopy) && (body.cacheBytes ?? storage.cacheBytes) < storage.usedBytes;
+  const { cacheBytes = storage.cacheBytes, fullCopy = storage.fullCopy } = body;
+  // With a backup disk, `usedBytes` is that disk's.
+  const isLowered = storage.diskId ? cacheBytes < storage.cacheBytes : !fullCopy && cacheBytes < storage.usedBytes;
   if (isLowered && storage.trashBytes > 0)
     askToConfirm({ title: words.lowerTitle, text: words.lowerMore, action: words.lower, act });
-  else await offerDataOnDisk(await act());
+  else await act();
 }
 
 const Limit = ({ storage }: { readonly storage: StorageJson }): VNode => (
@@ -77,23 +78,26 @@ function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, fre
 export function Storage(): VNode | null {
   const storage = useQuery('GET /api/storage', {}, ['cache', 'catalog', 'members', 'network']).value.value;
   if (storage === undefined) return null;
+  const isDisk = storage.diskId !== undefined;
   return (
     <>
-      {!storage.fullCopy && <Limit storage={storage} />}
+      {(isDisk || !storage.fullCopy) && <Limit storage={storage} />}
       <Switch
-        label={words.fullCopy}
-        hint={fullCopyText(storage)}
+        label={isDisk ? words.updateDisks : words.fullCopy}
+        hint={isDisk ? '' : fullCopyText(storage)}
         isOn={storage.fullCopy}
         save={(fullCopy) => save(storage, { fullCopy })}
       />
       {storage.offsite && <Offsite offsite={storage.offsite} />}
       <div class="setting">
         <span class="setting-text">
-          <b>{words.location}</b>
+          <b>{isDisk ? words.disk : words.location}</b>
           <span class="small soft">{storage.folder}</span>
-          {storage.isFolderMissing && <span class="small setting-fault">{words.folderMissing}</span>}
+          {storage.isFolderMissing && !isDisk && <span class="small setting-fault">{words.folderMissing}</span>}
         </span>
-        {session.value?.machine && <Button onClick={() => openSheet(<LocationSheet />)}>{words.change}</Button>}
+        {session.value?.machine && !storage.fullCopy && (
+          <Button onClick={() => openSheet(<LocationSheet />)}>{words.move}</Button>
+        )}
       </div>
       {storage.isFolderChosen && session.value?.machine && <DataOnDisk />}
     </>

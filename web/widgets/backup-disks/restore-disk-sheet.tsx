@@ -1,4 +1,4 @@
-// The first run's "Restore from a backup disk": find the disk, then choose a music folder and new passwords.
+// "Restore from a backup disk": find the disk, then choose a music folder and new passwords.
 import { useSignal } from '@preact/signals';
 import type { ComponentProps, VNode } from 'preact';
 import type { BackupDiskJson } from '../../../lib/api/backups.ts';
@@ -10,8 +10,8 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { date } from '../../locales/format.ts';
 import { backups, network } from '../../locales/later-texts.ts';
-import { others } from '../../widgets/accounts/network-sheets.tsx';
-import { pickFolder } from '../../widgets/setup/folder-picker.tsx';
+import { others } from '../accounts/network-sheets.tsx';
+import { pickFolder } from '../setup/folder-picker.tsx';
 
 interface Props {
   readonly from: string;
@@ -88,22 +88,25 @@ function RestoreDiskSheet({ from, disk, musicFolder, onStarted }: Props): VNode 
   );
 }
 
+export async function restoreSheetFor(from: string, onStarted: () => void): Promise<VNode> {
+  const words = backups.fromDisk;
+  const disk = await apiHere('POST /api/backup-disk/list', { body: { from } });
+  const musicFolder = (await apiHere('GET /api/folders'))[0]?.path ?? '~/Music';
+  return disk.hasMusic ? (
+    <RestoreDiskSheet from={from} disk={disk} musicFolder={musicFolder} onStarted={onStarted} />
+  ) : (
+    <Sheet title={words.title} onClose={closeSheet}>
+      <p>{words.notFound}</p>
+      <Button class="main" onClick={() => openRestoreDisk(onStarted)}>
+        {words.choose}
+      </Button>
+    </Sheet>
+  );
+}
+
 export function openRestoreDisk(onStarted: () => void): void {
   const words = backups.fromDisk;
   let next: VNode;
-  const read = async (from: string): Promise<void> => {
-    const disk = await apiHere('POST /api/backup-disk/list', { body: { from } });
-    const musicFolder = (await apiHere('GET /api/folders'))[0]?.path ?? '~/Music';
-    next = disk.hasMusic ? (
-      <RestoreDiskSheet from={from} disk={disk} musicFolder={musicFolder} onStarted={onStarted} />
-    ) : (
-      <Sheet title={words.title} onClose={closeSheet}>
-        <p>{words.notFound}</p>
-        <Button class="main" onClick={() => openRestoreDisk(onStarted)}>
-          {words.choose}
-        </Button>
-      </Sheet>
-    );
-  };
+  const read = async (from: string): Promise<VNode> => (next = await restoreSheetFor(from, onStarted));
   pickFolder({ title: words.choose, action: words.next, act: read, onDone: () => openSheet(next) });
 }

@@ -1,0 +1,56 @@
+// Texts about backup disks.
+import { common } from './common.ts';
+import { number, plural } from './intl.ts';
+
+export const backupDisks = {
+  title: 'Backup disks',
+  add: 'Add backup disk',
+  choose: (computer: string): string =>
+    `Choose a disk on ${computer}. The files that are already on it are left alone.`,
+  noDrives: (computer: string): string => `Connect a disk to ${computer}, and it will appear here.`,
+  free: (free: string, total: string): string => `${free} free of ${total}`,
+  inUse: 'Already a backup disk',
+  path: 'Or enter a folder’s path',
+  withData: 'Include playlists, likes and history',
+  start: 'Start backup',
+  taken: 'This disk has a backup of another library. You can restore it, or start a second backup beside it.',
+  restore: 'Restore backup',
+  beside: 'Start second backup',
+  states: {
+    copying: 'Backing up…',
+    complete: 'Up to date',
+    waiting: 'Waiting for unavailable songs',
+    full: 'Full',
+    paused: 'Paused',
+    failing: 'Backup failed',
+    unrecognised: 'Not recognised',
+    unplugged: 'Unplugged',
+    overdue: 'Unplugged for over 30 days',
+  },
+  progress: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)}`,
+  needs: (space: string): string => `Needs ${space} more`,
+  lastComplete: (time: string): string => `Last complete: ${time}`,
+  canUnplug: (computer: string): string => `You can unplug it from ${computer}.`,
+  keepConnected: (computer: string): string => `Keep it connected to ${computer}.`,
+  forget: 'Forget',
+  forgetTitle: (name: string): string => `Forget ${name}?`,
+  forgetMore: 'It will no longer be updated or count as a backup. Its files won’t be deleted.',
+  onlyThere: (songs: number): string =>
+    `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} only on that disk.`,
+  full: (name: string, space: string): string =>
+    `The backup disk ${name} is full, and needs ${space} more. Free up space on it, or add a larger disk.`,
+  failing: (name: string): string => `The backup disk ${name} can’t be updated.`,
+  paused: (name: string): string => `The backup disk ${name} is paused, so it gets no new songs.`,
+  unplugged: (name: string): string => `The backup disk ${name} is unplugged, so it gets no new songs.`,
+  overdue: (name: string): string => `Connect the backup disk ${name}. It has been away too long to count.`,
+  connect: 'Connect it to any of your computers, and it catches up by itself. If it’s lost, an owner can forget it.',
+  waiting: 'Switch on the computers that have these songs, so that the backup disk can copy them.',
+  unrecognised: (name: string): string =>
+    `${name} is a clone of a backup disk, or is from a previous house. It’s left alone until you add it.`,
+  sameDisk: (name: string): string =>
+    `${name} seems to be on the same disk as the music, so it won’t survive its failure.`,
+  held: (name: string, songs: number): string =>
+    `Most of your music was deleted, so ${name} still keeps ${common.songs(songs)}. If that was on purpose, empty the trash.`,
+  emptyMore: 'Your backup disks will permanently lose the deleted songs too.',
+  emptyHeld: 'The deleted songs on your backup disks will be permanently removed. This can’t be undone.',
+};

@@ -1,0 +1,54 @@
+import type { Texts } from '../en/types.ts';
+import { common } from './common.ts';
+import { number } from './intl.ts';
+
+export const backupDisks: Texts['backupDisks'] = {
+  title: 'Discos de respaldo',
+  add: 'Añadir disco de respaldo',
+  choose: (computer) => `Elige un disco de ${computer}. Los archivos que ya contiene no se modifican.`,
+  noDrives: (computer) => `Conecta un disco a ${computer} y aparecerá aquí.`,
+  free: (free, total) => `${free} libres de ${total}`,
+  inUse: 'Ya es un disco de respaldo',
+  path: 'O escribe la ruta de una carpeta',
+  withData: 'Incluir listas, me gusta e historial',
+  start: 'Iniciar respaldo',
+  taken: 'Este disco tiene un respaldo de otra biblioteca. Puedes restaurarlo o crear un segundo respaldo a su lado.',
+  restore: 'Restaurar respaldo',
+  beside: 'Crear segundo respaldo',
+  states: {
+    copying: 'Copiando…',
+    complete: 'Al día',
+    waiting: 'Esperando canciones no disponibles',
+    full: 'Lleno',
+    paused: 'En pausa',
+    failing: 'Error al copiar',
+    unrecognised: 'No reconocido',
+    unplugged: 'Desconectado',
+    overdue: 'Desconectado desde hace más de 30 días',
+  },
+  progress: (done, songs) => `${number(done)} de ${common.songs(songs)}`,
+  needs: (space) => `Necesita ${space} más`,
+  lastComplete: (time) => `Último respaldo completo: ${time}`,
+  canUnplug: (computer) => `Puedes desconectarlo de ${computer}.`,
+  keepConnected: (computer) => `Mantenlo conectado a ${computer}.`,
+  forget: 'Olvidar',
+  forgetTitle: (name) => `¿Olvidar ${name}?`,
+  forgetMore: 'Dejará de actualizarse y de contar como respaldo. Sus archivos no se eliminarán.',
+  onlyThere: (songs) => `Tiene la última copia de ${common.songs(songs)}.`,
+  full: (name, space) =>
+    `El disco de respaldo ${name} está lleno y necesita ${space} más. Libera espacio o añade un disco más grande.`,
+  failing: (name) => `No se puede actualizar el disco de respaldo ${name}.`,
+  paused: (name) => `El disco de respaldo ${name} está en pausa y no recibe canciones nuevas.`,
+  unplugged: (name) => `El disco de respaldo ${name} está desconectado y no recibe canciones nuevas.`,
+  overdue: (name) => `Conecta el disco de respaldo ${name}. Lleva tanto tiempo desconectado que ya no cuenta.`,
+  connect:
+    'Conéctalo a cualquiera de tus ordenadores y se pondrá al día. Si se ha perdido, un propietario puede olvidarlo.',
+  waiting: 'Enciende los ordenadores que tienen estas canciones para que el disco de respaldo pueda copiarlas.',
+  unrecognised: (name) =>
+    `${name} es un clon de un disco de respaldo o procede de una casa anterior. No se usará hasta que lo añadas.`,
+  sameDisk: (name) => `${name} parece estar en el mismo disco que la música y se perderá si este falla.`,
+  held: (name, songs) =>
+    `Se ha eliminado la mayor parte de tu música, así que ${name} aún conserva ${common.songs(songs)}. Si fue a propósito, vacía la papelera.`,
+  emptyMore: 'Las canciones eliminadas también se borrarán definitivamente de tus discos de respaldo.',
+  emptyHeld: 'Las canciones eliminadas se borrarán definitivamente de tus discos de respaldo. No se puede deshacer.',
+};

@@ -1,0 +1,74 @@
+// The house's backup disks, in the picture of the house and in Settings.
+import type { VNode } from 'preact';
+import type { DiskJson } from '../../../lib/api/backup-disks.ts';
+import { api } from '../../api/client.ts';
+import { changes } from '../../api/live.ts';
+import { session } from '../../api/session.ts';
+import { houseDisks } from '../../api/status.ts';
+import { Button } from '../../components/controls.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { Meter } from '../../components/forms/meter.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { size, timeOrDay } from '../../locales/format.ts';
+import { backupDisks as words } from '../../locales/later-texts.ts';
+import { AddDiskButton } from './add-disk.tsx';
+import './disk-list.css';
+
+function askToForget({ id, name, onlyThere }: DiskJson): void {
+  askToConfirm({
+    title: words.forgetTitle(name),
+    text: onlyThere > 0 ? `${words.onlyThere(onlyThere)} ${words.forgetMore}` : words.forgetMore,
+    action: words.forget,
+    act: () => api('POST /api/storage/disks/forget', { body: { id } }).then(() => (changes.cache.value += 1)),
+  });
+}
+
+function Disk({ disk }: { readonly disk: DiskJson }): VNode {
+  const { name, computer, state, songs, songsLeft, completeAtMs, canUnplug } = disk;
+  const isConnected = state !== 'unplugged' && state !== 'overdue';
+  const isOurs = state !== 'unrecognised';
+  const facts = [
+    isOurs && words.progress(songs, songs + songsLeft),
+    state === 'full' && words.needs(size(disk.neededBytes)),
+    completeAtMs !== null && words.lastComplete(timeOrDay(completeAtMs)),
+  ];
+  return (
+    <li class={`backup-disk disk-${state}`}>
+      <div class="line">
+        <Icon name="disk" />
+        <span class="setting-text">
+          <b dir="auto">{name}</b>
+          <span class="small disk-state">{words.states[state]}</span>
+        </span>
+        {session.value?.owner && (
+          <Button aria-label={`${words.forget} ${name}`} onClick={() => askToForget(disk)}>
+            {words.forget}
+          </Button>
+        )}
+      </div>
+      {isOurs && <Meter label={name} value={songs} max={songs + songsLeft} />}
+      <p class="small">{facts.filter(Boolean).join(' · ')}</p>
+      {isOurs && isConnected && (
+        <p class="small">{(canUnplug ? words.canUnplug : words.keepConnected)(computer.name)}</p>
+      )}
+      {disk.isSameDisk && <p class="small setting-fault">{words.sameDisk(name)}</p>}
+    </li>
+  );
+}
+
+export function BackupDisks(): VNode | null {
+  const disks = houseDisks.value;
+  if (disks.length === 0 && !session.value?.machine) return null;
+  return (
+    <ul class="backup-disks" aria-label={words.title}>
+      {disks.map((disk) => (
+        <Disk key={disk.id} disk={disk} />
+      ))}
+      {session.value?.machine && (
+        <li class="add-disk">
+          <AddDiskButton />
+        </li>
+      )}
+    </ul>
+  );
+}

@@ -1,5 +1,5 @@
 // A label is a JSON file beside a copy that makes it usable without the database. It has the names and descriptions of
-// the copy's files, and says which of them were deleted. See docs/reference/backup-disk.md.
+// the copy's files, and says which of them were deleted.
 import { join } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { contentId, type FileId, isId, type PayloadId, type SongId } from '../../lib/ids.ts';

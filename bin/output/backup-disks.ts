@@ -28,7 +28,7 @@ function stateText(disk: DiskJson): string {
   return {
     copying: `is catching up, with ${formatBytes(disk.bytesLeft)} to go.`,
     complete: 'is up to date.',
-    waiting: `is waiting for ${left} that no computer can send right now.`,
+    waiting: `is waiting for ${left} that can't be fetched right now.`,
     full: `is full, and needs ${formatBytes(disk.neededBytes)} more. Free up space on it, or add a larger disk.`,
     paused: `is paused. To resume, ${run}`,
     failing: `can't be updated: ${printable(disk.error ?? 'check the disk')}`,

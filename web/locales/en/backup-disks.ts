@@ -19,7 +19,7 @@ export const backupDisks = {
   states: {
     copying: 'Backing up…',
     complete: 'Up to date',
-    waiting: 'Waiting for unavailable songs',
+    waiting: 'Waiting for songs',
     full: 'Full',
     paused: 'Paused',
     failing: 'Backup failed',
@@ -44,7 +44,7 @@ export const backupDisks = {
   unplugged: (name: string): string => `The backup disk ${name} is unplugged, so it gets no new songs.`,
   overdue: (name: string): string => `Connect the backup disk ${name}. It has been away too long to count.`,
   connect: 'Connect it to any of your computers, and it catches up by itself. If it’s lost, an owner can forget it.',
-  waiting: 'Switch on the computers that have these songs, so that the backup disk can copy them.',
+  waiting: 'Switch on the computers that have these songs. The backup also waits while its computer is playing music.',
   unrecognised: (name: string): string =>
     `${name} is a clone of a backup disk, or is from a previous house. It’s left alone until you add it.`,
   sameDisk: (name: string): string =>

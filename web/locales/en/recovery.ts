@@ -76,5 +76,6 @@ export const recovery = {
     edited: (): string => 'Restored with changes that were made on the disk',
     'other-tags': (): string => 'Restored with the tags of another computer’s file',
   },
+  unverified: (files: number): string => `Files that couldn’t be checked for damage: ${number(files)}.`,
   others: (files: number): string => `And ${number(files)} more.`,
 };

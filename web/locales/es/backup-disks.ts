@@ -18,7 +18,7 @@ export const backupDisks: Texts['backupDisks'] = {
   states: {
     copying: 'Copiando…',
     complete: 'Al día',
-    waiting: 'Esperando canciones no disponibles',
+    waiting: 'Esperando canciones',
     full: 'Lleno',
     paused: 'En pausa',
     failing: 'Error al copiar',
@@ -43,7 +43,8 @@ export const backupDisks: Texts['backupDisks'] = {
   overdue: (name) => `Conecta el disco de respaldo ${name}. Lleva tanto tiempo desconectado que ya no cuenta.`,
   connect:
     'Conéctalo a cualquiera de tus ordenadores y se pondrá al día. Si se ha perdido, un propietario puede olvidarlo.',
-  waiting: 'Enciende los ordenadores que tienen estas canciones para que el disco de respaldo pueda copiarlas.',
+  waiting:
+    'Enciende los ordenadores que tienen estas canciones. El respaldo también espera mientras su ordenador reproduce música.',
   unrecognised: (name) =>
     `${name} es un clon de un disco de respaldo o procede de una casa anterior. No se usará hasta que lo añadas.`,
   sameDisk: (name) => `${name} parece estar en el mismo disco que la música y se perderá si este falla.`,

@@ -78,5 +78,6 @@ export const recovery: Texts['recovery'] = {
     edited: () => 'Restauradas con los cambios hechos en el disco',
     'other-tags': () => 'Restauradas con las etiquetas del archivo de otro ordenador',
   },
+  unverified: (files) => `Archivos que no se han podido verificar: ${number(files)}.`,
   others: (files) => `Y ${number(files)} más.`,
 };

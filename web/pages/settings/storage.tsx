@@ -95,7 +95,7 @@ export function Storage(): VNode | null {
           <span class="small soft">{storage.folder}</span>
           {storage.isFolderMissing && !isDisk && <span class="small setting-fault">{words.folderMissing}</span>}
         </span>
-        {session.value?.machine && !storage.fullCopy && (
+        {session.value?.machine && !isDisk && !storage.fullCopy && (
           <Button onClick={() => openSheet(<LocationSheet />)}>{words.move}</Button>
         )}
       </div>

@@ -106,7 +106,7 @@ export function RestoreProgress(): VNode | null {
     return isRunning ? pollWhileVisible(poll, POLL_MS) : undefined;
   }, [isRunning]);
   if (restore === null) return null;
-  const { state, error, to, shared, songs, bytes, doneBytes, missing, problems } = restore;
+  const { state, error, to, shared, songs, bytes, doneBytes, missing, unverified = 0, problems } = restore;
   const done = restore.restored + restore.existing;
   const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), showError);
   return (
@@ -124,6 +124,7 @@ export function RestoreProgress(): VNode | null {
         <>
           <b>{words.done(done, songs, to)}</b>
           {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
+          {unverified > 0 && <p>{words.unverified(unverified)}</p>}
           {!shared && done > 0 && <p>{words.notShared}</p>}
           {(['offline', 'no-copy', 'damaged', 'unwritable', 'elsewhere', 'edited', 'other-tags'] as const).map(
             (reason) => (

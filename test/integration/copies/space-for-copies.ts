@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { shortfallOf } from '../../../peer/copies/planning/shortfall.ts';
+import { musicOn } from '../../fixtures/backup-disks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
@@ -136,13 +137,13 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   const nas = await nasOf(t);
   let laptop = await computer(t, 'laptop', undefined, SMALL);
   await protectedSongs(nas, 3);
+  const cached = await heldBy(laptop);
   await nas.api.post('network/set', { copies: 1 });
   const disk = join(dirname(laptop.music), 'usb');
   t.match(await laptop.run('storage', '--full-copy', '--folder', disk), {
     code: 0,
-    stdout: /usb.spotify-peer copies \(laptop\)/,
+    stdout: /usb.spotify-peer backup/,
   });
-  await t.rejects(readdir(join(laptop.data, 'cache')), { code: 'ENOENT' }, 'the earlier copies have moved');
   await addSong(nas.music, 'I');
   t.same(...(await eventually(() => heldBy(laptop), 'ABCDEFGHI')));
   // A copy only counts once its tags have followed the audio.
@@ -151,8 +152,8 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   await laptop.peer.stop();
   await rename(disk, `${disk}-unplugged`);
   laptop = await computer(t, 'laptop', laptop);
-  t.match((await laptop.run('storage')).stdout, /missing.*of 370 kB.*paused until its disk is connected/s);
-  t.same(...(await eventually(() => heldBy(laptop), '')));
+  t.match((await laptop.run('storage')).stdout, /missing.*paused until its disk is connected.*up to 370 kB/s);
+  t.same(...(await eventually(() => heldBy(laptop), cached)), 'the cache has stayed in the data folder');
   t.match((await laptop.run('status')).stdout, /disk that holds this computer's copies is disconnected/);
   t.match(await laptop.run('storage', '--folder', disk), { code: 2, stderr: /connect its disk/ });
   await t.rejects(readdir(disk), { code: 'ENOENT' }, 'nothing is written where the disk was');
@@ -161,8 +162,8 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   t.same(...(await eventually(() => heldBy(laptop), 'ABCDEFGHI')));
 
   await laptop.run('storage', '--no-full-copy', '--no-folder');
-  t.same(await readdir(disk), []);
-  t.same(...(await eventually(() => heldBy(laptop), 'ABCDEFGHI')), 'last copies are kept beyond the limit');
+  t.strictSame(await musicOn(disk), await hashesIn(nas.music), 'nothing is moved off the disk');
+  t.same(...(await eventually(() => heldBy(laptop), 'ABCDEFGHI')), 'and its songs still play');
 });
 
 t.test(

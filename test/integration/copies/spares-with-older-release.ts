@@ -31,12 +31,12 @@ t.test('no copy is evicted sooner than by release 0.4.0, and no last copy at all
     wanted: fc.integer({ min: 1, max: 3 }),
     complete: fc.boolean(),
     mayLackOriginals: fc.boolean(),
-    fullCopy: fc.constantFrom('off', 'others', 'all'),
+    fullCopy: fc.boolean(),
   });
   const property = fc.property(anyHouse, anyCopy, ({ holders, present }, copy) => {
     const machines = { stays: present.counts, isDistant: (peer: typeof copy.self) => copy.distant.includes(peer) };
     const entry = { exists: true, holders, is: () => holders.owners.includes(copy.self) };
-    const rankIn = ({ Retention, worthOf }: typeof current): number => {
+    const rankIn = ({ Retention, worthOf }: typeof current, fullCopy: boolean | string): number => {
       const options = {
         self: copy.self,
         machines,
@@ -53,12 +53,12 @@ t.test('no copy is evicted sooner than by release 0.4.0, and no last copy at all
         isPinned: () => false,
         favourites: () => new Map(),
         mayLackOriginals: () => copy.mayLackOriginals,
-        fullCopy: () => copy.fullCopy,
+        fullCopy: () => fullCopy,
         offsiteRate: () => undefined,
       };
       return [...EVICTION_ORDER, 'last'].indexOf(new Retention(options as never).judge('song' as PayloadId));
     };
-    return rankIn(current) >= rankIn(released);
+    return rankIn(current, copy.fullCopy) >= rankIn(released, copy.fullCopy ? 'others' : 'off');
   });
   t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
 });

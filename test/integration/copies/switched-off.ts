@@ -1,5 +1,6 @@
 // How backup disks, and computers that are switched off, count in reports.
 import { rename } from 'node:fs/promises';
+import { basename } from 'node:path';
 import t, { type Test } from 'tap';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import { systemDisks } from '../../../storage/disks/system.ts';
@@ -67,9 +68,9 @@ t.test('a computer that is switched off counts in reports for 30 days, but never
   t.match((await hall.run('safe', 'hall')).stdout, /3 songs would be lost/);
 });
 
-t.test('replacing an unplugged disk warns about the last copies on it', async (t) => {
+t.test('forgetting an unplugged disk warns about the last copies on it', async (t) => {
   const [attic, { music: usb }] = [await withSong(t, 'attic'), await home(t)];
-  let hall = await withSong(t, 'hall');
+  let hall = await withSong(t, 'hall', { cacheBytes: 0 });
   await hall.run('storage', '--full-copy', '--folder', usb);
   await eventually(async () => (await hall.peer.core.storage.describe()).songsHere, 2);
   await attic.peer.stop();
@@ -77,9 +78,9 @@ t.test('replacing an unplugged disk warns about the last copies on it', async (t
   await hall.peer.stop();
   await rename(usb, `${usb} unplugged`);
   hall = await computer(t, 'hall', hall);
-  t.match(await hall.run('storage', '--folder', (await home(t)).music), { code: 0, stderr: /last copy of 1 song\./ });
+  t.match(await hall.run('storage', '--forget-disk', basename(usb)), { code: 0, stderr: /last copy of 1 song\./ });
 
   await rename(`${usb} unplugged`, usb);
-  await hall.run('storage', '--folder', usb);
+  await hall.run('storage', '--full-copy', '--folder', usb);
   await t.resolves(protectionIs(hall, { playable: 2 }), 'choosing it again brings the song back');
 });

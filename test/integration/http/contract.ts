@@ -103,10 +103,13 @@ export function mistakes(api: ReturnType<typeof clientOf>): Handlers<typeof star
 
 async function useBackupDisk(t: Test): Promise<void> {
   const { disk: from } = await lostHouse(t, { songs: 1, isPrivate: false });
-  const fresh = await computer(t, 'fresh');
+  const fresh = await computer(t, 'fresh', undefined, { listDrives: async () => [from] });
   const [onDisk] = (await fresh.api.post('backup-disk/list', { from })).backups;
   await fresh.api.post('backup-disk/restore', { from, backup: onDisk.path });
   await fresh.api.post('backup-disk/setup', { from, to: fresh.music });
+  await fresh.api.get('storage/drives');
+  const { id } = await fresh.api.post('storage/disks', { folder: from, beside: true });
+  await fresh.api.post('storage/disks/forget', { id });
   await fresh.peer.stop();
 }
 

@@ -20,6 +20,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { FIRST, FOURTH, type Release, RELEASES, SECOND, THIRD } from '../../fixtures/released.ts';
 import { scrobbleServer } from '../../fixtures/scrobble-server.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home, original, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -384,6 +385,7 @@ t.test(`${FOURTH}: a station, an alarm, a rename, scrobbling, the inbox and the 
 
   t.hasStrict(await api.get('inbox'), { path: inbox, quotaBytes: 5e6, isMissing: false });
   t.hasStrict((await api.get('uploads')).recent, [{ profile: 'Theo', songs: 1, albums: [{ title: 'Abroad' }] }]);
+  await settled(peer);
   t.hasStrict(await api.get('storage'), { fullCopy: true, isFolderMissing: false, songsHere: 6, songsElsewhere: 0 });
 });
 
@@ -397,6 +399,7 @@ t.test(`${FOURTH}: every song plays from the disk with the full copy when the mu
   );
   const music = join(FIXTURE, FOURTH, 'music');
   const paths = await readdir(music, { recursive: true });
+  await settled(peer);
   await eventually(async () => (await songsOf(peer)).length, 6);
   for (const { id, title } of await songsOf(peer)) {
     const path = paths.find((path) => path.endsWith(`${title}.opus`)) ?? '';

@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { flac } from '../../fixtures/audio.ts';
+import { onDisk } from '../../fixtures/backup-disks.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { failWith, stall } from '../../fixtures/faulty-disk.ts';
 import { eventually } from '../../fixtures/listener.ts';
@@ -61,7 +62,7 @@ t.test('a restore names the disk that failed, and calls nothing damaged', async 
     return restore.latest;
   };
   t.match(await run(failWith('EFBIG', to, ['write'])), { missing: 1, problems: [{ detail: /FAT32/ }] });
-  t.match(await run(failWith('ETIMEDOUT', disk, ['read'])), { error: /usb.*not responding/, missing: 0 });
+  t.match(await run(failWith('ETIMEDOUT', onDisk(disk, 'Music'), ['read'])), { error: /usb.*not responding/, missing: 0 });
   t.match(await run(), { state: 'done', restored: 1 });
   t.same(Object.values(await hashesIn(to)), Object.values(await hashesIn(folders.music)));
 });

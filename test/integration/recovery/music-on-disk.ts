@@ -1,9 +1,10 @@
 // Copies keep people's own file names, and a backup disk rebuilds the music folder by itself.
-import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { UNKNOWN_MS } from '../../../peer/copies/keeping.ts';
+import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
+import { bytesIn, caughtUp, fill, limitSize, musicOn, onDisk } from '../../fixtures/backup-disks.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
@@ -23,13 +24,6 @@ const FILES = {
   'rips/my rip.cue': `REM COMMENT "mine"\n${cueSheet('image.flac', ['Quay', 'Buoy'])}`,
   'voice.ogg': await ogg({ tags: tags('Voice') }),
 };
-
-async function fill(folder: string, files: Record<string, string | Buffer>): Promise<void> {
-  for (const [path, bytes] of Object.entries(files)) {
-    await mkdir(dirname(join(folder, path)), { recursive: true });
-    await writeFile(join(folder, path), bytes);
-  }
-}
 
 const beside = ({ music }: Pick<Computer, 'music'>, name: string): string => join(dirname(music), name);
 
@@ -60,13 +54,13 @@ t.test('the disk alone restores the only computer, and a new installation leaves
   const { laptop, disk, files } = await withDisk(t);
   await laptop.peer.stop();
   for (const folder of [laptop.data, laptop.music]) await rm(folder, { recursive: true });
-  const old = join(disk, 'spotify-peer copies (laptop)');
+  const old = onDisk(disk);
   const before = await hashesIn(old);
   t.match(await readFile(join(old, 'README.txt'), 'utf8'), /not encrypted.*restore --from/s);
   t.match(await laptop.run('restore', '--from', disk), { code: 0, stdout: /gym\/same.flac.*5 songs .* from laptop/s });
 
   const fresh = await computer(t, 'laptop');
-  t.match(await fresh.run('storage', '--full-copy', '--folder', disk), { code: 0, stdout: /copies \(laptop 2\)/ });
+  t.match(await fresh.run('storage', '--full-copy', '--folder', disk), { code: 1, stderr: /another library/ });
   await fresh.peer.core.restore.start({ from: disk, to: fresh.music });
   await eventually(async () => fresh.peer.core.restore.latest?.state, 'done');
   t.strictSame(await hashesIn(fresh.music), files);
@@ -108,11 +102,12 @@ t.test('a lost database evicts nothing from the disk', async (t) => {
   await mkdir(laptop.music);
   const clock = new SkippingClock();
   const again = await computer(t, 'laptop', laptop, { clock });
-  const { copies, cache } = await again.peer.core.session();
-  await copies.keeping.settled();
-  clock.skip(2 * UNKNOWN_MS);
-  await cache.chunks.resize(0);
-  t.equal(cache.chunks.songs, 4);
+  await caughtUp(again);
+  await clock.skip(2 * TRASH_KEPT_MS);
+  limitSize(t, disk, bytesIn(disk));
+  await fill(again.music, { 'new.flac': song('New', 340) });
+  t.match(await caughtUp(again), [{ state: 'full' }]);
+  t.strictSame(await musicOn(disk), files);
   if (t.passing()) await holds(t, disk, files);
 });
 

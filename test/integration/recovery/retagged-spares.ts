@@ -6,9 +6,9 @@ import type { SongId } from '../../../lib/ids.ts';
 import { openDatabase, section } from '../../../storage/database.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
+import { caughtUp } from '../../fixtures/backup-disks.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
-import { protectionIs } from '../../fixtures/protection.ts';
 import { bytesOf, home, original, songsOf, tags } from '../../fixtures/whole-peer.ts';
 
 const FILES = {
@@ -110,8 +110,9 @@ t.test('a spare on an unplugged disk is listed in the trash, and plays after mis
   const { laptop, nas: first, before, retag } = await house(t);
   const { music: usb } = await home(t);
   await first.run('storage', '--full-copy', '--folder', usb);
-  await protectionIs(first, { songs: 3 });
+  t.match(await caughtUp(first), [{ songs: 3 }]);
   await first.peer.stop();
+  await rm(join(first.data, 'cache'), { recursive: true });
   await rename(usb, `${usb} unplugged`);
   // Otherwise the NAS would make new copies in its data folder.
   let nas = await computer(t, 'nas', first, { background: new BackgroundControl().hold('copies') });

@@ -3,6 +3,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { ALBUMS, fill, onDisk } from '../../fixtures/backup-disks.ts';
 import { Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree } from '../network.ts';
@@ -56,5 +57,14 @@ t.test(
     t.match(await run('storage', '--folder', USB), { code: 0, stdout: /playlists +off/ });
     await shows('storage', /complete, 3 songs/);
     t.match(await run('restore', '--from', USB, '--to', '/run/restored'), { code: 0, stdout: /Restored 3 of 3/ });
+
+    await fill(musicFolder(host), ALBUMS);
+    await shows('storage', /complete, 7 songs/);
+    await peer.process.kill();
+    t.match(
+      await host.exec('diff', ['-r', musicFolder(host), onDisk(USB, 'Music')]),
+      { code: 0 },
+      'diff -r finds no difference',
+    );
   },
 );

@@ -21,6 +21,11 @@ export class OpenFiles {
   /** In order of use. */
   readonly #slots = new Map<string, Slot>();
   #sweep: NodeJS.Timeout | undefined;
+  readonly #idleMs: Millis;
+
+  constructor(idleMs = IDLE_MS) {
+    this.#idleMs = idleMs;
+  }
 
   /** @param key names the file, and the version of it when an older one may still be open */
   async use<T>(key: string, open: () => Promise<FileHandle>, work: (handle: FileHandle) => Promise<T>): Promise<T> {
@@ -40,7 +45,7 @@ export class OpenFiles {
       slot.users--;
       slot.idleSince = performance.now();
       if (slot.users === 0) slot.dropped?.();
-      this.#sweep ??= setTimeout(() => this.#closeIdle(), IDLE_MS).unref();
+      this.#sweep ??= setTimeout(() => this.#closeIdle(), this.#idleMs).unref();
     }
   }
 
@@ -71,8 +76,8 @@ export class OpenFiles {
 
   #closeIdle(): void {
     const now = performance.now();
-    for (const [key, slot] of this.#slots) if (slot.users === 0 && now - slot.idleSince >= IDLE_MS / 2) void this.drop(key);
-    this.#sweep = this.#slots.size === 0 ? undefined : setTimeout(() => this.#closeIdle(), IDLE_MS).unref();
+    for (const [key, slot] of this.#slots) if (slot.users === 0 && now - slot.idleSince >= this.#idleMs / 2) void this.drop(key);
+    this.#sweep = this.#slots.size === 0 ? undefined : setTimeout(() => this.#closeIdle(), this.#idleMs).unref();
   }
 }
 

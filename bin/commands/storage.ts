@@ -100,8 +100,8 @@ async function moveCopies(client: Client, current: StorageJson, options: Storage
     const remedy =
       'To keep that music in your library, choose that disk again when it is connected, and then move the copies.';
     process.stderr.write(`${onlyThereText(current.backupDisk.onlyThere)} ${remedy}\n`);
-    await confirm('Switch to another folder without it?', options);
   }
+  if (isCache && current.isFolderMissing) await confirm('Switch to another folder without it?', options);
   const before = current.isFolderChosen ? await dataOnDisk(client) : undefined;
   // With full copy still on, the folder would become a backup disk.
   if (folder && fullCopy === false && current.backupDisks)

@@ -26,7 +26,7 @@ function stateText(disk: DiskJson): string {
   const left = plural(disk.songsLeft, 'song');
   const run = `run this on ${printable(disk.computer.name)}: ${program} storage --full-copy --folder DIR`;
   return {
-    copying: `is catching up, with ${formatBytes(disk.bytesLeft)} to go.`,
+    copying: disk.bytesLeft === 0 ? 'is catching up.' : `is catching up, with ${formatBytes(disk.bytesLeft)} to go.`,
     complete: 'is up to date.',
     waiting: `is waiting for ${left} that can't be fetched right now.`,
     full: `is full, and needs ${formatBytes(disk.neededBytes)} more. Free up space on it, or add a larger disk.`,

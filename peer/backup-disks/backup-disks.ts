@@ -174,7 +174,7 @@ export class BackupDisks extends EventEmitter<Events> {
   async notice(): Promise<void> {
     await this.#looking.runNow();
     if (this.#connected.size === 0) return;
-    await Promise.all(this.connected.map((disk) => disk.inspected()));
+    await Promise.all(this.connected.map((disk) => disk.recheck()));
     await this.#options.ownRegisters.settled();
   }
 

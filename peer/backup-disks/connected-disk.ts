@@ -36,6 +36,8 @@ const RETRY_MS: Millis = 60_000;
 const RETRY_MS_PER_SONG: Millis = 50;
 /** Nor does anything announce that somebody has changed its files. */
 const INSPECT_MS: Millis = 86_400_000;
+/** For somebody who asks, the files are compared sooner: after ten minutes for 20,000 of them. */
+const RECHECK_MS = { min: 10_000, perFile: 30 };
 
 export interface ConnectedDiskOptions extends CatchUpOptions {
   readonly clock: Clock;
@@ -78,6 +80,7 @@ export class ConnectedDisk {
   readonly #incomplete = new Set<SongId>();
   #inspection: Promise<void> | undefined;
   #inspectedAt: Millis = -Infinity;
+  #recheckedAt: Millis = 0;
   #isAllChanged = true;
   #isConverted = false;
   #isStrict: boolean | undefined;
@@ -155,8 +158,25 @@ export class ConnectedDisk {
   }
 
   /** Resolves when its files were first compared with its index, from when on they count. */
-  inspected(): Promise<void> {
+  #inspected(): Promise<void> {
     return (this.#inspection ??= this.#inspect().catch((error: unknown) => this.#failed(error)));
+  }
+
+  /** Makes sure that a disk that is reported as complete still has its files. */
+  async recheck(): Promise<void> {
+    await this.#inspected();
+    const { clock } = this.#options;
+    const { entries } = this.backup.index;
+    if (
+      this.state !== 'complete' ||
+      clock.now() - this.#recheckedAt < RECHECK_MS.min + entries.size * RECHECK_MS.perFile
+    )
+      return;
+    this.#recheckedAt = clock.now();
+    const inspecting = this.#task.exclusive(() => this.backup.inspect([...entries.values()]));
+    if (!(await inspecting.catch(() => true))) return;
+    this.review();
+    this.#options.onProgress(this);
   }
 
   songsChanged(songs: Iterable<SongId>): void {
@@ -199,14 +219,14 @@ export class ConnectedDisk {
     await this.backup.inspect([...this.backup.index.entries.values()]);
     this.roomBytes = await roomIn(this.root);
     await this.#options.catalog.complete();
-    this.#inspectedAt = this.#options.clock.now();
+    this.#inspectedAt = this.#recheckedAt = this.#options.clock.now();
     this.#isAllChanged = true;
     this.#options.onProgress(this);
   }
 
   async #run(signal: AbortSignal): Promise<void> {
     const { clock, machine, onProgress } = this.#options;
-    await this.inspected();
+    await this.#inspected();
     if (clock.now() - this.#inspectedAt >= INSPECT_MS) await this.#inspect();
     const suspects = [...this.#suspects].flatMap((key) => this.backup.index.entries.get(key) ?? []);
     this.#suspects.clear();

@@ -24,13 +24,16 @@ export interface DiskReportsOptions {
   readonly clock: Clock;
   readonly database: Database;
   readonly known: KnownDisks;
-  readonly catalog: Pick<Catalog, 'complete' | 'encodings' | 'leaves' | 'library'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'counts' | 'encodings' | 'leaves' | 'library'>;
   readonly members: Pick<Members, 'isOnline' | 'nameOf'>;
   readonly places: Pick<Places, 'recent' | 'seenAt'>;
   readonly connected: ReadonlyMap<string, ConnectedDisk>;
   /** The disks that were found, but can't be used. */
   readonly unusable: ReadonlyMap<string, Partial<DiskReport>>;
 }
+
+/** An open page asks after every batch of a catch-up, and counting each time would slow that down. */
+const REST_MS_PER_SONG = 0.5;
 
 interface Tally {
   songs: number;
@@ -48,6 +51,7 @@ export class DiskReports {
   /** The number of songs by their holders, and then by the ids of the disks that have them. */
   #groups = new Map<string, Map<string, number>>();
   #isCounted = false;
+  #restsUntil = 0;
 
   constructor(options: DiskReportsOptions) {
     this.#options = options;
@@ -150,9 +154,12 @@ export class DiskReports {
   count(): Promise<void> {
     return this.#queue.run(async () => {
       if (this.#own.length > 0) await this.#options.catalog.complete();
-      if (this.#isCounted) return;
+      const startedAt = performance.now();
+      const isCopying = [...this.#options.connected.values()].some(({ state }) => state === 'copying');
+      if (this.#isCounted || (isCopying && startedAt < this.#restsUntil)) return;
       this.#isCounted = true;
       await this.#count();
+      this.#restsUntil = performance.now() + this.#options.catalog.counts.songs * REST_MS_PER_SONG;
     });
   }
 

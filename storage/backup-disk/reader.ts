@@ -17,11 +17,13 @@ import { type IndexedSong, type IndexEntry, isTagsOnly } from './entry.ts';
 import { parseHashes, type SongHashes } from './song-hashes.ts';
 
 const SONGS_REMEMBERED = 16;
+/** A disk with an open file can't be ejected. */
+const KEEP_OPEN_MS = 200;
 
 export class BackupReader {
   readonly backup: Backup;
   readonly files: LocalFiles;
-  readonly #openFiles = new OpenFiles();
+  readonly #openFiles = new OpenFiles(KEEP_OPEN_MS);
   readonly #hashes = new LRUCache<FileId, SongHashes>({ max: SONGS_REMEMBERED });
   readonly #onSuspect: (entry: IndexEntry) => void;
 

@@ -181,6 +181,14 @@ t.test('the disk and the music folder repair each other', async (t) => {
   t.strictSame([await musicOn(disk), await hashesIn(laptop.music)], [before, before]);
 });
 
+t.test('an album that is removed from the connected disk is written again', async (t) => {
+  const { laptop, disk, clock } = await laptopWithDisk(t);
+  await rm(onDisk(disk, 'Music/Kites'), { recursive: true });
+  await clock.skip(30_000);
+  await caughtUp(laptop);
+  t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
+});
+
 t.test('a lost index is rebuilt without copying anything twice', async (t) => {
   const { laptop, disk, parts } = await laptopWithDisk(t);
   await laptop.peer.stop();

@@ -39,6 +39,7 @@ async function laptop(t: Test) {
       database,
       known: { all: [{ ...disk, computer: self }] } as unknown as KnownDisks,
       catalog: {
+        counts: { songs: 0, ownSongs: 0, albums: 0, artists: 0 },
         complete: async () => undefined,
         leaves: () => false,
         library: async () => library,

@@ -5,7 +5,6 @@
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
@@ -13,7 +12,7 @@ import { type Network, networkHash } from '../../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
-import type { Clock, Millis } from '../../../lib/time.ts';
+import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
 import { FOLDER_MODE, USER_DATA } from '../../../storage/backup-disk/layout.ts';
 import { type Database, type Section, section, written } from '../../../storage/database.ts';
 import { exists, makeFolder } from '../../../storage/files/durable.ts';
@@ -163,7 +162,7 @@ export class DiskBackups {
     if ([...this.#attempts.values()].some(isWorthRenewing)) {
       this.#renew(isWorthRenewing);
       const saving = this.#task.exclusive(() => this.#saveAll()).catch(() => undefined);
-      await Promise.race([saving, sleep(STOP_WAIT_MS, undefined, { ref: false })]);
+      await Promise.race([saving, sleep(this.#options.clock, STOP_WAIT_MS, this.#stopping.signal)]);
     }
     this.#stopping.abort();
     this.#writing?.destroy();

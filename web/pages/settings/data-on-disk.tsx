@@ -1,5 +1,6 @@
 // Whether the backup disk also gets everyone's playlists, likes and history.
 import type { VNode } from 'preact';
+import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Switch } from '../../components/forms/switch.tsx';
@@ -16,6 +17,11 @@ export function DataOnDisk(): VNode | null {
   return (
     <div>
       <Switch label={words.label} hint={`${words.unencrypted} ${saved}`} isOn={state.withData} save={set} />
+      {state.isOutranked && (
+        <p class="setting-fault">
+          {words.outranked} <code>{command()} restore --from DISK --with-data</code>
+        </p>
+      )}
       {state.error !== null && <p class="setting-fault">{words.failed(state.error)}</p>}
     </div>
   );

@@ -109,7 +109,7 @@ export class Settings {
   }
 
   saveCopies(changed: CopySettings): Promise<void> {
-    return this.#save({ copies: { ...this.copies, ...changed } });
+    return this.#save(() => ({ copies: { ...this.copies, ...changed } }));
   }
 
   get lans(): readonly StoredLan[] | undefined {
@@ -210,9 +210,10 @@ export class Settings {
     return houses;
   }
 
-  #save(changed: Stored): Promise<void> {
+  /** @param changed a function if the change depends on what earlier saves are still writing */
+  #save(changed: Stored | (() => Stored)): Promise<void> {
     const save = async (): Promise<void> => {
-      const stored = { ...this.#stored, ...changed };
+      const stored = { ...this.#stored, ...(typeof changed === 'function' ? changed() : changed) };
       const text = `${JSON.stringify(stored, null, 2)}\n`;
       // Most starts change nothing, and a synced write is slow on an SD card.
       const onDisk = await readFile(join(this.#folder, SETTINGS), 'utf8').catch(() => undefined);

@@ -17,6 +17,7 @@ const HEAD = /^([0-9a-f]{8}) (\d{1,15}) (\w{1,32}) /;
 const HEAD_BYTES_MAX = 64;
 const CHECKSUM_BYTES = 9;
 const NEWLINE = 0x0a;
+const BLANKS = Buffer.from(' \t\r');
 const LINES_PER_WRITE = 512;
 
 export type IndexChange = readonly [key: string, entry: IndexEntry | null];
@@ -25,14 +26,20 @@ export type IndexChange = readonly [key: string, entry: IndexEntry | null];
 async function eachLine(path: string, visit: (line: Buffer) => void): Promise<void> {
   const stats = await lstat(path);
   if (!stats.isFile() || stats.size > BACKUP_INDEX_BYTES_MAX.file) return;
+  // An editor or a file transfer may have changed the line endings.
+  const visitTrimmed = (line: Buffer): void => {
+    const end = line.findLastIndex((byte) => !BLANKS.includes(byte)) + 1;
+    if (end > 0) visit(line.subarray(0, end));
+  };
   let rest = Buffer.alloc(0);
   for await (const block of blocksOf(path)) {
     rest = Buffer.concat([rest.byteLength > BACKUP_INDEX_BYTES_MAX.line ? rest.subarray(0, 1) : rest, block]);
     for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
-      if (end > 0) visit(rest.subarray(0, end));
+      visitTrimmed(rest.subarray(0, end));
       rest = rest.subarray(end + 1);
     }
   }
+  visitTrimmed(rest);
 }
 
 function entryIn(json: string): IndexEntry | undefined {

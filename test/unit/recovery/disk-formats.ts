@@ -1,5 +1,5 @@
 // Restores from backups of ordinary files, from half-converted disks, and from disks with several libraries.
-import { rename, rm, stat } from 'node:fs/promises';
+import { readFile, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { filesOf, pathsFor } from '../../../peer/recovery/disk/house-files.ts';
@@ -94,6 +94,15 @@ t.test('files that no index lists are copied, and counted as unverified', async 
   t.match(await restore(), { songs: 2, existing: 2, unverified: 3 });
   await restore({ withDeleted: true });
   t.strictSame(await restored(), { ...added, '1.mp3': 'one', '3.mp3': 'three' });
+});
+
+t.test('an index still verifies after an editor has changed its line endings', async (t) => {
+  const { backup, restore } = await writtenDisk(t);
+  const { root, song } = await backup();
+  for (const text of 'ab') await song(`${text}.mp3`, text);
+  for (const path of [1, 2].map((copy) => join(root, OURS, `index-${copy}.txt`)))
+    await put(path, (await readFile(path, 'utf8')).trim().replaceAll('\n', ' \r\n'));
+  t.match(await restore(), { restored: 2, unverified: 0 });
 });
 
 t.test('a half-converted disk is one library, which a restore hands on', async (t) => {

@@ -177,3 +177,34 @@ t.test('the disk takes over from a leaving computer, although the cache has no r
   await caughtUp(laptop, desk);
   t.match(await desk.run('leave'), { code: 0, stdout: /verified/ });
 });
+
+t.test('consent holds when the house goes private, but not in another house', async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t);
+  await laptop.api.post('storage/disks', { folder: disk, withData: true });
+  await laptop.api.post('network/close', {});
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.match(await caughtUp(laptop), [{ state: 'complete', songs: 5, withData: true }]);
+  const to = (await home(t)).music;
+  await laptop.run('restore', '--from', disk, '--to', to);
+  t.strictSame(await hashesIn(to), await hashesIn(laptop.music));
+
+  const friend = await computer(t, 'friend');
+  await friend.api.post('network/close', {});
+  await laptop.api.post('network/join', { code: (await friend.api.get('network')).code });
+  await caughtUp(laptop, friend);
+  t.match(await caughtUp(laptop, friend), [{ state: 'complete', songs: 5, withData: false }]);
+});
+
+t.test('an album that is kept on the laptop is copied off the disk, and plays without it', async (t) => {
+  const { laptop, disk, drawer } = await laptopWithDisk(t);
+  const desk = await withMusic(t, 'desk', { 'desk.flac': song(6) });
+  await caughtUp(laptop, desk);
+  await desk.peer.stop();
+  const { songs } = await laptop.api.get('songs');
+  const { albumId } = songs.find(({ title }: { title: string }) => title === 'Song 6');
+  await laptop.api.post('pins/collections', { kind: 'album', id: albumId, pinned: true });
+  await caughtUp(laptop);
+  await rename(disk, drawer);
+  await caughtUp(laptop);
+  t.equal((await laptop.api.get('safe')).protection.playable, 5);
+});

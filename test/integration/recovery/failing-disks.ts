@@ -62,7 +62,10 @@ t.test('a restore names the disk that failed, and calls nothing damaged', async 
     return restore.latest;
   };
   t.match(await run(failWith('EFBIG', to, ['write'])), { missing: 1, problems: [{ detail: /FAT32/ }] });
-  t.match(await run(failWith('ETIMEDOUT', onDisk(disk, 'Music'), ['read'])), { error: /usb.*not responding/, missing: 0 });
+  t.match(await run(failWith('ETIMEDOUT', onDisk(disk, 'Music'), ['read'])), {
+    error: /usb.*not responding/,
+    missing: 0,
+  });
   t.match(await run(), { state: 'done', restored: 1 });
   t.same(Object.values(await hashesIn(to)), Object.values(await hashesIn(folders.music)));
 });

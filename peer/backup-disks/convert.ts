@@ -9,6 +9,7 @@ import { readLabel } from '../../storage/cache/labels.ts';
 import { USED_FILE } from '../../storage/cache/other-caches.ts';
 import { namesOfSongs, payloadOfName, readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
 import { isDiskFull } from '../../storage/disks/room.ts';
+import { syncFolder } from '../../storage/files/durable.ts';
 import { readdir, rm, rmdir, statfs } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -190,8 +191,11 @@ export class Conversion {
     if (needed.size > 0) return;
     await this.#remove([USED_FILE]);
     await rmdir(this.#cache).catch(() => undefined);
-    await removeNoteIfAlone(dirname(this.#cache));
-    await rmdir(dirname(this.#cache)).catch(() => undefined);
+    const folder = dirname(this.#cache);
+    await removeNoteIfAlone(folder);
+    await syncFolder(folder);
+    await rmdir(folder).catch(() => undefined);
+    await syncFolder(dirname(folder));
   }
 
   /** Audio that was retagged, or has lost its tags, may still be all that is left of a song. */
@@ -210,5 +214,7 @@ export class Conversion {
   async #remove(names: readonly string[]): Promise<void> {
     await this.#bench.backup.check();
     for (const name of names) await rm(join(this.#cache, name), { force: true });
+    // FAT could otherwise keep old names whose blocks go to new files, which removing them again would damage.
+    await syncFolder(this.#cache);
   }
 }

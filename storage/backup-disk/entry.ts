@@ -61,7 +61,7 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Numb
 const isInside = (path: unknown): path is string =>
   typeof path === 'string' && !path.includes('\0') && !path.split(/[/\\]/).includes('..');
 
-const isBackupPath = (path: unknown): boolean =>
+export const isBackupPath = (path: unknown): boolean =>
   isInside(path) && [MUSIC, DELETED, OLD_TAGS].some((folder) => path.startsWith(`${folder}/`));
 
 export function parseEntry(value: unknown): IndexEntry | undefined {

@@ -1,5 +1,6 @@
 // Adds, moves and removes the files of a backup. A power cut at any point loses no file that the index lists, and no
-// file is replaced, or removed unless it is still the one that was written.
+// file is replaced, or removed unless it is still the one that was written. Removals are synced too, because FAT could
+// otherwise keep a name whose blocks go to another file.
 import { join, posix } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { randomHalfId } from '../../lib/ids.ts';
@@ -10,6 +11,7 @@ import { lstat, mkdir, open, rm, rmdir, unlink, writeFile } from '../gate/fs.ts'
 import { foldedPath } from './backup-index.ts';
 import { type Backup, expectedOf, HASHES } from './backup.ts';
 import type { IndexEntry } from './entry.ts';
+import { noteRenames, undoHalfRenames } from './half-renames.ts';
 import { DELETED, furnish, INCOMING, MUSIC, OURS } from './layout.ts';
 import { SongHasher } from './song-hashes.ts';
 
@@ -37,6 +39,7 @@ export class BackupWriter {
   readonly #reserved = new Set<string>();
   readonly #knownFolders = new Set(['.']);
   readonly #unsyncedFolders = new Set<string>();
+  #hasNewFolders = false;
 
   /** Use a new writer after a failure. */
   constructor(backup: Backup) {
@@ -47,6 +50,7 @@ export class BackupWriter {
   async prepare(): Promise<boolean> {
     const { root, check } = this.#backup;
     await check();
+    await undoHalfRenames(this.#backup);
     await rm(join(root, INCOMING), { recursive: true, force: true }).catch(() => undefined);
     await furnish(root);
     const path = join(root, INCOMING, 'a?b');
@@ -78,6 +82,10 @@ export class BackupWriter {
     await backup.check();
     let hashesAt = (await backup.statOf(HASHES))?.size ?? 0;
     await appendToFile(join(backup.root, HASHES), Buffer.concat(files.map(({ hashes }) => hashes)));
+    await noteRenames(
+      backup,
+      files.map(({ temporary, entry }) => [temporary, entry.path]),
+    );
     const placed: IndexEntry[] = [];
     for (const { entry, temporary, hashes } of files) {
       const isPlaced = temporary === undefined || (await this.#rename(temporary, entry.path));
@@ -112,7 +120,8 @@ export class BackupWriter {
       if (await this.#rename(from, entry.path, harmless)) {
         // FAT writes the new name with a size of 0, and corrects that only when the file itself is synced.
         await syncFile(backup.pathOf(entry.path));
-        this.#unsyncedFolders.add(posix.dirname(from));
+        // FAT also keeps the old name, which shares the data, until its folder is synced.
+        await syncFolder(backup.pathOf(posix.dirname(from)));
         moved.push(entry);
       } else refused.push({ ...entry, path: otherPathOf(entry, entry.path) });
     }
@@ -127,6 +136,7 @@ export class BackupWriter {
       await this.#backup.check();
       await this.#enter(posix.dirname(path));
       await unlink(this.#backup.pathOf(path));
+      await syncFolder(this.#backup.pathOf(posix.dirname(path)));
     }
     await this.#backup.record(ours.map(({ key }) => [key, null]));
     await this.#removeEmptyFolders(ours.map(({ path }) => path));
@@ -185,6 +195,8 @@ export class BackupWriter {
   async #rename(from: string, to: string, harmless = BAD_PATH): Promise<boolean> {
     try {
       for (const path of [from, to]) await this.#enter(posix.dirname(path));
+      // FAT could save the removal of the old name before the folder that has the new one.
+      if (this.#hasNewFolders && !from.startsWith(INCOMING)) await this.#syncFolders();
       await rename(this.#backup.pathOf(from), this.#backup.pathOf(to));
       this.#unsyncedFolders.add(posix.dirname(to));
       return true;
@@ -203,13 +215,19 @@ export class BackupWriter {
     if (!stats) {
       await mkdir(this.#backup.pathOf(folder));
       this.#unsyncedFolders.add(posix.dirname(folder));
+      this.#hasNewFolders = true;
     }
     this.#knownFolders.add(folder);
   }
 
-  async #finish(entries: readonly IndexEntry[]): Promise<void> {
+  async #syncFolders(): Promise<void> {
     await eachOf([...this.#unsyncedFolders], (folder) => syncFolder(this.#backup.pathOf(folder)));
     this.#unsyncedFolders.clear();
+    this.#hasNewFolders = false;
+  }
+
+  async #finish(entries: readonly IndexEntry[]): Promise<void> {
+    await this.#syncFolders();
     await this.#backup.save(entries);
     this.#reserved.clear();
   }
@@ -220,6 +238,7 @@ export class BackupWriter {
         for (let folder = start; ![MUSIC, OURS, '.'].includes(folder); folder = posix.dirname(folder)) {
           await rmdir(this.#backup.pathOf(folder));
           this.#knownFolders.delete(folder);
+          await syncFolder(this.#backup.pathOf(posix.dirname(folder)));
         }
       } catch {
         // The folder holds other files.

@@ -1,12 +1,15 @@
 // The files and the index of a backup, when things go wrong.
-import { readFile, readdir, symlink, writeFile } from 'node:fs/promises';
+import { link, readFile, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { randomHalfId } from '../../../lib/ids.ts';
 import { fileIdOf, payloadIdOf, sha256 } from '../../../lib/music/content.ts';
 import { Backup } from '../../../storage/backup-disk/backup.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
+import { noteRenames } from '../../../storage/backup-disk/half-renames.ts';
 import { BackupWriter } from '../../../storage/backup-disk/writer.ts';
+import { holdGate } from '../../../storage/gate/gates.ts';
+import { failWith } from '../../fixtures/faulty-disk.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 async function connect(root: string, check = async () => {}) {
@@ -87,4 +90,29 @@ t.test('a song whose path is too long, or leads through a link, is stored elsewh
   await add('Music/link/c.mp3', 'three');
   await add(`Music/${'long'.repeat(100)}.mp3`, 'four');
   t.strictSame([paths().filter((path) => path.startsWith('Music/Other/')).length, await readdir(outside)], [2, []]);
+});
+
+t.test(
+  'a new file that a power cut left under two names loses both, and a stranger at such a path stays',
+  async (t) => {
+    const { root, backup } = await withTwoSongs(t);
+    const [twin, waiting] = ['.spotify-peer/incoming/1', '.spotify-peer/incoming/2'];
+    await noteRenames(backup, [
+      [twin, 'Music/c.mp3'],
+      [waiting, 'Music/d.mp3'],
+    ]);
+    for (const path of [twin, waiting]) await writeFile(join(root, path), 'ours');
+    await link(join(root, twin), join(root, 'Music/c.mp3'));
+    await writeFile(join(root, 'Music/d.mp3'), 'added by a person');
+    await (await connect(root)).writer.prepare();
+    t.strictSame(await readdir(join(root, 'Music')), ['a.mp3', 'b.mp3', 'd.mp3']);
+  },
+);
+
+t.test('a song keeps its old name until its new folder is on the disk', async (t) => {
+  const { root, backup, writer } = await withTwoSongs(t);
+  t.teardown(holdGate(root).release);
+  t.teardown(failWith('EIO', join(root, 'Music'), ['fsync']).resume);
+  await t.rejects(writer.move([{ ...backup.index.at('Music/a.mp3')!, path: 'Music/new/a.mp3' }]), { code: 'EIO' });
+  t.strictSame(await readdir(join(root, 'Music')), ['a.mp3', 'b.mp3', 'new']);
 });

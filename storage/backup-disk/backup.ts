@@ -12,7 +12,7 @@ import { ignoreUnlessAway, readFromDisk, throwIfAway } from '../disks/away.ts';
 import { isFileError, type Pace } from '../files/read-hashes.ts';
 import { blocksOf, lstat, readFile } from '../gate/fs.ts';
 import { isShortage } from '../open-files.ts';
-import { BackupIndex } from './backup-index.ts';
+import { BackupIndex, foldedPath } from './backup-index.ts';
 import { type IndexedSidecar, type IndexEntry, isTagsOnly } from './entry.ts';
 import { type IndexChange, IndexFile } from './index-file.ts';
 import { ignoreMissing, OURS } from './layout.ts';
@@ -118,7 +118,9 @@ export class Backup {
     if (entry.movingTo !== undefined) {
       const moved = { ...entry, path: entry.movingTo, movingTo: undefined };
       const unmoved = { ...entry, movingTo: undefined, wantedPath: entry.wantedPath ?? entry.movingTo };
-      return this.#find((await this.isIntact(moved)) ? moved : unmoved, isThorough);
+      if (!(await this.isIntact(moved))) return this.#find(unmoved, isThorough);
+      const hasBothNames = foldedPath(entry.path) !== foldedPath(moved.path) && (await this.isIntact(unmoved));
+      return this.#find(hasBothNames ? { ...moved, alsoAt: entry.path } : moved, isThorough);
     }
     const stats = await this.statOf(entry.path).catch((error: unknown) => throwIfAway(this.root, error));
     if (!stats?.isFile() || (stats.size === 0 && entry.bytes > 0)) return null;

@@ -18,6 +18,8 @@ export interface IndexedFile {
   readonly path: string;
   /** Where it may be instead, because a move was interrupted. */
   readonly movingTo?: string | undefined;
+  /** Its old path, if an interrupted move has left it there too. */
+  readonly alsoAt?: string | undefined;
   /** The path that it takes as soon as that is free. Until then it has a number. */
   readonly wantedPath?: string | undefined;
   /** Its true path in a music folder, without the numbers and replaced characters that `path` may have. */
@@ -67,7 +69,7 @@ export const isBackupPath = (path: unknown): boolean =>
 export function parseEntry(value: unknown): IndexEntry | undefined {
   const entry = Object(value) as IndexEntry;
   const isValid =
-    [entry.path, entry.movingTo ?? entry.path, entry.wantedPath ?? entry.path].every(isBackupPath) &&
+    [entry.path, entry.movingTo, entry.alsoAt, entry.wantedPath].every((path) => isBackupPath(path ?? entry.path)) &&
     typeof entry.name === 'string' &&
     [entry.bytes, entry.sinceMs ?? 0].every(isCount) &&
     Number.isFinite(entry.mtimeMs) &&

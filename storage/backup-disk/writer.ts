@@ -5,9 +5,10 @@ import { join, posix } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { randomHalfId } from '../../lib/ids.ts';
 import { eachOf } from '../cache/folder.ts';
+import { roomIn } from '../disks/room.ts';
 import { appendToFile, CANNOT_SYNC, syncFile, syncFolder } from '../files/durable.ts';
 import { rename } from '../files/rename.ts';
-import { lstat, mkdir, open, rm, rmdir, unlink, writeFile } from '../gate/fs.ts';
+import { blocksOf, lstat, mkdir, open, rm, rmdir, unlink, writeFile } from '../gate/fs.ts';
 import { foldedPath } from './backup-index.ts';
 import { type Backup, expectedOf, HASHES } from './backup.ts';
 import type { IndexEntry } from './entry.ts';
@@ -17,6 +18,7 @@ import { SongHasher } from './song-hashes.ts';
 
 /** For files whose own path the disk refuses. */
 export const OTHER_FOLDER = `${MUSIC}/Other`;
+const SET_ASIDE = `${OURS}/set-aside`;
 /** How a disk refuses a path. FAT reports a folder with too many names as a full disk. */
 const BAD_PATH = ['EINVAL', 'EILSEQ', 'ENAMETOOLONG', 'ENOENT', 'ENOTDIR', 'ENOSPC'];
 
@@ -53,6 +55,8 @@ export class BackupWriter {
     await undoHalfRenames(this.#backup);
     await rm(join(root, INCOMING), { recursive: true, force: true }).catch(() => undefined);
     await furnish(root);
+    for (const entry of [...this.#backup.index.entries.values()])
+      if (entry.alsoAt !== undefined) await this.#separate({ ...entry, alsoAt: undefined }, entry.alsoAt);
     const path = join(root, INCOMING, 'a?b');
     const isStrict = await writeFile(path, '').then(
       () => false,
@@ -140,6 +144,30 @@ export class BackupWriter {
     }
     await this.#backup.record(ours.map(({ key }) => [key, null]));
     await this.#removeEmptyFolders(ours.map(({ path }) => path));
+  }
+
+  /**
+   * On FAT, the two names that an interrupted move leaves share their blocks, and removing either would damage the
+   * file. So a copy takes their place, and both are set aside for good.
+   */
+  async #separate(entry: IndexEntry, oldPath: string): Promise<void> {
+    const backup = this.#backup;
+    const newPath = entry.path;
+    const isThere = !entry.fault && !backup.index.at(oldPath) && (await backup.isIntact({ ...entry, path: oldPath }));
+    if (!isThere) return backup.save([entry]);
+    if ((await roomIn(backup.root)) < entry.bytes) return;
+    const temporary = `${INCOMING}/${randomHalfId()}`;
+    const hashes = await this.#write(temporary, entry, blocksOf(backup.pathOf(oldPath)));
+    await backup.save([{ ...entry, path: oldPath, movingTo: newPath }]);
+    await this.#setAside(newPath);
+    await this.commit([{ entry, temporary, hashes }]);
+    await this.#setAside(oldPath);
+    await this.#removeEmptyFolders([oldPath]);
+  }
+
+  async #setAside(path: string): Promise<void> {
+    await this.#rename(path, `${SET_ASIDE}/${randomHalfId()}`, []);
+    await syncFolder(this.#backup.pathOf(posix.dirname(path)));
   }
 
   async #stillOurs(entries: readonly IndexEntry[]): Promise<IndexEntry[]> {

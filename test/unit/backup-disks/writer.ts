@@ -1,5 +1,5 @@
 // The files and the index of a backup, when things go wrong.
-import { link, readFile, readdir, symlink, writeFile } from 'node:fs/promises';
+import { link, readFile, readdir, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { randomHalfId } from '../../../lib/ids.ts';
@@ -115,4 +115,15 @@ t.test('a song keeps its old name until its new folder is on the disk', async (t
   t.teardown(failWith('EIO', join(root, 'Music'), ['fsync']).resume);
   await t.rejects(writer.move([{ ...backup.index.at('Music/a.mp3')!, path: 'Music/new/a.mp3' }]), { code: 'EIO' });
   t.strictSame(await readdir(join(root, 'Music')), ['a.mp3', 'b.mp3', 'new']);
+});
+
+t.test('a song that an interrupted move left under two names gets blocks of its own', async (t) => {
+  const { root, backup } = await withTwoSongs(t);
+  const moved = join(root, 'Music/moved.mp3');
+  await backup.save([{ ...backup.index.at('Music/a.mp3')!, movingTo: 'Music/moved.mp3' }]);
+  await link(join(root, 'Music/a.mp3'), moved);
+  await (await connect(root)).writer.prepare();
+  t.strictSame(await readdir(join(root, 'Music')), ['b.mp3', 'moved.mp3']);
+  t.strictSame([await readFile(moved, 'utf8'), (await stat(moved)).nlink], ['tagsone', 1]);
+  t.strictSame((await connect(root)).paths(), ['Music/b.mp3', 'Music/moved.mp3']);
 });

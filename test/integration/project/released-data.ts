@@ -126,6 +126,9 @@ for (const release of RELEASES) {
     async (t) => {
       const peer = await open(t, release, 'attic', { music: join(music, 'attic') });
       t.hasStrict(await shownBy(peer), { ...OPEN_NETWORK, ...CLOSED_NETWORK });
+      // A pinned song on an old backup disk is converted, and then copied into the cache.
+      if (release === FOURTH)
+        await eventually(async () => (await (await peer.core.session()).copiesApi.pins())[0]?.state, 'here');
       const [pin] = await (await peer.core.session()).copiesApi.pins();
       t.match(pin, { title: 'Paper Boats', state: 'here' }, 'and the only copy of a song whose machine is gone');
       t.ok(

@@ -44,7 +44,8 @@ async function bringBack(
   const { house } = world;
   const said = new Set<string>();
   for (let tries = 1; ; tries += 1) {
-    const refusal = await start().then(
+    // A job first checks the backup disks, which waits for a catch-up that is being held back.
+    const refusal = await house.time.during(start()).then(
       () => undefined,
       (error: unknown) => (codeOf(error) === 'NOT_FOUND' ? messageOf(error) : Promise.reject(error)),
     );

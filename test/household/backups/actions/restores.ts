@@ -21,7 +21,8 @@ async function restoreSongs(
 ): Promise<number> {
   const { house } = world;
   const client = house.client(computer);
-  await client.api('POST /api/restore', { body: { from: house.places.folderOf(disk), to, withDeleted } });
+  const body = { from: house.places.folderOf(disk), to, withDeleted };
+  await house.time.during(client.api('POST /api/restore', { body }));
   await finished(world, computer, 'restore');
   const files = house.disks.originalsIn(to);
   const expected = [...disk.reportedSongs].flatMap(([song, one]) => (withDeleted || mustBeInMusic(one) ? song : []));

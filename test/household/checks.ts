@@ -83,7 +83,7 @@ async function viewOf({ house }: World, computer: string): Promise<View> {
     client.search('', 1_000),
     client.api('GET /api/stars', { query: { profile: PROFILE } }),
     client.api('GET /api/playlists'),
-    client.api('GET /api/trash'),
+    house.time.during(client.api('GET /api/trash')),
     client.api('GET /api/playlists/deleted'),
     client.api('GET /api/safe'),
   ]);

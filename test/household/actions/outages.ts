@@ -45,7 +45,7 @@ async function playFrom(world: World, computer: string, holdings: readonly Holdi
 async function verdicts({ house, model }: World): Promise<string[]> {
   const found: string[] = [];
   for (const { name } of model.online) {
-    const { songs } = await house.client(name).api('GET /api/trash');
+    const { songs } = await house.time.during(house.client(name).api('GET /api/trash'));
     const { verification } = await house.peer(name).core.status({ copies: false });
     const isDamaged = (title: string) => model.originalsOn(name).some((file) => file.song === title && !file.isIntact);
     for (const { title } of songs)

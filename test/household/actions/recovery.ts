@@ -249,7 +249,7 @@ export const RECOVERY_ACTIONS = {
     tell: ({ computer }) => `The trash is emptied on ${computer}.`,
     async run({ house, model }, { computer }) {
       const client = house.client(computer);
-      const listed = new Set((await client.api('GET /api/trash')).songs.map(({ id }) => id));
+      const listed = new Set((await house.time.during(client.api('GET /api/trash'))).songs.map(({ id }) => id));
       await client.api('POST /api/trash/empty');
       for (const [song, deletion] of model.networkOf(computer).deletedSongs) {
         deletion.mayGo ||= listed.has(model.song(song).id ?? '');

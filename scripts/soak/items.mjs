@@ -13,6 +13,7 @@ const STORIES_PER_ITEM = 20;
 const LONG_ITEMS = { unit: 1, integration: 2, browser: 2, lab: 5, audio: 4 };
 /** The groups of trials that the release check leaves out. */
 const MACHINE_TRIALS = ['inhibitor', 'file-systems', 'saves', 'full-copy', 'share', 'service'];
+const BACKUP_DISK_TRIALS = ['catch-up', 'conversion', 'many-songs'];
 const canRunMachines = process.platform === 'linux' && process.arch === 'x64' && process.getuid?.() === 0;
 
 /**
@@ -46,6 +47,7 @@ export const ITEMS = [
   })),
   ...Object.entries(LONG_ITEMS).flatMap(([suite, count]) => longFormsOfSuite(suite, count)),
   ...(canRunMachines ? [unseeded('machines', [MACHINES, ...MACHINE_TRIALS])] : []),
+  ...(canRunMachines ? BACKUP_DISK_TRIALS.map((group) => unseeded(`machines-${group}`, [MACHINES, group])) : []),
   // Mutants keep their seeds. With new ones, a mutant could get away by chance, and no fix would close that failure.
   unseeded('mutants-all', ['scripts/mutants.mjs']),
   unseeded('mutants-household', [HOUSEHOLD, '1', '400', '--mutants']),

@@ -1,5 +1,7 @@
 // A computer in qemu, on the cable of one of the lab's hosts. It is controlled through SSH and qemu's monitor.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -8,6 +10,7 @@ import type { Host } from '../../../lab/lab.ts';
 import type { Result } from '../../../lab/machine.ts';
 import type { Running } from '../../../lab/running.ts';
 import { scratch, system } from './prepare.ts';
+import { filesIn } from './songs.ts';
 import { eventually, HANG_MS } from './wait.ts';
 
 export const GUEST_ADDRESS = '10.99.0.100';
@@ -85,6 +88,12 @@ export class Guest {
     return stdout.trim();
   }
 
+  /** Waits until a shell command succeeds. */
+  async until(condition: string): Promise<void> {
+    // It pauses by reading from a silent pipe, because starting `sleep` takes a tenth of a second of the processor.
+    await this.run(`exec 3<> <(:); until ${condition}; do read -t 0.3 -u 3 || true; done`);
+  }
+
   async writeFiles(folder: string, files: readonly { name: string; bytes: Buffer }[]): Promise<void> {
     const lines = files.map(({ name, bytes }) => `base64 -d >"${name}" <<END\n${bytes.toString('base64')}\nEND\n`);
     await this.run(`mkdir -p "${folder}"; cd "${folder}"; sh -e; sync -- * . ..; sync -f .`, { input: lines.join('') });
@@ -92,16 +101,23 @@ export class Guest {
 
   /** The contents of all files below a folder, by path. */
   async readFiles(folder: string): Promise<Map<string, Buffer>> {
-    const output = await this.run(String.raw`find ${folder} -type f -printf '\0%P\0' -exec base64 {} ';'`);
-    const [, ...parts] = output.split('\0');
-    return new Map(parts.flatMap((path, i) => (i % 2 ? [] : [[path, Buffer.from(parts[i + 1] ?? '', 'base64')]])));
+    const archive = await this.run(`cd ${folder}; tar --create --hard-dereference . | base64`);
+    const copy = mkdtempSync(join(this.#host.directory, 'files-'));
+    execFileSync('tar', ['--extract', '--touch'], { cwd: copy, input: Buffer.from(archive, 'base64') });
+    return filesIn(copy);
   }
 
   async plug(serial: string, image: string): Promise<void> {
     const id = `usb${++this.#plugs}`;
-    this.#devices.set(serial, id);
     await this.#monitor(`drive_add 0 if=none,id=${id}-drive,file=${image},format=raw,cache=unsafe`);
     await this.#monitor(`device_add usb-storage,id=${id},drive=${id}-drive,serial=${serial}`);
+    this.#devices.set(serial, id);
+  }
+
+  /** 0 means no limit. */
+  limitWrites(serial: string, { bytesPerSecond = 0, perSecond = 0 }): Promise<void> {
+    const drive = `${this.#devices.get(serial)}-drive`;
+    return this.#monitor(`block_set_io_throttle ${drive} 0 0 ${bytesPerSecond} 0 0 ${perSecond}`);
   }
 
   async unplug(serial: string): Promise<void> {

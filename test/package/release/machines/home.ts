@@ -1,13 +1,13 @@
 // What each group of trials starts with: an empty library on Anna's service in the guest, and on a second computer.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Lab } from '../../../lab/lab.ts';
 import { musicFolder } from '../../../lab/music.ts';
 import { type Peer, startPeer } from '../../../lab/peers.ts';
 import { Guest, GUEST_ADDRESS } from './guest.ts';
 import { RemotePeer } from './remote-peer.ts';
-import { type Song, writeSongs } from './songs.ts';
+import { filesIn, type Song, writeSongs } from './songs.ts';
 import { type Format, UsbDisk } from './usb-disk.ts';
 import { eventually } from './wait.ts';
 
@@ -46,6 +46,7 @@ async function reset(guest: Guest): Promise<void> {
   if (!guest.isOn) await guest.boot();
   await guest.run(`${ANNAS_SYSTEMCTL} stop spotify-peer || true
     [ ! -d ${GUEST_DATA} ] || find ${GUEST_DATA} -mindepth 1 ! -name identity.pem ! -name code-cache -delete
+    umount --quiet /opt/build/program || true
     umount --lazy --all --types vfat,exfat,fuseblk,cifs`);
   await guest.unplugAll();
 }
@@ -58,8 +59,10 @@ async function startService(guest: Guest): Promise<string> {
   return guest.run(`cd ${GUEST_DATA}; until [ -s running.json ]; do sleep 1; done; sync; cat token`);
 }
 
-export async function createHome({ lab, guest }: Machines, name: string): Promise<Home> {
+/** @param options.isReleased whether the guest runs release 0.5, until `upgrade` */
+export async function createHome({ lab, guest }: Machines, name: string, { isReleased = false } = {}): Promise<Home> {
   await reset(guest);
+  if (isReleased) await guest.run('mount --bind /opt/released /opt/build/program');
   const host = lab.host(HOSTS.desk);
   const [deskMusic, data] = [musicFolder(host, `${name}-music`), join(host.directory, name)];
   const peer = await RemotePeer.connect(host, { address: GUEST_ADDRESS, token: await startService(guest) });
@@ -70,11 +73,22 @@ export async function createHome({ lab, guest }: Machines, name: string): Promis
   return { lab, guest, peer, desk, deskMusic, deskProcess: started.process };
 }
 
-/** Boots the guest, and waits until its peer has started by itself. */
-export async function switchOn({ guest, peer }: Home): Promise<void> {
-  await guest.boot();
+async function untilStarted({ peer }: Home): Promise<void> {
   const read = () => peer.client.status().catch(() => undefined);
   await eventually('the service has started', read, (status) => status?.catalog.scanning === false);
+}
+
+/** Boots the guest, and waits until its peer has started by itself. */
+export async function switchOn(home: Home): Promise<void> {
+  await home.guest.boot();
+  await untilStarted(home);
+}
+
+export async function upgrade(home: Home): Promise<void> {
+  await home.guest.run(`${ANNAS_SYSTEMCTL} stop spotify-peer
+    umount /opt/build/program
+    ${ANNAS_SYSTEMCTL} start spotify-peer`);
+  await untilStarted(home);
 }
 
 export async function addToDesk({ desk, deskMusic, peer }: Home, songs: readonly Song[]): Promise<string[]> {
@@ -89,19 +103,19 @@ export async function newDisk({ guest }: Home, format: Format, options?: string)
   return disk;
 }
 
-/** The files that another computer can restore from the image of an unplugged disk with copies. */
-export async function restorableFrom({ lab, desk }: Home, disk: UsbDisk): Promise<Map<string, Buffer>> {
+/** What another computer can restore from the files of a disk. */
+export async function restorableFrom(
+  { lab, desk }: Home,
+  files: ReadonlyMap<string, Buffer>,
+): Promise<Map<string, Buffer>> {
   const from = mkdtempSync(join(lab.directory, 'disk-'));
   const to = `${from}-restored`;
-  for (const [path, bytes] of await disk.files()) {
-    mkdirSync(dirname(join(from, path)), { recursive: true });
-    writeFileSync(join(from, path), bytes);
-  }
-  await desk.command('restore', '--from', from, '--to', to);
-  const paths = readdirSync(to, { recursive: true, encoding: 'utf8' });
-  return new Map(
-    paths.filter((path) => statSync(join(to, path)).isFile()).map((path) => [path, readFileSync(join(to, path))]),
+  writeSongs(
+    from,
+    [...files].map(([name, bytes]) => ({ name, bytes })),
   );
+  await desk.command('restore', '--from', from, '--to', to);
+  return filesIn(to);
 }
 
 /** Reports one claim. Later trials still run if it fails. */

@@ -7,9 +7,12 @@ import '../../../lab/world.ts';
 import assert from 'node:assert/strict';
 import { messageOf } from '../../../../lib/errors.ts';
 import { createHome, createMachines, type Home, type Trial } from './home.ts';
+import { catchUp } from './trials/catch-up.ts';
+import { conversion } from './trials/conversion.ts';
 import { fileSystems } from './trials/file-systems.ts';
 import { fullCopy } from './trials/full-copy.ts';
 import { inhibitor } from './trials/inhibitor.ts';
+import { manySongs } from './trials/many-songs.ts';
 import { powerCut } from './trials/power-cut.ts';
 import { pulledDisks } from './trials/pulled-disks.ts';
 import { saves } from './trials/saves.ts';
@@ -23,11 +26,14 @@ const GROUPS: Readonly<Record<string, (home: Home, trial: Trial) => Promise<void
   'pulled-disks': pulledDisks,
   saves,
   'full-copy': fullCopy,
+  'catch-up': catchUp,
+  conversion,
+  'many-songs': manySongs,
   'power-cut': powerCut,
   share,
   service,
 };
-const GROUP_TIMEOUT_MS = 1_200_000;
+const GROUP_TIMEOUT_MS = 2_400_000;
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(GROUPS);
 const chosen = names.map((name) => ({
@@ -59,7 +65,7 @@ for (const { name, run } of chosen) {
   const failedBefore = counts.failed;
   let home: Home | undefined;
   try {
-    home = await createHome(machines, name);
+    home = await createHome(machines, name, { isReleased: run === conversion });
     await within(GROUP_TIMEOUT_MS, run(home, trial));
   } catch (error) {
     fail(`the rest of ${name}`, error);

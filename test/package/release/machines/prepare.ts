@@ -5,11 +5,13 @@ import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { COMMITS, FIFTH, releasedProgram } from '../../../fixtures/released.ts';
 import { debianMirror, fetchKernel } from '../../parts/debian.ts';
 import { ROOT } from '../../parts/downloads.ts';
 
 /** None of these starts a daemon. Samba would, so it is only installed in the guest's system. */
-const TOOLS = 'qemu-system-x86 mmdebstrap openssh-client e2fsprogs dosfstools exfatprogs ntfs-3g iproute2 nftables';
+const TOOLS =
+  'qemu-system-x86 mmdebstrap openssh-client e2fsprogs dosfstools mtools exfatprogs ntfs-3g iproute2 nftables';
 const RECIPE = join(ROOT, 'test/package/release/machines/system.sh');
 const CACHE = '/var/cache/spotify-peer-guest';
 /** Passes the folder on when the lab runs the check again in its own namespaces. */
@@ -42,7 +44,16 @@ function buildSystem(): void {
   execFileSync('unshare', ['--mount', 'sh', RECIPE, mirror, suite], { cwd: system });
 }
 
-/** Makes the guest's /opt, with this Node and the current build. */
+/** Bundles release 0.5 with its own script, because hundreds of files would take minutes to load under emulation. */
+function releasedBundle(): string {
+  const folder = join(releasedProgram(FIFTH), '../../..');
+  const input = execFileSync('git', ['archive', COMMITS[FIFTH], 'scripts/*.mjs', 'LICENSE'], { cwd: ROOT });
+  execFileSync('tar', ['--extract'], { cwd: folder, input });
+  execFileSync(process.execPath, ['scripts/bundle.mjs'], { cwd: folder });
+  return join(folder, 'build/program');
+}
+
+/** Makes the guest's /opt, with this Node, the current build and release 0.5. */
 function writeProgramDisk(folder: string): void {
   const tree = join(folder, 'program');
   const paths = new Set(['package.json', 'build/program', 'build/web', 'node_modules/classic-level']);
@@ -53,6 +64,7 @@ function writeProgramDisk(folder: string): void {
     for (const name of Object.keys(dependencies))
       if (existsSync(join(ROOT, 'node_modules', name))) paths.add(`node_modules/${name}`);
   }
+  cpSync(releasedBundle(), join(tree, 'released'), { recursive: true });
   cpSync(process.execPath, join(tree, 'bin/node'));
   // conda-forge's Node has its libraries beside it.
   const libraries = execFileSync('ldd', [process.execPath], { encoding: 'utf8' });

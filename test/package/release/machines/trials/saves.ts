@@ -1,5 +1,6 @@
 // A disk is pulled as soon as a command has reported success.
 import assert from 'node:assert/strict';
+import { BackupDisk } from '../backup-disk.ts';
 import { addToDesk, type Home, newDisk, restorableFrom, type Trial } from '../home.ts';
 import { assertHasSongs, makeSongs } from '../songs.ts';
 import { ALL_FORMATS, type Format } from '../usb-disk.ts';
@@ -22,21 +23,26 @@ export async function saves(home: Home, trial: Trial): Promise<void> {
       assertHasSongs(await disk.files(), songs);
     });
 
-  const move = async (format: Format, options: string, ...args: string[]): Promise<void> => {
-    const disk = await newDisk(home, format, options);
-    await peer.command('storage', '--folder', disk.path, ...args);
+  const move = async (format: Format): Promise<void> => {
+    const disk = await newDisk(home, format, ROOT_OWNED);
+    await peer.command('storage', '--folder', disk.path);
     await disk.pull();
     try {
-      assertHasSongs(await restorableFrom(home, disk), songs);
+      assertHasSongs(await restorableFrom(home, await disk.files()), songs);
     } finally {
-      await disk.plug(options);
+      await disk.plug(ROOT_OWNED);
     }
     const storage = () => peer.client.api('GET /api/storage');
     await eventually('the disk is back', storage, (now) => !now.isFolderMissing && now.songsHere === songs.length);
   };
-  await trial('FAT32: moved copies are on a disk that is pulled at once', () => move('FAT32', 'uid=1000'));
   for (const format of ALL_FORMATS)
-    await trial(`${format}: copies move to a root-owned disk, and are on its image`, () =>
-      move(format, ROOT_OWNED, '--full-copy'),
-    );
+    await trial(`${format}: moved copies are on a root-owned disk that is pulled at once`, () => move(format));
+  for (const format of ALL_FORMATS)
+    await trial(`${format}: a backup is on a root-owned disk that is pulled at once`, async () => {
+      const backup = new BackupDisk(home, await newDisk(home, format, ROOT_OWNED));
+      await backup.add();
+      await backup.untilComplete(songs.length);
+      await backup.usb.pull();
+      await backup.assertHolds(songs);
+    });
 }

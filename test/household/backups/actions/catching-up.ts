@@ -19,6 +19,9 @@ const FREE_BYTES: Readonly<Record<string, number>> = {
 /** A full disk is tried again after this long. */
 const RETRY_MS = 60_000;
 
+/** Albums of several computers that want one folder get numbers, on a disk and in a restored music folder. */
+const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(/ \(\d+\)/g, '');
+
 /** A disk has each song once, with its current tags and under its own name, or else says how much space it needs. */
 async function behind(world: World, disk: BackupDisk): Promise<Breach[]> {
   const { house, model } = world;
@@ -26,14 +29,11 @@ async function behind(world: World, disk: BackupDisk): Promise<Breach[]> {
   if (!canUnplug || error) return stuck(`${disk.name} stays ${state}. ${error ?? ''}`);
   if (state === 'full' && neededBytes > 0 && disk.limitBytes !== undefined) return [];
   const files = house.contentsOf(disk).files.filter(({ isInMusic }) => isInMusic);
-  // Albums of several computers that want one folder get numbers.
-  const nameOf = ({ path }: BackupFile): string =>
-    relative(join(house.places.folderOf(disk), MUSIC), path).replaceAll(/ \(\d+\)/g, '');
+  const nameOf = ({ path }: BackupFile): string => nameIn(join(house.places.folderOf(disk), MUSIC), path);
   const copiesOf = ({ computer, path }: Holding): BackupFile[] =>
     files.filter(
       (file) =>
-        nameOf(file) === relative(house.places.musicOf(computer), path) &&
-        read(file.path)?.equals(read(path) as Buffer),
+        nameOf(file) === nameIn(house.places.musicOf(computer), path) && read(file.path)?.equals(read(path) as Buffer),
     );
   const songs = soundSongs(world, disk.computer);
   for (const original of model.holdings) {

@@ -51,6 +51,7 @@ export class DiskReports {
   /** The number of songs by their holders, and then by the ids of the disks that have them. */
   #groups = new Map<string, Map<string, number>>();
   #isCounted = false;
+  #isCountPartial = false;
   #restsUntil = 0;
 
   constructor(options: DiskReportsOptions) {
@@ -94,12 +95,14 @@ export class DiskReports {
     const disk = connected.get(id);
     if (!disk) return { ...report, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
     const { error, neededBytes, canUnplug } = disk;
+    // A count that began during the catch-up doesn't mean that the rest is out of reach.
+    const unfinished = this.#isCountPartial ? 'copying' : 'waiting';
     return {
       ...report,
       error,
       neededBytes,
       canUnplug,
-      state: disk.state === 'complete' && report.songsLeft > 0 ? 'waiting' : disk.state,
+      state: disk.state === 'complete' && report.songsLeft > 0 ? unfinished : disk.state,
     };
   }
 
@@ -159,6 +162,7 @@ export class DiskReports {
       if (this.#isCounted || (isCopying && startedAt < this.#restsUntil)) return;
       this.#isCounted = true;
       await this.#count();
+      this.#isCountPartial = isCopying;
       this.#restsUntil = performance.now() + this.#options.catalog.counts.songs * REST_MS_PER_SONG;
     });
   }

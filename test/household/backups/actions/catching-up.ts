@@ -1,6 +1,6 @@
 // Actions in which backup disks catch up, run out of space, or meet a mass deletion.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { action, computersThat, quoted, withEach, type World } from '../../action.ts';
 import { soundSongs, SPARES_POLLS_MIN } from '../../actions/spares.ts';
 import { stuck } from '../../checks.ts';
@@ -30,11 +30,14 @@ async function behind(world: World, disk: BackupDisk): Promise<Breach[]> {
   if (state === 'full' && neededBytes > 0 && disk.limitBytes !== undefined) return [];
   const files = house.contentsOf(disk).files.filter(({ isInMusic }) => isInMusic);
   const nameOf = ({ path }: BackupFile): string => nameIn(join(house.places.folderOf(disk), MUSIC), path);
-  const copiesOf = ({ computer, path }: Holding): BackupFile[] =>
-    files.filter(
-      (file) =>
-        nameOf(file) === nameIn(house.places.musicOf(computer), path) && read(file.path)?.equals(read(path) as Buffer),
-    );
+  const copiesOf = ({ computer, song, path }: Holding): BackupFile[] => {
+    const name = nameIn(house.places.musicOf(computer), path);
+    const equal = files.filter((file) => file.song === song && read(file.path)?.equals(read(path) as Buffer));
+    const named = equal.filter((file) => nameOf(file) === name);
+    if (named.length > 0 || model.song(song).owners.size === 1) return named;
+    // A file that two computers have at different depths is stored once, under the shorter path.
+    return equal.filter((file) => name.endsWith(sep + nameOf(file)));
+  };
   const songs = soundSongs(world, disk.computer);
   for (const original of model.holdings) {
     if (original.kind !== 'original' || !songs.includes(original.song)) continue;

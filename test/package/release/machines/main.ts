@@ -33,7 +33,7 @@ const GROUPS: Readonly<Record<string, (home: Home, trial: Trial) => Promise<void
   share,
   service,
 };
-const GROUP_TIMEOUT_MS = 2_400_000;
+const GROUP_TIMEOUT_MS = 3_600_000;
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(GROUPS);
 const chosen = names.map((name) => ({

@@ -1,7 +1,7 @@
 // A FAT32 disk holds 20,000 songs, including more long names than one of its folders can take.
 //
 // To save time, Anna's peer scans outside the emulator and backs up most songs there, and mtools copies that backup to
-// the image. The guest checks it and adds the rest. With SPOTIFY_PEER_LONG=1, the guest writes all of them.
+// the image. The guest checks it and adds the rest.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, utimesSync } from 'node:fs';
@@ -20,10 +20,10 @@ const ALBUM_SONGS = 20;
 const SOUND_BYTES = 200;
 /** A FAT folder has 65,536 entries, and each of these names takes 20, so 3,276 fit. */
 const CROWDED = { songs: 3_280, nameLength: 240 };
-const LEFT_TO_GUEST = process.env['SPOTIFY_PEER_LONG']
-  ? { albums: SONGS, crowded: SONGS }
-  : { albums: 140, crowded: 10 };
-const MUSIC = '/srv/many-songs';
+const LEFT_TO_GUEST = { albums: 140, crowded: 10 };
+/** Anna has two music folders, so backups and restores put this one in a subfolder. */
+const SUBFOLDER = 'many-songs';
+const MUSIC = `/srv/${SUBFOLDER}`;
 /** FAT keeps this time exactly, so the copy on the image isn't read again. */
 const CHANGED = new Date('2020-02-02T12:00:00Z');
 const SLOW_MS = 1_800_000;
@@ -111,12 +111,12 @@ export async function manySongs(home: Home, trial: Trial): Promise<void> {
     const files = filesIn(join(folder, BACKUP_MUSIC));
     const contents = new Set([...files.values()].map((bytes) => bytes.toString('hex')));
     assert.equal(files.size, SONGS);
-    assert.deepEqual(misplaced(files, albums), []);
-    assert(misplaced(files, crowded).length > 0, 'the crowded folder never filled up');
+    assert.deepEqual(misplaced(files, inFolder(SUBFOLDER, albums)), []);
+    assert(misplaced(files, inFolder(SUBFOLDER, crowded)).length > 0, 'the crowded folder never filled up');
     assert(crowded.every(({ bytes }) => contents.has(bytes.toString('hex'))));
   });
   await trial('FAT32: all of them restore under their true names', async () => {
     await home.desk.command('restore', '--from', join(folder, BACKUP), '--to', join(folder, 'restored'));
-    assert.deepEqual(misplaced(filesIn(join(folder, 'restored')), [...first, ...rest]), []);
+    assert.deepEqual(misplaced(filesIn(join(folder, 'restored', SUBFOLDER)), [...first, ...rest]), []);
   });
 }

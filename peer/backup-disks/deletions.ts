@@ -48,8 +48,13 @@ export function judgeOf(
   };
 }
 
-/** The entries whose state has to change. If over half of the songs are deleted within a week, they are held instead. */
-export function newStates(verdicts: ReadonlyMap<IndexedSong, Verdict>, nowMs: WallClock): IndexedSong[] {
+/** The entries whose state has to change. If over half of the songs are deleted within a week, they are held instead.
+ *  @param wasThere false for a song that has only just been written, and so must not make the loss look smaller */
+export function newStates(
+  verdicts: ReadonlyMap<IndexedSong, Verdict>,
+  nowMs: WallClock,
+  wasThere: (song: SongId) => boolean = () => true,
+): IndexedSong[] {
   const remaining = new Set<SongId>();
   for (const [entry, verdict] of verdicts) if (verdict === 'stays' && isInMusic(entry)) remaining.add(entry.song);
   const isRecentLoss = (entry: IndexedSong): boolean =>
@@ -59,9 +64,10 @@ export function newStates(verdicts: ReadonlyMap<IndexedSong, Verdict>, nowMs: Wa
     !remaining.has(entry.song) &&
     nowMs - (entry.sinceMs ?? nowMs) < WEEK_MS;
   const lost = new Set([...verdicts.keys()].filter(isRecentLoss).map(({ song }) => song));
+  const isMassDeletion = lost.size > [...remaining].filter(wasThere).length;
 
   const stateOf = (entry: IndexedSong, verdict: Verdict): IndexedSong['state'] => {
-    if (lost.size > remaining.size && isRecentLoss(entry)) return 'held';
+    if (isMassDeletion && isRecentLoss(entry)) return 'held';
     if (verdict === 'stays' || !isInMusic(entry)) return entry.state;
     if (verdict === 'deleted' && entry.state === 'held' && !remaining.has(entry.song)) return 'held';
     return verdict === 'retagged' ? 'retagged' : 'deleted';

@@ -1,5 +1,5 @@
 // Carries out what deletions.ts decides, after new files have been written. Nothing else removes a backup's files.
-import { randomHalfId } from '../../lib/ids.ts';
+import { randomHalfId, type SongId } from '../../lib/ids.ts';
 import { PREFIX_BYTES_MAX, TRASH_KEPT_MS } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
@@ -25,11 +25,13 @@ export class Tidier {
   readonly #bench: Workbench;
   readonly #index: BackupIndex;
   readonly #trash: Pick<Trash, 'isEmptied' | 'worthOf'>;
+  readonly #earlierSongs: ReadonlySet<SongId>;
 
   constructor(bench: Workbench, trash: Pick<Trash, 'isEmptied' | 'worthOf'>) {
     this.#bench = bench;
     this.#index = bench.backup.index;
     this.#trash = trash;
+    this.#earlierSongs = new Set(this.#index.songs.map(({ song }) => song));
   }
 
   async run(library: Library): Promise<void> {
@@ -39,7 +41,8 @@ export class Tidier {
     const emptied = [...verdicts.keys()].filter((entry) => verdicts.get(entry) === 'emptied');
     await this.#removeSongs(emptied);
     for (const entry of emptied) verdicts.delete(entry);
-    await backup.save(newStates(verdicts, this.#now).filter(({ key }) => this.#index.entries.has(key)));
+    const changed = newStates(verdicts, this.#now, (song) => this.#earlierSongs.has(song));
+    await backup.save(changed.filter(({ key }) => this.#index.entries.has(key)));
     await backup.save([...this.#sidecarStates(), ...this.#replacedDamage()]);
     // A retagged file leaves before its successor takes its name, so one of them is always at rest.
     await this.#inSteps(this.#misplaced(), (some) => writer.move(some));

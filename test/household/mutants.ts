@@ -97,7 +97,7 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     name: 'mass-deletion-reaches-disk',
     why: 'Deleting most songs takes them out of the backup, although nobody confirmed it.',
     revealedBy: ['deleteMostSongs', 'swapBackupDisks'],
-    patches: [{ file: 'peer/backup-disks/deletions.js', find: 'lost.size > remaining.size', replace: 'false' }],
+    patches: [{ file: 'peer/backup-disks/deletions.js', find: 'isMassDeletion &&', replace: 'false &&' }],
   },
   {
     name: 'disk-known-by-path',

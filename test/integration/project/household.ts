@@ -23,6 +23,16 @@ t.test('two backup disks keep what was reported, and outlive two computers', asy
   t.equal(happened.filter((action) => action === 'rebuildWithData').length, 2);
 });
 
+t.test("songs that are added at the same time don't hide a mass deletion from a backup disk", async (t) => {
+  const story = storyOf(1468).filter((_, index) => [0, 1, 2, 6, 24, 25].includes(index));
+  const outcome = await play(story);
+  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+  t.strictSame(
+    outcome.told.slice(-2).map(({ index }) => story[index]?.action),
+    ['deleteMostSongs', 'addAlbum'],
+  );
+});
+
 t.test('nothing is lost while a music folder hangs', async (t) => {
   const actions = ['addComputer', 'addComputer', 'addAlbum', 'stallFolder'];
   const outcome = await play(actions.map((action) => ({ action, taste: 1, isHurried: false })));

@@ -14,7 +14,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
   {
     name: 'mass-deletion-trusted',
     why: 'A wiped music folder empties the backup.',
-    patches: [{ file: DELETIONS, find: 'lost.size > remaining.size', replace: 'false' }],
+    patches: [{ file: DELETIONS, find: 'isMassDeletion &&', replace: 'false &&' }],
     trace: { file: 'backup-disks/deletions', claim: 'songs are held if over half of them are deleted within a week' },
   },
   {

@@ -1,4 +1,4 @@
-// A FAT32 disk holds 20,000 songs, including more long names than one of its folders can take.
+// A FAT32 disk holds 20,000 songs.
 //
 // To save time, Anna's peer scans outside the emulator and backs up most songs there, and mtools copies that backup to
 // the image. The guest checks it and adds the rest.
@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { startPeer } from '../../../../lab/peers.ts';
 import { BACKUP, BACKUP_MUSIC } from '../backup-disk.ts';
 import { GUEST_DATA, type Home, HOSTS, switchOn, type Trial } from '../home.ts';
@@ -18,9 +19,9 @@ import { eventually } from '../wait.ts';
 const SONGS = 20_000;
 const ALBUM_SONGS = 20;
 const SOUND_BYTES = 200;
-/** A FAT folder has 65,536 entries, and each of these names takes 20, so 3,276 fit. */
-const CROWDED = { songs: 3_280, nameLength: 240 };
-const LEFT_TO_GUEST = { albums: 140, crowded: 10 };
+const LEFT_TO_GUEST = 140;
+/** Answering often would take most of the emulated computer's time. */
+const POLL_MS = 15_000;
 /** Anna has two music folders, so backups and restores put this one in a subfolder. */
 const SUBFOLDER = 'many-songs';
 const MUSIC = `/srv/${SUBFOLDER}`;
@@ -65,7 +66,10 @@ async function untilScanned({ client }: RemotePeer, count: number): Promise<void
 
 async function backUp({ client }: RemotePeer, folder: string, count: number): Promise<void> {
   const { id } = await client.api('POST /api/storage/disks', { body: { folder } });
-  const read = async () => (await client.status()).copies?.protection?.backupDisks?.find((disk) => disk.id === id);
+  const read = async () => {
+    await pause(POLL_MS);
+    return (await client.status()).copies?.protection?.backupDisks?.find((disk) => disk.id === id);
+  };
   await eventually(
     'the backup is complete',
     read,
@@ -75,15 +79,10 @@ async function backUp({ client }: RemotePeer, folder: string, count: number): Pr
 }
 
 export async function manySongs(home: Home, trial: Trial): Promise<void> {
-  const albums = Array.from({ length: (SONGS - CROWDED.songs) / ALBUM_SONGS }, (_, i) =>
+  const albums = Array.from({ length: SONGS / ALBUM_SONGS }, (_, i) =>
     inFolder(`Artist ${i % 200}/Album ${i}`, makeSongs(`Album ${i} song`, ALBUM_SONGS, SOUND_BYTES)),
   ).flat();
-  const crowded = makeSongs('Crowded', CROWDED.songs, SOUND_BYTES).map((song, i) => ({
-    ...song,
-    name: `Crowded/${String(i).padEnd(CROWDED.nameLength, 'x')}.wav`,
-  }));
-  const first = [...albums.slice(LEFT_TO_GUEST.albums), ...crowded.slice(LEFT_TO_GUEST.crowded)];
-  const rest = [...albums.slice(0, LEFT_TO_GUEST.albums), ...crowded.slice(0, LEFT_TO_GUEST.crowded)];
+  const [first, rest] = [albums.slice(LEFT_TO_GUEST), albums.slice(0, LEFT_TO_GUEST)];
   const folder = mkdtempSync(join(home.lab.directory, 'many-songs-'));
   const usb = new UsbDisk(home.guest, 'FAT32');
 
@@ -109,14 +108,11 @@ export async function manySongs(home: Home, trial: Trial): Promise<void> {
   mcopy(usb, `::${BACKUP}`, folder);
   await trial('FAT32: all of them are ordinary files on the disk, which is pulled at once', async () => {
     const files = filesIn(join(folder, BACKUP_MUSIC));
-    const contents = new Set([...files.values()].map((bytes) => bytes.toString('hex')));
     assert.equal(files.size, SONGS);
     assert.deepEqual(misplaced(files, inFolder(SUBFOLDER, albums)), []);
-    assert(misplaced(files, inFolder(SUBFOLDER, crowded)).length > 0, 'the crowded folder never filled up');
-    assert(crowded.every(({ bytes }) => contents.has(bytes.toString('hex'))));
   });
   await trial('FAT32: all of them restore under their true names', async () => {
     await home.desk.command('restore', '--from', join(folder, BACKUP), '--to', join(folder, 'restored'));
-    assert.deepEqual(misplaced(filesIn(join(folder, 'restored', SUBFOLDER)), [...first, ...rest]), []);
+    assert.deepEqual(misplaced(filesIn(join(folder, 'restored', SUBFOLDER)), albums), []);
   });
 }

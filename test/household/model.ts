@@ -1,6 +1,7 @@
 // The household as its people understand it: their songs, computers, playlists and likes, and what they did to them.
 // It imports nothing from the product, so that it can't share the product's mistakes.
-import type { BackupDisk, Revision } from './backups/model.ts';
+import type { BackupDisk, Revision, UserData } from './backups/model.ts';
+import type { Deletion, SongDeletion } from './deletion.ts';
 import { type Household, People } from './people/model.ts';
 
 export interface Song {
@@ -42,19 +43,6 @@ export interface Holding {
   readonly path: string;
 }
 
-export interface Deletion {
-  readonly day: number;
-  /** The computers that were on, and so have to list it as recently deleted. */
-  readonly witnesses: readonly string[];
-}
-
-export interface SongDeletion extends Deletion {
-  /** Whether a person has agreed to lose the song's cached copies. */
-  mayGo: boolean;
-  /** Whether a person has emptied it from the trash, which also lets it go from the backup disks. */
-  isEmptied: boolean;
-}
-
 export interface Upload {
   readonly id: string;
   /** The computer that stores it. */
@@ -62,12 +50,8 @@ export interface Upload {
   isUndone: boolean;
 }
 
-export interface Network {
-  readonly likes: Set<string>;
-  readonly stations: Set<string>;
+export interface Network extends UserData {
   readonly unliked: Set<string>;
-  /** The songs of each playlist, by its name. */
-  readonly playlists: Map<string, readonly string[]>;
   readonly deletedPlaylists: Map<string, Deletion & { readonly songs: readonly string[] }>;
   readonly deletedSongs: Map<string, SongDeletion>;
   /** Its likes, playlists and stations after the latest step. */

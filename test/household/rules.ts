@@ -1,7 +1,7 @@
 // The rules that must hold after every step. They compare the model with what is on the disks and what the computers
 // show, and return each breach as a sentence. Like the model, they import nothing from the product.
 import { isDeepStrictEqual } from 'node:util';
-import type { DiskReport } from './backups/rules.ts';
+import type { DiskReport } from './backups/model.ts';
 import { type Holding, type Model, TRASH_DAYS } from './model.ts';
 
 /** Everything that one computer shows. Songs are given by their IDs. */

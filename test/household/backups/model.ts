@@ -1,5 +1,5 @@
 // Models the backup disks, and what the computers have reported to be on them. It imports nothing from the product.
-import type { Network, SongDeletion } from '../model.ts';
+import type { SongDeletion } from '../deletion.ts';
 
 /** A song's file below a backup's Music or Deleted folder. */
 export interface BackupFile {
@@ -18,6 +18,14 @@ export interface Contents {
   readonly stamps: ReadonlyMap<string, string>;
 }
 
+/** What a computer says about a disk. */
+export interface DiskReport {
+  readonly id: string;
+  readonly state: string;
+  readonly songs: number;
+  readonly withData: boolean;
+}
+
 /** What has happened to a song since it was last reported as backed up. */
 export interface ReportedSong {
   deletion?: SongDeletion;
@@ -25,7 +33,12 @@ export interface ReportedSong {
   isHeld?: boolean;
 }
 
-export type UserData = Pick<Network, 'likes' | 'playlists' | 'stations'>;
+export interface UserData {
+  readonly likes: Set<string>;
+  readonly stations: Set<string>;
+  /** The songs of each playlist, by its name. */
+  readonly playlists: Map<string, readonly string[]>;
+}
 
 /** A state of a house's user data. The states form trees, because a house can be rebuilt from an earlier one. */
 export interface Revision {

@@ -2,15 +2,14 @@
 // is up. Like the model, it imports nothing from the product.
 import { type Model, TRASH_DAYS } from '../model.ts';
 import type { Breach } from '../rules.ts';
-import { type BackupDisk, type Contents, historyOf, type ReportedSong, type Revision } from './model.ts';
-
-/** What a computer says about a disk. */
-export interface DiskReport {
-  readonly id: string;
-  readonly state: string;
-  readonly songs: number;
-  readonly withData: boolean;
-}
+import {
+  type BackupDisk,
+  type Contents,
+  type DiskReport,
+  historyOf,
+  type ReportedSong,
+  type Revision,
+} from './model.ts';
 
 const WEEK_DAYS = 7;
 

@@ -34,6 +34,8 @@ export const NAMED_TESTS = [
   'test/integration/project/released-data.ts',
   'test/integration/project/released.ts',
 
+  'test/integration/backup-disks/files.ts',
+  'test/integration/backup-disks/taking-turns.ts',
   'test/integration/core/background-work.ts',
 
   'test/browser/away-table.ts',

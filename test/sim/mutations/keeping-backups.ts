@@ -9,7 +9,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     name: 'unknown-song-deleted',
     why: 'After the database is lost, the songs on the disk count as deleted.',
     patches: [{ file: DELETIONS, find: "isReplaced ? 'deleted' : 'stays'", replace: "'deleted'" }],
-    trace: { file: 'backup-disks/deletions', claim: 'a song that the library has never heard of' },
+    trace: { file: 'backup-disks/deletions', claim: 'only a deletion record or a successor' },
   },
   {
     name: 'mass-deletion-trusted',

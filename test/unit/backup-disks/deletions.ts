@@ -40,8 +40,8 @@ const CASES: [string, { live?: string; owner?: string; records?: string[]; besid
   ['a file with new audio at its path', { live: 'b1', beside: stored('b1', SAME_PATH) }, 'deleted'],
 ];
 
-for (const [title, { live, owner = 'desk', records = [], beside }, verdict] of CASES)
-  t.test(`${title}: ${verdict}`, async (t) => {
+t.test('only a deletion record or a successor makes a file leave', async (t) => {
+  for (const [title, { live, owner = 'desk', records = [], beside }, verdict] of CASES) {
     const index = new BackupIndex();
     for (const entry of [stored('a1'), ...(beside ? [beside] : [])]) index.apply([entry.key, entry]);
     const holders = {
@@ -51,8 +51,9 @@ for (const [title, { live, owner = 'desk', records = [], beside }, verdict] of C
     const judge = judgeOf(index, { holders } as never, {
       isEmptied: ({ goneAtMs }) => records[goneAtMs] === 'emptied',
     });
-    t.equal(judge(stored('a1')), verdict);
-  });
+    t.equal(judge(stored('a1')), verdict, title);
+  }
+});
 
 function changesAfterDeleting(...deleted: IndexedSong[]): string[] {
   const verdicts = new Map<IndexedSong, Verdict>([[stored('z1'), 'stays']]);

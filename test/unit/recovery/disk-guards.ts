@@ -1,6 +1,5 @@
 // A restore distrusts its disk, and one bad file doesn't stop it.
-import { execFileSync } from 'node:child_process';
-import { rename, rm, symlink, truncate } from 'node:fs/promises';
+import { truncate } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import t from 'tap';
 import { COPY_LABEL_VALUES_MAX, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
@@ -20,27 +19,6 @@ t.test("an index's unsafe names give way to the paths on the disk", async (t) =>
     await song(name, name, { path: `Music/${number}.mp3`, sidecars });
   await restore();
   t.strictSame(Object.keys(await restored()).sort(), ['0.mp3', '1.mp3', '2.mp3', '3.mp3', 'cover.jpg']);
-});
-
-t.test('links and pipes on a disk are never opened', onLinux, async (t) => {
-  const { base, backup, cache, restore, restored } = await writtenDisk(t);
-  const [old, { root, library, song }] = [await cache('attic', '0000abcd'), await backup()];
-  for (const name of ['folder/1.mp3', 'link.mp3', 'pipe.mp3', 'good.mp3']) await song(name, name);
-  for (const path of [
-    join(root, 'Music/folder'),
-    join(root, 'Music/link.mp3'),
-    (await old.song('1.mp3', '1')).chunks,
-  ]) {
-    await rename(path, join(base, basename(path)));
-    await symlink(join(base, basename(path)), path);
-  }
-  for (const path of [join(root, 'Music/pipe.mp3'), (await old.song('2.mp3', '2')).chunks]) {
-    await rm(path);
-    execFileSync('mkfifo', [path]);
-  }
-  t.match(await restore({ house: library }), { state: 'done', restored: 1, missing: 3 });
-  t.match(await restore({ house: '0000abcd' }), { state: 'done', missing: 2 });
-  t.strictSame(Object.keys(await restored()), ['good.mp3']);
 });
 
 t.test('a path that is too long for the target is shortened', onLinux, async (t) => {

@@ -29,7 +29,7 @@ export function isMusicDisk(drive: Disk, self: PeerId, view: View): boolean {
   const place = { peer: self, disk: opaqueDisk(drive) };
   return (
     Boolean(view.layoutOf(self)?.music.length) &&
-    !isProtected({ owners: [self], copiers: [] }, { ...view, counts: () => true }, [place])
+    !isProtected({ owners: [self], copiers: [] }, { ...view, includes: () => true }, [place])
   );
 }
 

@@ -114,7 +114,7 @@ export class DiskReports {
       // The name of a drive may have changed since it was unplugged.
       const counts =
         inventory && (connected.has(id) || (isRecent(inventory.seenAtMs, clock.wall()) && !inventory.isSameDisk));
-      return counts && places.recent.counts(self) ? [{ peer: self, disk: inventory.drive }] : [];
+      return counts && places.recent.includes(self) ? [{ peer: self, disk: inventory.drive }] : [];
     };
     let total = 0;
     for (const [ids, songs] of this.#groups.get(holdersKey(holders)) ?? [])

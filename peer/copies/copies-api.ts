@@ -74,7 +74,7 @@ export class CopiesApi {
     const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, holders, places.recent)), this.#options).filter((other) => other !== peer);
     const isLost = (holders: Holders): boolean => vanishes(holders) && keepersOf(holders).length === 0;
     const { total, bytes, songs } = await copies.survey.only(peer, (holders) => !isLost(holders));
-    const alone = { ...places.recent, counts: (other: PeerId) => other === peer };
+    const alone = { ...places.recent, includes: (other: PeerId) => other === peer };
     const onSecondDisk = await copies.survey.count((holders) => isLost(holders) && isProtected(holders, alone));
     const keepers = [...(catalog.holderCounts ?? [])].flatMap(([holders]) => (vanishes(holders) ? keepersOf(holders) : []));
     return { lost: { total, bytes, songs: [...songs], onSecondDisk }, alsoOn: withDates(keepers, this.#options) };

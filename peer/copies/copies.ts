@@ -260,7 +260,7 @@ export class Copies {
       present: options.places.present,
       isLikedOrListed: (audio) => options.favourites.isLikedOrListed(audio),
       keepsLastCopies,
-      machines: { counts: machines.counts, stays: machines.stays, isDistant },
+      machines: { isExpected: machines.isExpected, stays: machines.stays, isDistant },
       keeping: this.keeping,
       isPinned: (payload) => this.pins.has(payload) || this.offline.keeps(this.keeping.songOf(payload)),
       mayLackOriginals: () => machine.folderMissing() === true || options.ownRegisters.leaving,
@@ -384,7 +384,7 @@ export class Copies {
   readonly reachFor = (song: Holders, { isFull }: { readonly isFull: boolean }): Reach => {
     const { machines } = this;
     const holders = [...machinesOf(song)];
-    if (holders.some(machines.lives) && !holders.some(machines.counts)) return ANYWHERE;
+    if (holders.some(machines.lives) && !holders.some(machines.isExpected)) return ANYWHERE;
     const isOffsite = this.#options.machine.offsiteRate() !== undefined && isForeign(song, this.#subnet);
     if (isOffsite) return this.#offsiteLimit.reach(isFull ? holders : song.owners);
     return isFull ? ANYWHERE : this.#atHome;
@@ -601,7 +601,7 @@ export class Copies {
       }
       if (!ownRegisters.leaving && sizeOf(file.description) < this.#options.otherStores.roomBytes()) continue;
       const { payload } = file.description;
-      const why = [...machinesOf(song)].some((peer) => this.machines.counts(peer)) ? 'copy' : 'leaving';
+      const why = [...machinesOf(song)].some((peer) => this.machines.isExpected(peer)) ? 'copy' : 'leaving';
       if (!ownRegisters.leaving && this.#copying.takes(payload, why)) this.#copying.want({ payload, song: id, file: fileId, why, bytes: sizeOf(file.description) });
       // asked for again when there is place in the queue
       else if (!ownRegisters.leaving && this.#copying.isFull(why)) unknown.push(place);

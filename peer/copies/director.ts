@@ -36,7 +36,7 @@ export interface DirectorOptions {
   readonly clock: Clock;
   readonly background: Background;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
-  readonly machines: Pick<Machines, 'awaitsFolders' | 'counts' | 'isDistant' | 'leaves' | 'lives'>;
+  readonly machines: Pick<Machines, 'awaitsFolders' | 'isExpected' | 'isDistant' | 'leaves' | 'lives'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
   /** Whether an online computer is on another subnet of this home. */
@@ -185,7 +185,7 @@ export class Director {
     if (targets.length === 0) return silent ? { left: 'later', walkedMs: 0 } : idle;
     const groups = await this.#songs.groups();
     const { catalog, machines, wanted, countsSparesTwice } = this.#options;
-    const house = { library: await catalog.library(), counts: machines.counts, wanted: wanted() };
+    const house = { library: await catalog.library(), isExpected: machines.isExpected, wanted: wanted() };
     const startedAt = clock.now();
     if (this.#stop.signal.aborted) return idle;
     const usable = targets.map((target) => (countsSparesTwice(target.peer) ? { ...target, ...usableRoom(target.peer, target, house) } : target));
@@ -230,12 +230,12 @@ export class Director {
     const isNearby = (peer: PeerId): boolean => machines.lives(peer) && !machines.isDistant(peer);
     if (isOurs(holders, machines) && nearby.some(isNearby)) {
       const awaited = holders.unreadable?.filter((peer) => machines.awaitsFolders(peer) && !nearby.includes(peer)) ?? [];
-      const staying = nearby.filter(machines.counts).length;
+      const staying = nearby.filter(machines.isExpected).length;
       // A song whose last copy is leaving can't wait for a folder to return.
       return { count: staying > 0 ? staying + awaited.length : 0, goal: Math.max(1, wanted()), isSource: isNearby };
     }
     // Any other song is only copied if it would otherwise be lost, and only once.
-    const count = [...machinesOf(holders)].filter(machines.counts).length;
+    const count = [...machinesOf(holders)].filter(machines.isExpected).length;
     return { count, goal: 1, isSource: (peer) => isNearby(peer) || this.#stranded.has(peer) };
   }
 

@@ -17,20 +17,21 @@ export function misleadsOlderRelease(
   present: View,
   wanted: number,
 ): boolean {
-  if (!owners.includes(self) || !copiers.includes(self) || owners.filter(present.counts).length >= wanted) return false;
+  if (!owners.includes(self) || !copiers.includes(self) || owners.filter(present.includes).length >= wanted)
+    return false;
   const misled = copiers.filter((peer) => peer > self && !owners.includes(peer) && !present.layoutOf(peer));
   return isProtected({ owners, copiers: misled }, present);
 }
 
 interface House {
   readonly library: Pick<Library, 'entry' | 'holderCounts' | 'holders'>;
-  readonly counts: (peer: PeerId) => boolean;
+  readonly isExpected: (peer: PeerId) => boolean;
   readonly wanted: number;
 }
 
-function isTakenForSurplus(peer: PeerId, { owners, copiers }: Holders, { counts, wanted }: House): boolean {
+function isTakenForSurplus(peer: PeerId, { owners, copiers }: Holders, { isExpected, wanted }: House): boolean {
   if (owners.includes(peer) || !copiers.includes(peer)) return false;
-  const ahead = [...owners, ...copiers.filter((other) => other < peer)].filter(counts);
+  const ahead = [...owners, ...copiers.filter((other) => other < peer)].filter(isExpected);
   return ahead.length >= wanted && new Set(ahead).size < wanted;
 }
 

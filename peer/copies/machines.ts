@@ -54,7 +54,7 @@ export class Machines {
   stays = (peer: PeerId): boolean => this.lives(peer) && !this.#options.leaves(peer);
 
   /** Likewise, or it may be here in a moment: it went, or has not been heard since this machine started. */
-  counts = (peer: PeerId): boolean => !this.#options.leaves(peer) && (this.lives(peer) || this.#gone.has(peer) || this.#starting !== undefined);
+  isExpected = (peer: PeerId): boolean => !this.#options.leaves(peer) && (this.lives(peer) || this.#gone.has(peer) || this.#starting !== undefined);
 
   /** Whether its unreadable folders may be back in a moment, so that no new copies are needed yet. */
   awaitsFolders = (peer: PeerId): boolean =>

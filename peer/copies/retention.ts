@@ -25,7 +25,7 @@ export interface RetentionOptions {
   readonly self: PeerId;
   readonly catalog: Pick<Catalog, 'current'>;
   readonly cache: Pick<ChunkCache, 'complete' | 'delete'>;
-  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'stays'>;
+  readonly machines: Pick<Machines, 'isExpected' | 'isDistant' | 'stays'>;
   readonly keeping: Pick<Keeping, 'holdersOf' | 'judge' | 'songOf'>;
   readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags'>;
   readonly present: View;
@@ -144,7 +144,7 @@ export class Retention {
     const [audio] = library?.holders.audiosOf(incoming) ?? [];
     const entry = audio && library?.entry(audio);
     if (!entry?.exists) return false;
-    const others = [...machinesOf(entry.holders)].filter((peer) => peer !== self && machines.counts(peer));
+    const others = [...machinesOf(entry.holders)].filter((peer) => peer !== self && machines.isExpected(peer));
     return isPinned(incoming) || others.length <= 1;
   }
 }

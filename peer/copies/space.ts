@@ -19,7 +19,7 @@ export const withOverhead = (bytes: number, songs: number): number =>
 export interface SpaceOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly catalog: Pick<Catalog, 'holderCounts'>;
-  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
+  readonly machines: Pick<Machines, 'isExpected' | 'isDistant' | 'leaves' | 'lives'>;
   /** The online computers of this LAN that aren't leaving, including this one. */
   readonly staying: () => readonly PeerId[];
   /** Resolves to undefined if the computer doesn't answer. */
@@ -95,7 +95,7 @@ export class Space {
     const targets = staying();
     return [...(catalog.holderCounts ?? [])].flatMap(([all, songs, bytes]) => {
       const holders = new Set(nearbyHolders(all, machines));
-      const copies = wanted() - [...holders].filter(machines.counts).length;
+      const copies = wanted() - [...holders].filter(machines.isExpected).length;
       const canBeCopied = isCopiedHere(all, machines) && targets.some((peer) => !holders.has(peer));
       return copies > 0 && canBeCopied ? { holders, songs, bytes, copies } : [];
     });

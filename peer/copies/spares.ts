@@ -30,7 +30,7 @@ export interface SparesOptions {
   readonly self: PeerId;
   readonly tasks: Tasks;
   readonly catalog: Pick<Catalog, 'holderCounts' | 'library'>;
-  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
+  readonly machines: Pick<Machines, 'isExpected' | 'isDistant' | 'leaves' | 'lives'>;
   readonly copying: Pick<Copying, 'jobs' | 'takes' | 'want'>;
   readonly recent: View;
   readonly present: View;
@@ -78,7 +78,7 @@ export class Spares {
   #takersOf(holders: Holders, candidates: readonly PeerId[]): PeerId[] {
     const { present, recent, wanted } = this.#options;
     // A computer that serves its folder to the others can't leave without this spare.
-    if (hasOnlyMounts(holders, recent) && !holders.copiers.some(present.counts)) return candidates.toSorted();
+    if (hasOnlyMounts(holders, recent) && !holders.copiers.some(present.includes)) return candidates.toSorted();
     return wanted() < 2 ? [] : sparesFor(holders, candidates, recent);
   }
 
@@ -96,7 +96,7 @@ export class Spares {
     const { self, machines, wanted } = this.#options;
     const fits = (bytes = 0): boolean => bytes >= songBytes + OVERHEAD_BYTES;
     const getsOrdinaryCopy =
-      nearbyHolders(holders, machines).filter(machines.counts).length < wanted() &&
+      nearbyHolders(holders, machines).filter(machines.isExpected).length < wanted() &&
       [...rooms].some(([peer, room]) => !machinesOf(holders).has(peer) && fits(room?.roomBytes));
     const candidates = this.#takersOf(holders, [...rooms.keys()]);
     // If nobody has room for an average song, each takes the smaller ones that it can.

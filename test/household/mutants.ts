@@ -69,7 +69,7 @@ const DISK_MUTANTS: readonly Mutant[] = [
       {
         file: PROTECTION_RULE,
         find: 'return spares.some(',
-        replace: 'return owners.filter(view.counts).length > 1 || spares.some(',
+        replace: 'return owners.filter(view.includes).length > 1 || spares.some(',
       },
     ],
   },

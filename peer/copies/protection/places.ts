@@ -45,9 +45,9 @@ export const isRecent = (atMs: WallClock, nowMs: WallClock): boolean =>
   atMs > nowMs - SEEN_RECENTLY_MS && atMs < nowMs + RENEW_MS;
 
 export class Places extends EventEmitter<{ change: [] }> {
-  /** Counts the computers that are online and staying. */
+  /** The computers that are online and staying. */
   readonly present: View;
-  /** Also counts those that were seen in the last 30 days. */
+  /** Also includes those that were seen in the last 30 days. */
   readonly recent: View;
   readonly #options: PlacesOptions;
   readonly #published = new Map<PeerId, DatedLayout>();
@@ -67,8 +67,8 @@ export class Places extends EventEmitter<{ change: [] }> {
     });
     const layoutOf: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
     const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
-    this.present = { layoutOf, counts: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
-    this.recent = { layoutOf, counts: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
+    this.present = { layoutOf, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
+    this.recent = { layoutOf, includes: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
     replica.listen({ prefix: LAYOUT_KEY, changed: (_, winners) => this.#take(winners) });
     replica.listen({
       dropped: () => {

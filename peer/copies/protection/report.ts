@@ -19,7 +19,7 @@ export interface ReportOptions {
 
 /** The holders that are switched off, and still count in reports. */
 export const offlineAmong = (holders: readonly PeerId[], { places, members }: ReportOptions): PeerId[] =>
-  holders.filter((peer) => places.recent.counts(peer) && !members.isOnline(peer));
+  holders.filter((peer) => places.recent.includes(peer) && !members.isOnline(peer));
 
 export const withDates = (peers: Iterable<PeerId>, { places, members }: ReportOptions): ProtectionJson['offline'] =>
   [...new Set(peers)].sort().map((id) => ({ id, name: members.nameOf(id), seenAtMs: places.seenAt(id) }));
@@ -27,14 +27,14 @@ export const withDates = (peers: Iterable<PeerId>, { places, members }: ReportOp
 export function protectionReport(options: ReportOptions): { protected: number; protection: ProtectionJson } {
   const { self, catalog, members, places, otherStores } = options;
   const { recent } = places;
-  const online = { ...recent, counts: members.isOnline };
+  const online = { ...recent, includes: members.isOnline };
   const totals = { songs: 0, total: 0, playable: 0, withoutSpare: 0, sameDisk: 0 };
   const offline = new Set<PeerId>();
   let protectedOnline = 0;
   let isOnlyComputer = [...members.online()].length === 0;
   for (const [holders, songs] of catalog.holderCounts ?? []) {
     const peers = [...machinesOf(holders)];
-    const counted = peers.filter(recent.counts);
+    const counted = peers.filter(recent.includes);
     const isSafeOnline = isProtected(holders, online);
     isOnlyComputer &&= counted.every((peer) => peer === self);
     totals.total += songs;
@@ -48,7 +48,7 @@ export function protectionReport(options: ReportOptions): { protected: number; p
     const backedUp = Math.min(songs, otherStores.protectedAmong(holders));
     totals.songs += backedUp;
     if (counted.length > 1)
-      totals[holders.copiers.some(recent.counts) ? 'sameDisk' : 'withoutSpare'] += songs - backedUp;
+      totals[holders.copiers.some(recent.includes) ? 'sameDisk' : 'withoutSpare'] += songs - backedUp;
   }
   return {
     protected: protectedOnline,

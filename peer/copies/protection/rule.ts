@@ -19,7 +19,7 @@ export interface Layout {
 export interface View {
   /** Undefined for releases before 0.5, which are taken to have one disk of their own. */
   readonly layoutOf: (peer: PeerId) => Layout | undefined;
-  readonly counts: (peer: PeerId) => boolean;
+  readonly includes: (peer: PeerId) => boolean;
 }
 
 /** A disk, as one computer reaches it. */
@@ -49,7 +49,7 @@ function originalsOn(peer: PeerId, { layoutOf }: View): Place[] {
 /** @param others further places that are known to have a spare of the song */
 export function isProtected({ owners, copiers }: Holders, view: View, others: readonly Place[] = []): boolean {
   const spares = copiers
-    .filter(view.counts)
+    .filter(view.includes)
     .map((peer) => ({ peer, disk: view.layoutOf(peer)?.spares ?? UNKNOWN_DISK }));
   spares.push(...others);
   return spares.some((spare) => {
@@ -59,7 +59,7 @@ export function isProtected({ owners, copiers }: Holders, view: View, others: re
       spare.disk.isShare || owners.some((peer) => originalsOn(peer, view).some((place) => compare(place) === 'no'));
     const isApart = (place: Place): boolean => (needsProof ? compare(place) === 'yes' : compare(place) !== 'no');
     return (
-      owners.some((peer) => view.counts(peer) && originalsOn(peer, view).every(isApart)) ||
+      owners.some((peer) => view.includes(peer) && originalsOn(peer, view).every(isApart)) ||
       spares.some((other) => (other.disk.isShare ? compare(other) === 'yes' : isApart(other)))
     );
   });
@@ -68,14 +68,14 @@ export function isProtected({ owners, copiers }: Holders, view: View, others: re
 /** The candidates that could usefully store a spare of a song that is on several computers, the best first. */
 export function sparesFor(holders: Holders, candidates: readonly PeerId[], view: View): PeerId[] {
   const { owners, copiers } = holders;
-  if ([...machinesOf(holders)].filter(view.counts).length < 2 || isProtected(holders, view)) return [];
+  if ([...machinesOf(holders)].filter(view.includes).length < 2 || isProtected(holders, view)) return [];
   // An owner copies its own file, without using the network.
   const ranked = candidates
     .filter((peer) => !copiers.includes(peer))
     .sort((a, b) => Number(owners.includes(b)) - Number(owners.includes(a)) || (a < b ? -1 : 1));
   const protecting = ranked.filter((peer) => isProtected({ owners, copiers: [...copiers, peer] }, view));
   // A first spare on the same disk still serves the trash.
-  return copiers.some(view.counts) ? protecting : [...new Set([...protecting, ...ranked])];
+  return copiers.some(view.includes) ? protecting : [...new Set([...protecting, ...ranked])];
 }
 
 /** Whether a song needs this computer's spare, although it is on enough computers. As in judge.ts, a spare only relies
@@ -83,7 +83,7 @@ export function sparesFor(holders: Holders, candidates: readonly PeerId[], view:
 export function isSpareNeeded(self: PeerId, { owners, copiers }: Holders, present: View): boolean {
   if (!copiers.includes(self)) return false;
   if (isProtected({ owners, copiers: copiers.filter((peer) => peer < self) }, present)) return false;
-  return owners.length > 1 || isProtected({ owners, copiers }, { ...present, counts: () => true });
+  return owners.length > 1 || isProtected({ owners, copiers }, { ...present, includes: () => true });
 }
 
 /** Leaves out the originals that may only be mounts of the original on `server`, and so would go with it. */
@@ -100,8 +100,10 @@ export function withoutMountsOf(server: PeerId, holders: Holders, { layoutOf }: 
 /** Whether the only originals that count may be mounts of one that doesn't, such as that of a leaving computer. */
 export const hasOnlyMounts = (holders: Holders, view: View): boolean =>
   holders.owners.length > 1 &&
-  holders.owners.some(view.counts) &&
-  holders.owners.some((peer) => !view.counts(peer) && !withoutMountsOf(peer, holders, view).owners.some(view.counts));
+  holders.owners.some(view.includes) &&
+  holders.owners.some(
+    (peer) => !view.includes(peer) && !withoutMountsOf(peer, holders, view).owners.some(view.includes),
+  );
 
 /** Whether a song survives when `self` leaves, which takes only one holder. The first of those that stay never evicts
  *  it, once it has confirmed that it knows about the departure. */

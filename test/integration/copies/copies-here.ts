@@ -128,7 +128,7 @@ async function machine(
   const events = new EventEmitter();
   const shutdown = new Shutdown();
   replica.listen({ changed: (_, winners) => catalog.refresh(winners) });
-  const present = { layoutOf: () => undefined, counts: (peer: PeerId) => peer === self || here.has(peer) };
+  const present = { layoutOf: () => undefined, includes: (peer: PeerId) => peer === self || here.has(peer) };
   const copies = new Copies({
     places: { present, recent: present },
     otherStores: { roomBytes: () => 0 },

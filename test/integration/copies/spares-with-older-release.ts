@@ -34,7 +34,7 @@ t.test('no copy is evicted sooner than by release 0.4.0, and no last copy at all
     fullCopy: fc.boolean(),
   });
   const property = fc.property(anyHouse, anyCopy, ({ holders, present }, copy) => {
-    const machines = { stays: present.counts, isDistant: (peer: typeof copy.self) => copy.distant.includes(peer) };
+    const machines = { stays: present.includes, isDistant: (peer: typeof copy.self) => copy.distant.includes(peer) };
     const entry = { exists: true, holders, is: () => holders.owners.includes(copy.self) };
     const rankIn = ({ Retention, worthOf }: typeof current, fullCopy: boolean | string): number => {
       const options = {
@@ -140,7 +140,7 @@ t.test('beside a backup disk, release 0.4.0 is not asked to replace the copies t
     offered,
     (room) => (room?.roomBytes ?? 0) > 2 * SONG_BYTES,
   );
-  const house = { library: await catalog.library(), counts: () => true, wanted: 2 };
+  const house = { library: await catalog.library(), isExpected: () => true, wanted: 2 };
   t.ok(usableRoom(old.id, value!, house).roomBytes < SONG_BYTES);
   t.equal(usableRoom(old.id, value!, { ...house, wanted: 1 }), value, 'real surplus is still room');
   const kept = await cacheFiles(old, '.chunks');

@@ -48,7 +48,7 @@ async function laptop(t: Test) {
         },
       },
       members: { isOnline: () => true, nameOf: () => 'laptop' },
-      places: { recent: { layoutOf: () => layout, counts: () => true }, seenAt: () => clock.wall() },
+      places: { recent: { layoutOf: () => layout, includes: () => true }, seenAt: () => clock.wall() },
       connected: new Map(),
       unusable: new Map(),
     });

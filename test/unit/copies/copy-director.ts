@@ -102,7 +102,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     isOlder: () => false,
     machines: {
       awaitsFolders: () => false,
-      counts: (peer) => !it.leaving.has(peer) && (machines.has(peer) || it.away.has(peer)),
+      isExpected: (peer) => !it.leaving.has(peer) && (machines.has(peer) || it.away.has(peer)),
       isDistant: (peer) => it.distant.has(peer),
       leaves: (peer) => it.leaving.has(peer),
       lives: (peer) => machines.has(peer),

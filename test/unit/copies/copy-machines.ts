@@ -48,12 +48,12 @@ t.test('who is known and was not heard yet counts for a moment after the start, 
   let over = 0;
   const machines = new Machines({ self: SELF, clock, lives: () => false, isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1), graceMs: 1_000 });
   machines.start();
-  t.same([ANN, BEN].map(machines.counts), [true, false]);
+  t.same([ANN, BEN].map(machines.isExpected), [true, false]);
   t.notOk(machines.stays(ANN), 'it is not trusted to be there');
   await clock.advance(999);
-  t.same([machines.counts(ANN), over], [true, 0]);
+  t.same([machines.isExpected(ANN), over], [true, 0]);
   await clock.advance(1);
-  t.same([machines.counts(ANN), over], [false, 1]);
+  t.same([machines.isExpected(ANN), over], [false, 1]);
 });
 
 function surveyOf(songs: readonly Song[], loaded: Promise<void> = Promise.resolve()) {

@@ -60,7 +60,7 @@ function viewOf(layouts: Case[3] = {}): View {
     });
     return decodeLayout(encodeLayout({ layout, atMs: 1 })).layout;
   };
-  return { layoutOf, counts: () => true };
+  return { layoutOf, includes: () => true };
 }
 
 const holdersOf = (owners: string, copiers: string) => ({
@@ -85,7 +85,7 @@ t.test('a spare must be apart from every music disk, because the original may be
 });
 
 t.test("a computer that doesn't count protects nothing, with either an original or a spare", async (t) => {
-  const without = (absent: string): View => ({ ...viewOf(), counts: (peer) => peer !== absent });
+  const without = (absent: string): View => ({ ...viewOf(), includes: (peer) => peer !== absent });
   t.notOk(isProtected(holdersOf('a', 'b'), without('a')));
   t.notOk(isProtected(holdersOf('a', 'b'), without('b')));
   t.ok(isProtected(holdersOf('a', 'b'), without('c')));
@@ -99,14 +99,14 @@ t.test('an unplugged backup disk counts as one place', async (t) => {
 
 t.test("a mount of a leaving computer's folder is not an original of its own", async (t) => {
   const dependsOnA = (music: Disk) =>
-    hasOnlyMounts(holdersOf('ab', ''), { ...viewOf({ b: { music: [music] } }), counts: (peer) => peer !== 'a' });
+    hasOnlyMounts(holdersOf('ab', ''), { ...viewOf({ b: { music: [music] } }), includes: (peer) => peer !== 'a' });
   t.ok(dependsOnA(share('address of a')));
   t.notOk(dependsOnA(local('b')));
 });
 
 t.test('every spare that is asked for is then kept', async (t) => {
   const property = fc.property(anyHouse, ({ holders, recent, present }) =>
-    sparesFor(holders, PEERS.filter(present.counts), recent).every((peer) =>
+    sparesFor(holders, PEERS.filter(present.includes), recent).every((peer) =>
       isSpareNeeded(peer, { ...holders, copiers: [...holders.copiers, peer] }, present),
     ),
   );

@@ -8,7 +8,7 @@ import { compareStamps, type Operation, type Value } from './operation.ts';
 export const COPIES_SETTING = 'setting/copies';
 /** One machine may be switched off at any moment. */
 export const COPIES_DEFAULT = 2;
-/** When the trash was last emptied; see peer/copies/emptyings.ts. */
+/** When the trash was last emptied; see peer/copies/trash/emptyings.ts. */
 export const TRASH_SETTING = 'setting/trash';
 
 const VALUE_BYTES = 64;

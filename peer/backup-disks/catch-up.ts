@@ -6,7 +6,7 @@ import type { Millis } from '../../lib/time.ts';
 import { isDiskFull, roomIn } from '../../storage/disks/room.ts';
 import { statfs } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Trash } from '../copies/trash.ts';
+import type { Trash } from '../copies/trash/trash.ts';
 import type { LibrarySource } from './library-source.ts';
 import { batchesOf, hasSidecars, type Placement, Placer, type Workbench } from './placer.ts';
 import { Tidier } from './tidy.ts';

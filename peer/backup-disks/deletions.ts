@@ -7,7 +7,7 @@ import { type IndexedSong, isInMusic, isTagsOnly } from '../../storage/backup-di
 import type { Library } from '../../storage/library/library.ts';
 import type { Holding } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
-import type { Trash } from '../copies/trash.ts';
+import type { Trash } from '../copies/trash/trash.ts';
 
 const WEEK_MS: Millis = 7 * 86_400_000;
 

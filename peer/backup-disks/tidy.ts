@@ -15,7 +15,7 @@ import type { Staged } from '../../storage/backup-disk/writer.ts';
 import { open } from '../../storage/gate/fs.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { readAt } from '../../storage/open-files.ts';
-import type { Trash } from '../copies/trash.ts';
+import type { Trash } from '../copies/trash/trash.ts';
 import { judgeOf, liveFilesOf, newStates } from './deletions.ts';
 import type { Workbench } from './placer.ts';
 

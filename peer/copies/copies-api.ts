@@ -14,7 +14,7 @@ import type { OtherStores } from './protection/other-stores.ts';
 import { offlineAmong, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
 import { isProtected, withoutMountsOf } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
-import { unreadableOf } from './unreadable-json.ts';
+import { unreadableOf } from './holders/unreadable-json.ts';
 
 /** The status doesn't wait longer for other computers to report their space. */
 const SPACE_WAIT_MS = 300;

@@ -6,7 +6,7 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
 import type { CopiesApi } from './copies-api.ts';
-import type { Trash } from './trash.ts';
+import type { Trash } from './trash/trash.ts';
 
 /** Gives a moved folder time to reappear, and a deletion time to finish. */
 const DELAY_MS: Millis = 5_000;

@@ -20,7 +20,7 @@ import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import { Driver } from '../../lib/driver.ts';
 import { usableRoom } from './double-counted-spares.ts';
 import { LackingSongs } from './planning/lacking-songs.ts';
-import { isOurs, nearbyHolders } from './lans.ts';
+import { isOurs, nearbyHolders } from './holders/lans.ts';
 import type { Machines } from './machines.ts';
 import { COPY_METHOD, copyParams, type CopyRequest, decodeRefused, decodeRoom, encodeRoom, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { compareLacking, type Lacking, pageOf } from './placement.ts';

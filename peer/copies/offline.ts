@@ -17,11 +17,11 @@ import type { Library } from '../../storage/library/library.ts';
 import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import type { PinStore } from '../../storage/pin-store.ts';
-import type { Contents } from './collections.ts';
+import type { Contents } from './fetching/collections.ts';
 import type { Job } from './copier.ts';
 import type { Copying } from './copying.ts';
-import type { Lan } from './lans.ts';
-import { isDueOffsite } from './offsite.ts';
+import type { Lan } from './holders/lans.ts';
+import { isDueOffsite } from './fetching/offsite.ts';
 
 /** Leaves most of the queue for the copies that protect other songs. */
 const QUEUED_MAX = 64;

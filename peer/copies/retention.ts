@@ -16,10 +16,10 @@ import type { Library } from '../../storage/library/library.ts';
 import { type Holders, type Holding, isFile, machinesOf } from '../../storage/library/song-view.ts';
 import { type Worth, worthOf } from './judge.ts';
 import type { Keeping } from './keeping.ts';
-import { isForeign } from './lans.ts';
+import { isForeign } from './holders/lans.ts';
 import type { Machines } from './machines.ts';
 import { hasOnlyMounts, isSpareNeeded, type View } from './protection/rule.ts';
-import type { Trash } from './trash.ts';
+import type { Trash } from './trash/trash.ts';
 
 export interface RetentionOptions {
   readonly self: PeerId;

@@ -3,7 +3,7 @@ import type { ShortfallJson } from '../../lib/api/copies.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { isCopiedHere, nearbyHolders } from './lans.ts';
+import { isCopiedHere, nearbyHolders } from './holders/lans.ts';
 import type { Machines } from './machines.ts';
 import type { Room } from './messages.ts';
 import { type LackingGroup, shortfallOf } from './planning/shortfall.ts';

@@ -12,7 +12,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
 import { misleadsOlderRelease } from './double-counted-spares.ts';
 import type { Copying } from './copying.ts';
-import { isCopiedHere, nearbyHolders } from './lans.ts';
+import { isCopiedHere, nearbyHolders } from './holders/lans.ts';
 import type { Machines } from './machines.ts';
 import type { Room } from './messages.ts';
 import { hasOnlyMounts, sparesFor, type View } from './protection/rule.ts';

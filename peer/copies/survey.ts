@@ -8,7 +8,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';
 import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
-import { isCopiedHere, nearbyHolders } from './lans.ts';
+import { isCopiedHere, nearbyHolders } from './holders/lans.ts';
 import type { Machines } from './machines.ts';
 
 /** Whoever only looks in waits this long for the catalog to catch up. */

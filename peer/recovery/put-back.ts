@@ -8,7 +8,7 @@ import { hex, ID_BYTES, idToBytes, type PeerId, type SongId } from '../../lib/id
 import { RESTORE_SONGS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Trash } from '../copies/trash.ts';
+import type { Trash } from '../copies/trash/trash.ts';
 import type { Members } from '../members/members.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import { LongRequests } from './long-requests.ts';

@@ -15,7 +15,7 @@ import { gateOf, holdGate } from '../../storage/gate/gates.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
-import type { Trash } from '../copies/trash.ts';
+import type { Trash } from '../copies/trash/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';

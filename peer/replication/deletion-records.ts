@@ -4,7 +4,7 @@
 // The owner's record is written in the same batch that removes the holding, and stays until that file or track returns.
 // A file that was left out rather than deleted raises no warning about deleted songs. Other peers write a record when
 // release 0.1 or 0.2 deletes a file, and when they have a copy of a retagged file and can't get the new tags
-// (peer/copies/outdated-copies.ts). Records from all origins move with the user data when a peer changes networks.
+// (peer/copies/trash/outdated-copies.ts). Records from all origins move with the user data when a peer changes networks.
 //
 // Moving or retagging a file leaves no record, unless it loses its title tag. A file counts as retagged if its path now
 // has the same audio, or if a new file with that audio is found by a scan that began no more than a minute after the

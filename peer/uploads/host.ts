@@ -9,7 +9,7 @@ import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
 import type { View } from '../copies/protection/rule.ts';
-import type { Trash } from '../copies/trash.ts';
+import type { Trash } from '../copies/trash/trash.ts';
 import type { Members } from '../members/members.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';

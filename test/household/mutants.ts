@@ -52,7 +52,11 @@ const SONG_MUTANTS: readonly Mutant[] = [
     why: 'The files on an unplugged disk still count as protection.',
     revealedBy: ['unplugDisk'],
     patches: [
-      { file: 'peer/copies/unreadable-files.js', find: 'await this.#find(new Set(folders))', replace: 'new Map()' },
+      {
+        file: 'peer/copies/holders/unreadable-files.js',
+        find: 'await this.#find(new Set(folders))',
+        replace: 'new Map()',
+      },
     ],
   },
   fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong']),

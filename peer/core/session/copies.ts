@@ -1,17 +1,17 @@
 // Opens the parts that protect songs against loss: spare copies, the trash, and the checks and warnings around them.
 import type { PayloadId } from '../../../lib/ids.ts';
 import { BackupDisks } from '../../backup-disks/backup-disks.ts';
-import { contentsOf } from '../../copies/collections.ts';
+import { contentsOf } from '../../copies/fetching/collections.ts';
 import { CopiesApi } from '../../copies/copies-api.ts';
 import { Copies } from '../../copies/copies.ts';
 import { CopyWarnings } from '../../copies/copy-warnings.ts';
 import { Favourites } from '../../copies/planning/favourites.ts';
 import { StoredNames } from '../../copies/names/stored-names.ts';
 import type { OtherStores } from '../../copies/protection/other-stores.ts';
-import { OutdatedCopies } from '../../copies/outdated-copies.ts';
+import { OutdatedCopies } from '../../copies/trash/outdated-copies.ts';
 import { Places } from '../../copies/protection/places.ts';
-import { Trash } from '../../copies/trash.ts';
-import { UnreadableFiles } from '../../copies/unreadable-files.ts';
+import { Trash } from '../../copies/trash/trash.ts';
+import { UnreadableFiles } from '../../copies/holders/unreadable-files.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
 import { CachedCopies } from '../../verification/cached-copies.ts';
 import { DepartureCheck } from '../../verification/departure-check.ts';

@@ -1,7 +1,7 @@
 // Routes for copies of songs, the space for them, pins, and machines that leave.
 import type { copyRoutes, PinnedCollectionJson } from '../../../lib/api/copies.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
-import { withoutFolderNames } from '../../copies/unreadable-json.ts';
+import { withoutFolderNames } from '../../copies/holders/unreadable-json.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';

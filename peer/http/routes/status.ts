@@ -1,6 +1,6 @@
 // Routes for the state of a peer: health, metrics, members and roles.
 import type { statusRoutes } from '../../../lib/api/status.ts';
-import { withoutFolderNames } from '../../copies/unreadable-json.ts';
+import { withoutFolderNames } from '../../copies/holders/unreadable-json.ts';
 import { metricsOf } from '../metrics.ts';
 import { openapiOf } from '../openapi.ts';
 import type { Handlers } from '../route.ts';

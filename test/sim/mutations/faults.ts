@@ -16,8 +16,8 @@ import { INVITATION_FAULTS } from './invitations.ts';
 import { PEOPLE } from './people.ts';
 import { PROTECTION } from './protection.ts';
 
-const TRASH = 'peer/copies/trash.js';
-const EMPTYINGS = 'peer/copies/emptyings.js';
+const TRASH = 'peer/copies/trash/trash.js';
+const EMPTYINGS = 'peer/copies/trash/emptyings.js';
 const TARGET_FOLDER = 'peer/recovery/target-folder.js';
 const VIEWER = 'peer/user-data/viewer.js';
 
@@ -64,7 +64,7 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'new-copy-not-held',
     why: 'A new copy can be evicted while it waits to be announced.',
-    patches: [{ file: 'peer/copies/copy-announcer.js', find: 'cache.hold(payload)', replace: '() => {}' }],
+    patches: [{ file: 'peer/copies/fetching/copy-announcer.js', find: 'cache.hold(payload)', replace: '() => {}' }],
     trace: { file: 'copies/copy-announcer', claim: 'new copies are announced together and held until then' },
   },
   {

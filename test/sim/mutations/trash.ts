@@ -7,7 +7,7 @@ export const TRASH_FAULTS: readonly Mutation[] = [
   {
     name: 'partial-emptying-writes-time',
     why: 'Emptying part of the trash makes release 0.3 empty all of it.',
-    patches: [{ file: 'peer/copies/trash.js', find: 'changesFor(records)', replace: 'changesForAll(records)' }],
+    patches: [{ file: 'peer/copies/trash/trash.js', find: 'changesFor(records)', replace: 'changesForAll(records)' }],
     trace,
   },
   {

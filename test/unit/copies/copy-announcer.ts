@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import t from 'tap';
 import type { PayloadId } from '../../../lib/ids.ts';
-import { CopyAnnouncer, GATHER_MS } from '../../../peer/copies/copy-announcer.ts';
+import { CopyAnnouncer, GATHER_MS } from '../../../peer/copies/fetching/copy-announcer.ts';
 import type { CacheEvents } from '../../../storage/cache/chunk-cache.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 

@@ -4,7 +4,7 @@ import { Shutdown } from '../../../lib/async/shutdown.ts';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { HEALS_QUEUED_MAX } from '../../../lib/limits.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import { MissingCompanions } from '../../../peer/copies/missing-companions.ts';
+import { MissingCompanions } from '../../../peer/copies/fetching/missing-companions.ts';
 import { ANYWHERE } from '../../../peer/sharing/reach.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';

@@ -5,8 +5,8 @@ import type { PayloadId, PeerId } from '../../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { Copier, type Job } from '../../../peer/copies/copier.ts';
 import { worthOf } from '../../../peer/copies/judge.ts';
-import { isCopiedHere, type Lan } from '../../../peer/copies/lans.ts';
-import { type OffsiteFacts, offsiteProgress } from '../../../peer/copies/offsite.ts';
+import { isCopiedHere, type Lan } from '../../../peer/copies/holders/lans.ts';
+import { type OffsiteFacts, offsiteProgress } from '../../../peer/copies/fetching/offsite.ts';
 import type { Holders } from '../../../storage/library/song-view.ts';
 
 const [LAPTOP, SELF, NEAR, FAR, FARTHER] = [...'12345'].map((digit) => digit.repeat(32)) as [

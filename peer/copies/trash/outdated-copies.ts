@@ -1,25 +1,25 @@
 // Keeps a copy usable after its original was retagged. The copy holds the earlier tags, whose description is
 // withdrawn. It normally gets the new tags within seconds. If the original is deleted or out of reach first, this
 // computer records the earlier description, because a copy that nothing describes can't be played or restored.
-import type { Keyring } from '../../lib/crypto/keyring.ts';
-import { PeerError } from '../../lib/errors.ts';
-import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
-import type { Trouble } from '../../lib/log.ts';
-import { decodeHolding, GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
-import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
-import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import type { Shutdown } from '../../lib/async/shutdown.ts';
-import type { Clock } from '../../lib/time.ts';
-import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { Database } from '../../storage/database.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Library } from '../../storage/library/library.ts';
-import { type WithdrawnDescription, WithdrawnDescriptions } from '../../storage/stores/withdrawn-descriptions.ts';
-import type { Members } from '../members/members.ts';
-import { recordOf } from '../replication/deletion-records.ts';
-import type { Replica } from '../replication/replica.ts';
-import type { Change, RegisterChange } from '../replication/transaction.ts';
+import type { Keyring } from '../../../lib/crypto/keyring.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { FileId, PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
+import type { Trouble } from '../../../lib/log.ts';
+import { decodeHolding, GONE_SUFFIX, parseHoldingKey } from '../../../lib/music/song.ts';
+import type { Value } from '../../../lib/protocol/operation.ts';
+import { UNREADABLE_PREFIX } from '../../../lib/protocol/unreadable.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
+import type { Shutdown } from '../../../lib/async/shutdown.ts';
+import type { Clock } from '../../../lib/time.ts';
+import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
+import type { Database } from '../../../storage/database.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { type WithdrawnDescription, WithdrawnDescriptions } from '../../../storage/stores/withdrawn-descriptions.ts';
+import type { Members } from '../../members/members.ts';
+import { recordOf } from '../../replication/deletion-records.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { Change, RegisterChange } from '../../replication/transaction.ts';
 
 const CHANGES_MAX = 256;
 

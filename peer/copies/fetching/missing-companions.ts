@@ -1,17 +1,17 @@
 // Completes copied songs with what is needed to restore all their files: covers and lyrics that were unavailable or
 // were added later, and the tags of further files with the same audio. Each is fetched when an owner is online.
 import { LRUCache } from 'lru-cache';
-import type { Task } from '../../lib/async/task.ts';
-import type { Tasks } from '../../lib/async/tasks.ts';
-import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
-import { COPY_FILES_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/music/song.ts';
-import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { Song } from '../../storage/library/song-view.ts';
-import type { CompanionReader } from '../sharing/companion-reader.ts';
-import type { Reach } from '../sharing/reach.ts';
-import type { Sources } from '../sharing/sources.ts';
-import type { EdgeReader } from '../sharing/edge-reader.ts';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
+import type { FileId, PayloadId, PeerId } from '../../../lib/ids.ts';
+import { COPY_FILES_MAX, HEALS_QUEUED_MAX } from '../../../lib/limits.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
+import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
+import type { Song } from '../../../storage/library/song-view.ts';
+import type { CompanionReader } from '../../sharing/companion-reader.ts';
+import type { Reach } from '../../sharing/reach.ts';
+import type { Sources } from '../../sharing/sources.ts';
+import type { EdgeReader } from '../../sharing/edge-reader.ts';
 
 /** The tags of further files are only kept while there is plenty of room, because songs matter more. */
 const SPARE_ROOM_FACTOR = 4;

@@ -5,11 +5,10 @@
 // in subnets with a fast link leave the planning to the one with the smallest id. Its requests carry no usable fencing
 // token, so a song may get an extra copy. An owner that has been offline since this peer started counts as being on
 // this LAN, which can cause spare copies here, but never a download from another LAN.
-import type { PeerId } from '../../lib/ids.ts';
-import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
-import type { Machines } from './machines.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
 
-export type Lan = Pick<Machines, 'isDistant' | 'leaves' | 'lives'>;
+export type Lan = Readonly<Record<'isDistant' | 'leaves' | 'lives', (peer: PeerId) => boolean>>;
 
 /** Whether all original files of a song are on other LANs. A cached copy here doesn't change that. */
 export const isForeign = ({ owners }: Holders, { isDistant }: Pick<Lan, 'isDistant'>): boolean =>

@@ -1,8 +1,8 @@
 // The progress of the off-site backup, in which a computer that a person chose keeps the songs of other LANs.
-import type { OffsiteJson } from '../../lib/api/copies.ts';
-import type { PeerId } from '../../lib/ids.ts';
-import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
-import { isForeign, type Lan } from './lans.ts';
+import type { OffsiteJson } from '../../../lib/api/copies.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
+import { isForeign, type Lan } from '../holders/lans.ts';
 
 export interface OffsiteFacts {
   readonly self: PeerId;

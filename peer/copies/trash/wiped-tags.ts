@@ -1,7 +1,7 @@
 // Recognises a song whose tags were wiped: none of its files has a title any more, but a deleted one had.
-import type { FileDescription } from '../../lib/music/song.ts';
-import { compareCompleteness, hasTitleTag } from '../../storage/library/completeness.ts';
-import { type Holding, isFile } from '../../storage/library/song-view.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
+import { compareCompleteness, hasTitleTag } from '../../../storage/library/completeness.ts';
+import { type Holding, isFile } from '../../../storage/library/song-view.ts';
 
 /** @returns the records of the files that had the tags, the fullest first; none unless the tags were wiped */
 export function wipedFilesIn(holdings: readonly Holding[]): FileDescription[] {

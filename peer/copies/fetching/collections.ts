@@ -1,10 +1,10 @@
 // Looks up the songs of an album, a playlist or somebody's Liked Songs.
-import type { Collection } from '../../lib/api/copies.ts';
-import type { PlaylistId, SongId } from '../../lib/ids.ts';
-import type { Library } from '../../storage/library/library.ts';
-import type { SmartLists } from '../user-data/smart-lists.ts';
-import type { Profile } from '../user-data/base/profile.ts';
-import type { People } from '../user-data/user-data.ts';
+import type { Collection } from '../../../lib/api/copies.ts';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { SmartLists } from '../../user-data/smart-lists.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
+import type { People } from '../../user-data/user-data.ts';
 
 export interface Contents {
   /** The collection's current id. Retagging an album or restoring a playlist changes it. */

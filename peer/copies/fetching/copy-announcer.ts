@@ -1,9 +1,9 @@
 // Keeps this computer's `copy` registers in step with its cache. Every write is flushed to disk on every computer, so
 // the copies that are made in quick succession are announced together. Losses are always announced at once.
-import type { PayloadId } from '../../lib/ids.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
-import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { OwnRegisters } from '../replication/own-registers.ts';
+import type { PayloadId } from '../../../lib/ids.ts';
+import type { Clock, Millis } from '../../../lib/time.ts';
+import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
+import type { OwnRegisters } from '../../replication/own-registers.ts';
 
 export const GATHER_MS: Millis = 250;
 

@@ -1,12 +1,12 @@
 // Tells the network which of this computer's files can't be read, because they are damaged, in a missing folder or in iCloud.
 // Their songs stay in the library, but no computer counts on these files until they are back.
 import { basename, dirname } from 'node:path';
-import type { Task } from '../../lib/async/task.ts';
-import type { Tasks } from '../../lib/async/tasks.ts';
-import type { FileId, SongId } from '../../lib/ids.ts';
-import type { Trouble } from '../../lib/log.ts';
-import { displayPath } from '../../lib/system/path-bytes.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
+import type { Task } from '../../../lib/async/task.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
+import type { FileId, SongId } from '../../../lib/ids.ts';
+import type { Trouble } from '../../../lib/log.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
+import type { Value } from '../../../lib/protocol/operation.ts';
 import {
   encodeFolderNames,
   encodeMarks,
@@ -15,14 +15,14 @@ import {
   UNREADABLE_FOLDERS_KEY,
   UNREADABLE_PREFIX,
   unreadableKey,
-} from '../../lib/protocol/unreadable.ts';
-import type { Shutdown } from '../../lib/async/shutdown.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { FileStore } from '../../storage/file-store.ts';
-import type { OperationStore } from '../../storage/operation-store.ts';
-import type { Replica } from '../replication/replica.ts';
-import type { Change } from '../replication/transaction.ts';
-import type { Originals } from '../verification/originals.ts';
+} from '../../../lib/protocol/unreadable.ts';
+import type { Shutdown } from '../../../lib/async/shutdown.ts';
+import type { Millis } from '../../../lib/time.ts';
+import type { FileStore } from '../../../storage/file-store.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { Change } from '../../replication/transaction.ts';
+import type { Originals } from '../../verification/originals.ts';
 
 /** Registers in one write: some 100 kB for a disk with 200,000 songs. */
 const CHANGES_MAX = 256;

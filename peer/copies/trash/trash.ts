@@ -1,19 +1,19 @@
 // Recently deleted songs: the encodings whose last original was deleted, or lost its tags. Each computer lists them for
 // 30 days after it saw the deletion, and keeps its cached copies of them as retention.ts decides.
 import { setImmediate } from 'node:timers/promises';
-import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
-import { TRASH_KEPT_MS } from '../../lib/limits.ts';
-import { type FileDescription, isGoneKey, parseDescriptionKey, sizeOf } from '../../lib/music/song.ts';
-import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import type { Millis, WallClock } from '../../lib/time.ts';
-import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Library } from '../../storage/library/library.ts';
-import type { Holding } from '../../storage/library/song-view.ts';
-import type { HeldFile } from '../../storage/library/table/holder-table.ts';
-import type { DeletionTime, SeenDeletions } from '../../storage/stores/seen-deletions.ts';
-import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Change, RegisterChange } from '../replication/transaction.ts';
+import type { FileId, PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
+import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
+import { type FileDescription, isGoneKey, parseDescriptionKey, sizeOf } from '../../../lib/music/song.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
+import type { Millis, WallClock } from '../../../lib/time.ts';
+import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { Holding } from '../../../storage/library/song-view.ts';
+import type { HeldFile } from '../../../storage/library/table/holder-table.ts';
+import type { DeletionTime, SeenDeletions } from '../../../storage/stores/seen-deletions.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change, RegisterChange } from '../../replication/transaction.ts';
 import { type Deletion, deletionName, Emptyings, type EmptyingsOptions } from './emptyings.ts';
 import { wipedFilesIn } from './wiped-tags.ts';
 

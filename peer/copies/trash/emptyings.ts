@@ -9,19 +9,19 @@
 // future. Emptying part of the trash writes no time, so release 0.3 keeps those copies until they expire.
 //
 // A register names up to 256 deletions. A copy is deleted once all deletion records of its song are named.
-import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
-import { idToBytes, randomId, type SongId } from '../../lib/ids.ts';
-import type { Lamport } from '../../lib/lamport.ts';
-import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { decodeHolding, isGoneKey, parseDescriptionKey } from '../../lib/music/song.ts';
-import type { Operation, Value } from '../../lib/protocol/operation.ts';
-import { TRASH_SETTING } from '../../lib/protocol/setting.ts';
-import type { Clock, Millis, WallClock } from '../../lib/time.ts';
-import type { Library } from '../../storage/library/library.ts';
-import type { OperationStore } from '../../storage/operation-store.ts';
-import type { Change } from '../replication/transaction.ts';
-import { readable } from '../user-data/base/merge.ts';
+import { checker } from '../../../lib/check.ts';
+import { decode, encode } from '../../../lib/codec.ts';
+import { idToBytes, randomId, type SongId } from '../../../lib/ids.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { decodeHolding, isGoneKey, parseDescriptionKey } from '../../../lib/music/song.ts';
+import type { Operation, Value } from '../../../lib/protocol/operation.ts';
+import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
+import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { readable } from '../../user-data/base/merge.ts';
 
 export interface Deletion {
   readonly song: SongId;

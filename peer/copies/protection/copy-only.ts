@@ -1,8 +1,8 @@
 // Songs that exist only as copies, because the computers with their files have left, were forgotten or can't read them.
 // They stay in the library for good, but only spotify-peer can read them, so people are asked to restore them as files.
-import type { PeerId } from '../../lib/ids.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Holders } from '../../storage/library/song-view.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Holders } from '../../../storage/library/song-view.ts';
 
 export const isCopyOnly = ({ owners, copiers }: Holders, leaves: (peer: PeerId) => boolean): boolean =>
   copiers.length > 0 && owners.every(leaves);

@@ -1,7 +1,7 @@
 // Describes the computers that can't read some of their files, for `status`, `safe` and the web app.
-import type { UnreadableJson } from '../../lib/api/copies.ts';
-import type { PeerId } from '../../lib/ids.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
+import type { UnreadableJson } from '../../../lib/api/copies.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
 
 /** Computers that have left are left out, because nobody expects their folders back. */
 export function unreadableOf(

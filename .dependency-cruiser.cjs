@@ -52,7 +52,8 @@ const PURE = Object.entries({
   'peer/transport': ['boot-verifier'],
   'peer/streaming': ['play-meter'],
   'peer/coordination': ['assignment', 'claims', 'coordination', 'deafness', 'election', 'grants', 'leases'],
-  'peer/copies': ['copier', 'judge', 'placement', 'rounds'],
+  'peer/copies': ['copier', 'placement', 'rounds'],
+  'peer/copies/eviction': ['verdict'],
   'peer/services': ['supervisor'],
   'peer/replication': [
     'acknowledgement',

@@ -39,7 +39,9 @@ import { type DepartureOptions, type Leaving, lookAtDeparture, roomOf } from './
 import { Director } from './director.ts';
 import { changesFavourites, type Favourites } from './planning/favourites.ts';
 import { Spares } from './spares.ts';
-import { startEvicting } from './start-evicting.ts';
+import { Eviction } from './eviction/eviction.ts';
+import { LAST_COPY } from './eviction/verdict.ts';
+import { startEvicting } from './eviction/start-evicting.ts';
 import type { Places } from './protection/places.ts';
 import { withoutMountsOf } from './protection/rule.ts';
 import { Keeping } from './keeping.ts';
@@ -54,7 +56,6 @@ import { Offline, type OfflineOptions } from './offline.ts';
 import { offsiteProgress } from './fetching/offsite.ts';
 import type { OtherStores } from './protection/other-stores.ts';
 import { readEncodings } from './read-encodings.ts';
-import { Retention } from './retention.ts';
 import { Space } from './space.ts';
 import type { Trash } from './trash/trash.ts';
 
@@ -125,7 +126,7 @@ export class Copies {
   readonly pins: Pins;
   readonly offline: Offline;
   readonly space: Space;
-  readonly retention: Retention;
+  readonly eviction: Eviction;
   readonly #options: CopiesOptions;
   readonly #copying: Copying;
   readonly #announcer: CopyAnnouncer;
@@ -170,13 +171,9 @@ export class Copies {
     this.#subnet = { isDistant, leaves: machines.leaves, lives: machines.lives };
     this.#offsiteLimit = new RateLimit(clock, () => offsiteRate() ?? OFFSITE_RATE.default);
     this.keeping = new Keeping({
-      self,
       clock,
       cache,
       catalog,
-      machines,
-      wanted,
-      keepsLastCopies,
       deletedWorth: (payload) => options.trash.worthOf(payload),
       onFound: (payload) => this.#mending.surround(payload),
       onRead: (song, payload) => this.#missingCompanions.look(song, payload),
@@ -211,7 +208,8 @@ export class Copies {
     });
     const isCopying = (payload: PayloadId): boolean => !this.#stopped && this.#copying.isActive(payload);
     this.#announcer = new CopyAnnouncer({ ...options, isCopying });
-    this.pins = new Pins({ self, store: options.pinStore, cache, catalog, sources, copying: this.#copying, keeping: this.keeping });
+    const isLastCopy = (payload: PayloadId): boolean => this.eviction.verdictOn(payload) === LAST_COPY;
+    this.pins = new Pins({ self, store: options.pinStore, cache, catalog, sources, copying: this.#copying, keeping: this.keeping, isLastCopy });
     this.#mending = new Mending({
       cache,
       catalog,
@@ -251,18 +249,12 @@ export class Copies {
       isPinned: (payload) => this.pins.has(payload),
       onError: this.#missingTrouble,
     });
-    this.retention = new Retention({
+    this.eviction = new Eviction({
       ...options,
-      fullCopy,
-      offsiteRate,
-      favourites,
-      wanted,
-      present: options.places.present,
-      isLikedOrListed: (audio) => options.favourites.isLikedOrListed(audio),
-      keepsLastCopies,
-      machines: { isExpected: machines.isExpected, stays: machines.stays, isDistant },
+      house: { isDistant: machines.isDistant, isExpected: machines.isExpected, self, wanted, keepsLastCopies, present: options.places.present },
+      subnet: this.#subnet,
       keeping: this.keeping,
-      isPinned: (payload) => this.pins.has(payload) || this.offline.keeps(this.keeping.songOf(payload)),
+      isPinned: (payload, song = this.keeping.songOf(payload)) => this.pins.has(payload) || this.offline.keeps(song),
       mayLackOriginals: () => machine.folderMissing() === true || options.ownRegisters.leaving,
     });
     const planning = {
@@ -283,7 +275,7 @@ export class Copies {
       present: options.places.present,
       giveUp: async (payload) => {
         await this.keeping.settled();
-        if (cache.has(payload)) await this.retention.giveUp(payload);
+        if (cache.has(payload)) await this.eviction.giveUp(payload);
       },
       delayMs: machine.graceMs ?? GRACE_MS,
       onError: this.#missingTrouble,
@@ -335,7 +327,7 @@ export class Copies {
       startEvicting({
         ...this.#options,
         keeping: this.keeping,
-        judge: this.retention.judge,
+        judge: this.eviction.judge,
         scanned: () => machine.firstScan.then(() => trash.settled()),
         isStopped: () => this.#stopped,
         onMoreRoom: () => this.resized(),
@@ -476,7 +468,6 @@ export class Copies {
   }
 
   #membersChanged(): void {
-    this.keeping.judgeAnew();
     this.space.invalidate();
     this.#changed();
   }
@@ -655,8 +646,9 @@ export class Copies {
 
   /** The number of deleted songs whose last copy is here, and is no longer protected from eviction. */
   get trashAtRisk(): number {
-    if (this.#options.trash.songs.length === 0) return 0;
-    return this.#deletedCopies.filter((payload) => this.retention.isAtRisk(payload)).length;
+    const { trash } = this.#options;
+    if (trash.songs.length === 0) return 0;
+    return this.#deletedCopies.filter((payload) => trash.ageOf(payload) !== undefined && this.eviction.judge(payload) === 'trash').length;
   }
 
   /** Call this when the catalog is complete. */

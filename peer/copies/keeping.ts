@@ -1,11 +1,10 @@
-// What the cache asks before it drops a song (judge.ts): who else holds what is cached here, kept in memory for that alone and in
-// step with registers and members, because the cache asks often and cannot wait.
+// What the cache asks before it drops a song (eviction/): who else holds what is cached here, kept in memory for that alone and in
+// step with registers, because the cache asks often and cannot wait.
 import { setImmediate } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
 import { codeOf } from '../../lib/errors.ts';
-import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
+import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
 import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
-import { LEAVING_KEY } from '../../lib/protocol/leaving.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import { UNREADABLE_PREFIX, unreadableKey } from '../../lib/protocol/unreadable.ts';
 import { decodeHolding, parseCopyKey, parseHoldingKey } from '../../lib/music/song.ts';
@@ -13,37 +12,26 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Holders, Song } from '../../storage/library/song-view.ts';
-import { type Worth, worthOf } from './judge.ts';
+import type { CachedSong } from './eviction/eviction.ts';
 import { holdersKey } from './planning/lacking-songs.ts';
-import type { Machines } from './machines.ts';
 import { readEncodings } from './read-encodings.ts';
 
 /** Songs of Ogg files heard or copied lately: their payloads do not tell their songs. */
 const NOTED_MAX = 512;
-/** What nobody describes stays for so long: the registers that do may be on their way, as after a disk was lost or while machines take a new key. */
-export const UNKNOWN_MS: Millis = 3_600_000;
 /** Songs in one read of the database: some 10 ms. */
 const READ_AT_ONCE = 128;
 
 interface Kept {
   readonly holders: Holders;
   readonly song: SongId;
-  /** As it was judged last; undefined when something has changed since. */
-  worth: Worth | undefined;
 }
 
 export interface KeepingOptions {
-  readonly self: PeerId;
-  readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'payloads' | 'songs'>;
+  readonly cache: Pick<ChunkCache, 'has' | 'payloads'>;
   readonly catalog: Pick<Catalog, 'complete' | 'songs' | 'audiosOf'>;
-  readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
-  /** Whether a computer knows about unreadable files. Releases before 0.4 still count on them, and may drop a copy. */
-  readonly keepsLastCopies: (peer: PeerId) => boolean;
-  /** Machines for each song. */
-  readonly wanted: () => number;
   readonly clock: Pick<Clock, 'now'>;
   /** The worth of a payload whose song was deleted; undefined for any other. */
-  readonly deletedWorth: (payload: PayloadId) => Worth | undefined;
+  readonly deletedWorth: (payload: PayloadId) => 'trash' | 'free' | undefined;
   /** It is known now which song this is a part of, and was not when it came. */
   readonly onFound: (payload: PayloadId) => void;
   /** The catalog says this now of what is cached here. */
@@ -102,35 +90,18 @@ export class Keeping {
     this.#loaded = true;
   }
 
-  judge = (payload: PayloadId): Worth => {
-    const { self, cache, clock, machines, keepsLastCopies, wanted } = this.#options;
-    // A copy that has its tags was whole once. If a chunk is damaged, the rest may still be all that is left of a song.
-    const complete = cache.complete(payload) || cache.filesOf(payload).length > 0;
-    if (!this.#loaded || this.#stale.has(payload) || this.#beingRead.has(payload)) return complete ? 'last' : 'free';
+  lookUp(payload: PayloadId): CachedSong {
     const kept = this.#kept.get(payload);
-    if (kept)
-      return (kept.worth ??= worthOf({
-        self,
-        complete,
-        owners: kept.holders.owners,
-        copiers: kept.holders.copiers,
-        stays: (peer) => machines.stays(peer) && (!kept.holders.unreadable || peer === self || keepsLastCopies(peer)),
-        isDistant: machines.isDistant,
-        wanted: wanted(),
-      }));
+    const id = kept?.song ?? this.songOf(payload);
+    const isCurrent = this.#loaded && !this.#stale.has(payload) && !this.#beingRead.has(payload);
+    if (kept || !isCurrent) return { id, state: isCurrent ? 'inLibrary' : 'unchecked', holders: kept?.holders };
     const deleted = this.#options.deletedWorth(payload);
-    if (deleted) return complete ? deleted : 'free';
-    // what nobody knows as part of a song, nobody can play
+    if (deleted) return { id, state: deleted === 'trash' ? 'inTrash' : 'expired' };
     const since = this.#unknown.get(payload);
-    if (since !== undefined) return !complete ? 'free' : clock.now() - since < UNKNOWN_MS ? 'last' : 'trash';
+    if (since !== undefined) return { id, state: 'unknown', unknownMs: this.#options.clock.now() - since };
     // it was begun since
     this.#read(payload);
-    return complete ? 'last' : 'free';
-  };
-
-  /** Members or the setting are others than before. */
-  judgeAnew(): void {
-    for (const kept of this.#kept.values()) kept.worth = undefined;
+    return { id, state: 'unchecked' };
   }
 
   /** Waits until all is read that was reported. @returns the song that this is a part of, of what is cached here; undefined when none is known */
@@ -138,10 +109,6 @@ export class Keeping {
     if (!this.#kept.has(payload)) this.#read(payload);
     await this.settled();
     return this.#kept.get(payload)?.song;
-  }
-
-  holdersOf(payload: PayloadId): Holders | undefined {
-    return this.#kept.get(payload)?.holders;
   }
 
   songOf(payload: PayloadId): SongId {
@@ -170,7 +137,6 @@ export class Keeping {
       if (payload && cache.has(payload)) this.#read(payload);
       const holding = parseHoldingKey(key);
       if (holding) this.#refreshSong(holding, value);
-      if (key === LEAVING_KEY) this.judgeAnew();
       if (key === HERE_KEY || forgottenPeer(key) !== undefined) return this.load();
     }
     this.#refreshUnreadable(new Set(changed.flatMap(({ key }) => (key.startsWith(UNREADABLE_PREFIX) ? key : []))));
@@ -250,7 +216,7 @@ export class Keeping {
     for (const { description: { payload } } of files) {
       if (!this.#options.cache.has(payload)) continue;
       if (this.#unknown.delete(payload)) this.#options.onFound(payload);
-      this.#kept.set(payload, { song: id, holders, worth: undefined });
+      this.#kept.set(payload, { song: id, holders });
       if ((payload as string) !== id) this.#payloads.set(id, (this.#payloads.get(id) ?? new Set()).add(payload));
       this.#options.onRead(song, payload);
     }

@@ -34,7 +34,8 @@ export interface PinsOptions {
   readonly catalog: Pick<Catalog, 'settled' | 'encoding' | 'recordings'>;
   readonly sources: Pick<Sources, 'reaches'>;
   readonly copying: Pick<Copying, 'comes' | 'reasonOf' | 'unwant' | 'want'>;
-  readonly keeping: Pick<Keeping, 'judge' | 'note' | 'settled'>;
+  readonly keeping: Pick<Keeping, 'note' | 'settled'>;
+  readonly isLastCopy: (payload: PayloadId) => boolean;
 }
 
 export class Pins {
@@ -194,7 +195,7 @@ export class Pins {
       pinnedBytes += Math.max(cache.bytesOf(pinned), other && isMissing(state) ? diskBytesOf(this.#fileOf(other, pinned).description) : 0);
     }
     await keeping.settled();
-    const others = cache.payloads().filter((other) => other !== payload && !this.has(other) && keeping.judge(other) === 'last');
+    const others = cache.payloads().filter((other) => other !== payload && !this.has(other) && this.#options.isLastCopy(other));
     const lastBytes = others.reduce((sum, other) => sum + cache.bytesOf(other), 0);
     if (pinnedBytes + lastBytes + bytes <= bytesMax) return;
     const copies = lastBytes > 0 ? `, and ${megabytes(lastBytes)} is used by songs that no other computer has` : '';

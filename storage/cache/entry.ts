@@ -23,9 +23,7 @@ const BITMAP_AT = 32;
 /** One read of this size includes the bitmap of a song of up to 250 MB. */
 const HEAD_BYTES = 512;
 
-/** Cached songs are evicted in this order: those with enough copies elsewhere, deleted ones that have another copy or
- *  encoding, spares of songs that are on enough computers, other deleted ones, copies of songs that nobody has liked or
- *  played, and the other copies. */
+/** Cached songs are evicted in this order. peer/copies/eviction/verdict.ts gives each its class. */
 export const EVICTION_ORDER = ['free', 'redundantTrash', 'spare', 'trash', 'ordinary', 'wanted'] as const;
 /** As a limit on eviction, a class includes those before it. */
 export type Evictable = (typeof EVICTION_ORDER)[number];

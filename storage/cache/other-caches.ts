@@ -5,6 +5,7 @@ import type { PayloadId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import { readdir, rm, stat } from '../gate/fs.ts';
 import { isDiskFault } from '../gate/presence.ts';
+import type { Evictable } from './entry.ts';
 import { eachOf } from './folder.ts';
 import { CACHE_NAME } from './move-caches.ts';
 import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
@@ -49,8 +50,7 @@ export async function bytesOfCaches(folder: string, { except }: { readonly excep
   return sum;
 }
 
-/** `spare`: another copy or an original exists. `deleted`: a person deleted the song. `keep`: it may be the last copy. */
-export type Fate = 'spare' | 'deleted' | 'keep';
+export type Fate = Evictable | 'last';
 
 export interface Sweep {
   /** The current network. */
@@ -70,7 +70,7 @@ export async function sweepCaches(folder: string, { network, left, fates, bytesM
   let excess = -OTHERS_SHARE * bytesMax;
   for (const other of await namesIn(folder)) {
     if (other === network || !(CACHE_NAME.test(other) || fates.has(other) || left.has(other))) continue;
-    const fateOf = (name: string): Fate => fates.get(other)?.get(payloadOfName(name)) ?? 'keep';
+    const fateOf = (name: string): Fate => fates.get(other)?.get(payloadOfName(name)) ?? 'last';
     let files = await filesIn(join(folder, other));
     if (!left.has(other) && files.every(({ usedAt }) => now - usedAt > ABANDONED_MS)) {
       await removeAbandoned(join(folder, other), fateOf);
@@ -93,7 +93,7 @@ async function removeAbandoned(cache: string, fateOf: (name: string) => Fate): P
   // A folder that can't be listed is left alone.
   const names = await readdir(cache).catch(() => undefined);
   if (names === undefined) return;
-  const kept = new Set(names.filter((name) => name.endsWith(CHUNKS) && fateOf(name) === 'keep').map(payloadOfName));
+  const kept = new Set(names.filter((name) => name.endsWith(CHUNKS) && fateOf(name) === 'last').map(payloadOfName));
   if (kept.size === 0) return rm(cache, { recursive: true, force: true });
   const needed = new Set([USED_FILE, ...namesOfSongs(names, kept)]);
   for (const name of names) if (!needed.has(name)) await rm(join(cache, name), { recursive: true, force: true });

@@ -78,7 +78,7 @@ export function sparesFor(holders: Holders, candidates: readonly PeerId[], view:
   return copiers.some(view.includes) ? protecting : [...new Set([...protecting, ...ranked])];
 }
 
-/** Whether a song needs this computer's spare, although it is on enough computers. As in judge.ts, a spare only relies
+/** Whether a song needs this computer's spare, although it is on enough computers. A spare only relies
  *  on those that rank ahead of it. This holds for every spare that `sparesFor` asks for, so none is copied in a loop. */
 export function isSpareNeeded(self: PeerId, { owners, copiers }: Holders, present: View): boolean {
   if (!copiers.includes(self)) return false;

@@ -1,5 +1,5 @@
 // Recently deleted songs: the encodings whose last original was deleted, or lost its tags. Each computer lists them for
-// 30 days after it saw the deletion, and keeps its cached copies of them as retention.ts decides.
+// 30 days after it saw the deletion, and keeps its cached copies of them as ../eviction/ decides.
 import { setImmediate } from 'node:timers/promises';
 import type { FileId, PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';

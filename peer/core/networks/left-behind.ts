@@ -24,7 +24,7 @@ import { type Holding, isFile, machinesOf } from '../../../storage/library/song-
 import { UnreadableTable } from '../../../storage/library/table/unreadable-table.ts';
 import { stateOf } from '../../../storage/stores/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
-import { fateAfterLeaving } from '../../copies/retention.ts';
+import { verdictOn } from '../../copies/eviction/verdict.ts';
 import type { StoredFile } from '../../recovery/stored-files.ts';
 import type { Originals } from '../../verification/originals.ts';
 
@@ -160,9 +160,11 @@ export class LeftBehind {
       const readable = originals.filter((holding) => !isUnreadable(holding));
       const isComplete = wasComplete(song);
       const isElsewhereHere = isComplete && (await this.#isElsewhereHere(song, originals, { current, damaged }));
-      const fate = fateAfterLeaving({ isComplete, holdings, isUnreadable, confirmed, isElsewhereHere });
-      fates.set(song.payload, fate);
-      if (fate !== 'keep') continue;
+      const isElsewhere = isElsewhereHere || readable.some(({ origin }) => confirmed.has(origin));
+      const isDeleted = originals.length === 0 && holdings.length > 0;
+      const { worth } = verdictOn({ kind: 'leftBehind', wasComplete: isComplete, isElsewhere, isDeleted });
+      fates.set(song.payload, worth);
+      if (worth !== 'last') continue;
       const owners = [...new Set(originals.map(({ origin }) => origin))];
       // A copy with earlier tags can be restored, but not brought along, because no computer announces that file.
       const isOutdated = originals.length > 0 && !originals.some(({ description }) => song.edges.has(description.file));

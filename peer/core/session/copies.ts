@@ -62,7 +62,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     isUnplugged,
     cache: {
       has: (payload) => chunks.has(payload) || isOnDisk(payload),
-      delete: (payload) => copies.retention.discard(payload),
+      delete: (payload) => copies.eviction.discard(payload),
     },
     outlastsTrash: (payload) => backupDisks.mayHave(payload),
     write: (changes) => replica.writeForUser(changes),

@@ -17,7 +17,7 @@ import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { Copies } from '../../../peer/copies/copies.ts';
 import { GRACE_MS } from '../../../peer/copies/machines.ts';
 import { COPY_METHOD, copyParams, decodeRefused, decodeRoom, encodeRoom, MORE_COPIES_METHOD, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
-import { UNKNOWN_MS } from '../../../peer/copies/keeping.ts';
+import { UNKNOWN_MS } from '../../../peer/copies/eviction/verdict.ts';
 import { QUIET_MS, REST_MS_MIN } from '../../../peer/copies/rounds.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
 import { Sources } from '../../../peer/sharing/sources.ts';
@@ -128,7 +128,7 @@ async function machine(
   const events = new EventEmitter();
   const shutdown = new Shutdown();
   replica.listen({ changed: (_, winners) => catalog.refresh(winners) });
-  const present = { layoutOf: () => undefined, includes: (peer: PeerId) => peer === self || here.has(peer) };
+  const present = { layoutOf: () => undefined, includes: (peer: PeerId) => (peer === self || here.has(peer)) && !catalog.leaves(peer) };
   const copies = new Copies({
     places: { present, recent: present },
     otherStores: { roomBytes: () => 0 },
@@ -392,27 +392,27 @@ t.test('the cache is told what may go: the last copy never, whatever happens to 
     await it.ownRegisters.settled();
     await it.catalog.settled();
     await it.copies.keeping.settled();
-    return it.copies.keeping.judge(payload);
+    return it.copies.eviction.judge(payload);
   };
-  t.equal(await worth(), 'wanted', 'the owner and this machine: the two that are wanted');
+  t.equal(await worth(), 'ordinary', 'the owner and this machine: the two that are wanted');
   await it.says(BEN, copyKey(payload), encodeCopy([]));
-  t.equal(it.copies.keeping.judge(payload), 'last', 'nothing goes while it is read who has it now');
-  t.equal(await worth(), 'wanted');
+  t.equal(it.copies.eviction.judge(payload), 'last', 'nothing goes while it is read who has it now');
+  t.equal(await worth(), 'ordinary');
   it.here.delete(ANN);
   it.events.emit('offline', ANN);
-  t.equal(it.copies.keeping.judge(payload), 'last', 'in the moment in which the owner goes');
+  t.equal(it.copies.eviction.judge(payload), 'last', 'in the moment in which the owner goes');
   await it.says(BEN, copyKey(payload), encodeCopy([file]));
-  t.equal(await worth(), BEN < it.self ? 'wanted' : 'last', 'the first of two copies');
+  t.equal(await worth(), BEN < it.self ? 'ordinary' : 'last', 'the first of two copies');
   it.here.add(ANN);
   it.events.emit('online', ANN);
   const ahead = BEN < it.self ? 2 : 1;
-  t.equal(await worth(), ahead >= 2 ? 'free' : 'wanted');
+  t.equal(await worth(), ahead >= 2 ? 'free' : 'ordinary');
   await it.says(ANN, LEAVING_KEY, LEAVING_VALUE);
-  t.equal(await worth(), ahead >= 2 ? 'wanted' : 'last', 'an owner that leaves counts for nothing');
+  t.equal(await worth(), ahead >= 2 ? 'ordinary' : 'last', 'an owner that leaves counts for nothing');
   await it.says(BEN, copyKey(payload), Uint8Array.of(0xf5));
   t.equal(await worth(), 'last', 'nor does a copy of a version that keeps no files');
   await it.says(it.self, holdingKey(one.description.song, file), encodeHolding(one.description));
-  t.equal(await worth(), 'free', 'but what lies in a music folder needs no copy');
+  t.equal(await worth(), 'spare', 'but a copy of what lies in a music folder is only a spare');
 });
 
 /** What the cache is told of a payload, once everything that was said counts. */
@@ -420,14 +420,14 @@ async function worthOf(it: Machine, { payload }: { readonly payload: PayloadId }
   await it.ownRegisters.settled();
   await it.catalog.settled();
   await it.copies.keeping.settled();
-  return it.copies.keeping.judge(payload);
+  return it.copies.eviction.judge(payload);
 }
 
 t.test('what nobody knows as part of a song may go, when it has been here for a while, and what was not looked at yet may not', { buffered: true }, async (t) => {
   const it = await machine(t);
   const stray = madeSong(1_000);
   await fillCache(it.cache, stray);
-  t.equal(it.copies.keeping.judge(stray.payload), 'last');
+  t.equal(it.copies.eviction.judge(stray.payload), 'last');
   t.equal(await worthOf(it, stray), 'last', 'who knows it may be heard of in a moment');
   it.aheadMs = UNKNOWN_MS;
   t.equal(await worthOf(it, stray), 'trash');
@@ -447,7 +447,7 @@ t.test('an Ogg file, whose payload does not tell its song, is kept like others, 
   await fillCache(it.cache, restarted.song);
   await isCopied(it, restarted);
   it.copies.dropped();
-  for (const { description } of [known, unknown, restarted]) t.equal(await worthOf(it, description), 'wanted');
+  for (const { description } of [known, unknown, restarted]) t.equal(await worthOf(it, description), 'ordinary');
   it.here.delete(ANN);
   it.events.emit('offline', ANN);
   it.aheadMs = UNKNOWN_MS;

@@ -100,7 +100,7 @@ t.test('an overfull cache keeps the spares of songs that went while its computer
       await eventually(async () => (await laptop.peer.core.status()).catalog.scanning, false);
       const { cache, copies } = await laptop.peer.core.session();
       await copies.keeping.settled();
-      const verdicts = () => cache.chunks.payloads().map((payload) => copies.retention.judge(payload));
+      const verdicts = () => cache.chunks.payloads().map((payload) => copies.eviction.judge(payload));
       await eventually(async () => verdicts().includes('spare'), false);
       t.strictSame(verdicts(), lost === 'file' ? ['last'] : ['last', 'last'], 'only the spares of missing files stay');
     });
@@ -114,7 +114,7 @@ t.test('such a spare gives way to the first copy of another song, but not to ano
   await settled(desk, laptop);
   const { cache, copies } = await laptop.peer.core.session();
   t.strictSame(
-    cache.chunks.payloads().map((payload) => copies.retention.judge(payload)),
+    cache.chunks.payloads().map((payload) => copies.eviction.judge(payload)),
     ['spare'],
   );
   await writeSong(desk, 'Hail');
@@ -144,7 +144,7 @@ t.test('a computer whose folder another one mounts can only leave once there is 
   const { cache, copies } = await laptop.peer.core.session();
   await copies.keeping.settled();
   t.strictSame(
-    cache.chunks.payloads().map((payload) => copies.retention.judge(payload)),
+    cache.chunks.payloads().map((payload) => copies.eviction.judge(payload)),
     ['last', 'last'],
   );
 });

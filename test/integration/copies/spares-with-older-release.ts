@@ -7,8 +7,7 @@ import t, { type Test } from 'tap';
 import type { PayloadId } from '../../../lib/ids.ts';
 import { usableRoom } from '../../../peer/copies/double-counted-spares.ts';
 import { roomOf } from '../../../peer/copies/departure.ts';
-import * as judge from '../../../peer/copies/judge.ts';
-import * as retention from '../../../peer/copies/retention.ts';
+import { Eviction } from '../../../peer/copies/eviction/eviction.ts';
 import { Settings } from '../../../peer/core/settings/settings.ts';
 import { EVICTION_ORDER } from '../../../storage/cache/entry.ts';
 import { computer } from '../../fixtures/computer.ts';
@@ -23,8 +22,7 @@ const skip = releasedMissing();
 
 t.test('no copy is evicted sooner than by release 0.4.0, and no last copy at all', { skip }, async (t) => {
   const load = (name: string) => import(pathToFileURL(join(releasedProgram(FOURTH), '../../peer/copies', name)).href);
-  const current = { ...judge, ...retention };
-  const released: typeof current = { ...(await load('judge.js')), ...(await load('retention.js')) };
+  const { Retention, worthOf } = { ...(await load('judge.js')), ...(await load('retention.js')) };
   const anyCopy = fc.record({
     self: fc.constantFrom(...PEERS),
     distant: fc.subarray(PEERS),
@@ -36,29 +34,28 @@ t.test('no copy is evicted sooner than by release 0.4.0, and no last copy at all
   const property = fc.property(anyHouse, anyCopy, ({ holders, present }, copy) => {
     const machines = { stays: present.includes, isDistant: (peer: typeof copy.self) => copy.distant.includes(peer) };
     const entry = { exists: true, holders, is: () => holders.owners.includes(copy.self) };
-    const rankIn = ({ Retention, worthOf }: typeof current, fullCopy: boolean | string): number => {
-      const options = {
-        self: copy.self,
-        machines,
-        present,
-        catalog: { current: { entry: () => entry } },
-        cache: { complete: () => copy.complete },
-        keeping: {
-          judge: () => worthOf({ ...copy, ...holders, ...machines }),
-          holdersOf: () => holders,
-          songOf: String,
-        },
-        trash: { hasWipedTags: () => false },
-        wanted: () => copy.wanted,
-        isPinned: () => false,
-        favourites: () => new Map(),
-        mayLackOriginals: () => copy.mayLackOriginals,
-        fullCopy: () => fullCopy,
-        offsiteRate: () => undefined,
-      };
-      return [...EVICTION_ORDER, 'last'].indexOf(new Retention(options as never).judge('song' as PayloadId));
+    const options = {
+      self: copy.self,
+      machines,
+      catalog: { current: { entry: () => entry } },
+      cache: { complete: () => copy.complete, filesOf: () => [] },
+      keeping: { judge: () => worthOf({ ...copy, ...holders, ...machines }), songOf: String },
+      trash: { hasWipedTags: () => false },
+      isPinned: () => false,
+      favourites: () => new Map(),
+      mayLackOriginals: () => copy.mayLackOriginals,
+      fullCopy: () => (copy.fullCopy ? 'others' : 'off'),
+      offsiteRate: () => undefined,
     };
-    return rankIn(current, copy.fullCopy) >= rankIn(released, copy.fullCopy ? 'others' : 'off');
+    const current = new Eviction({
+      ...options,
+      house: { ...machines, self: copy.self, present, wanted: () => copy.wanted },
+      keeping: { lookUp: () => ({ state: 'inLibrary', holders }) },
+      favourites: { weights: new Map() },
+      machine: { ...options, fullCopy: () => copy.fullCopy },
+    } as never);
+    const rankIn = ({ judge }: Eviction) => [...EVICTION_ORDER, 'last'].indexOf(judge('song' as PayloadId));
+    return rankIn(current) >= rankIn(new Retention(options));
   });
   t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
 });

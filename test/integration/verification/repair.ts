@@ -121,9 +121,9 @@ t.test('wiped tags are in the trash, unlike edited ones, and can be restored aft
   t.match((await nas.run('status')).stdout, /The tags of 2 songs were wiped/);
 
   await nas.api.post('network/set', { copies: 1 });
-  const { retention } = (await nas.peer.core.session()).copies;
+  const { eviction } = (await nas.peer.core.session()).copies;
   const payloads = [await idOf(nas, '1'), await idOf(nas, 'Hail')] as PayloadId[];
-  const classes = async (): Promise<string[]> => payloads.map((payload) => retention.judge(payload));
+  const classes = async (): Promise<string[]> => payloads.map((payload) => eviction.judge(payload));
   t.strictSame(...(await eventually(classes, ['trash', 'free'])), 'a copy with wiped tags is never surplus');
 
   const to = join(dirname(nas.music), 'out');

@@ -194,7 +194,7 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'damaged-original-frees-copy',
     why: 'After leaving a network, the only good copy of a song counts as spare.',
-    patches: [{ file: 'peer/copies/retention.js', find: ' && !isUnreadable(holding)', replace: '' }],
+    patches: [{ file: 'peer/core/networks/left-behind.js', find: 'readable.some(', replace: 'originals.some(' }],
     trace: { file: 'copies/unreadable', claim: 'the copy of a damaged original is kept' },
   },
   {

@@ -31,7 +31,7 @@ export const TRASH_FAULTS: readonly Mutation[] = [
   {
     name: 'evicts-before-first-scan',
     why: 'At the start, a full cache evicts the last copy of a song that was deleted while the computer was off.',
-    patches: [{ file: 'peer/copies/start-evicting.js', find: 'own.length === 0', replace: 'true' }],
+    patches: [{ file: 'peer/copies/eviction/start-evicting.js', find: 'own.length === 0', replace: 'true' }],
     trace: { file: 'copies/shared-originals', claim: 'an overfull cache keeps the spares' },
   },
 ];

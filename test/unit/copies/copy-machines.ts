@@ -17,13 +17,13 @@ t.test('a machine that is gone counts for a moment, and not when it leaves; to b
   const leaving = new Set<PeerId>();
   let over = 0;
   const machines = new Machines({ self: SELF, clock, lives: (peer) => here.has(peer), isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1) });
-  const shown = (peer: PeerId): string => (['lives', 'stays', 'counts'] as const).filter((how) => machines[how](peer)).join();
-  t.same([SELF, ANN].map(shown), ['lives,stays,counts', 'lives,stays,counts']);
+  const shown = (peer: PeerId): string => (['lives', 'stays', 'isExpected'] as const).filter((how) => machines[how](peer)).join();
+  t.same([SELF, ANN].map(shown), ['lives,stays,isExpected', 'lives,stays,isExpected']);
   here.delete(ANN);
   machines.went(ANN);
-  t.equal(shown(ANN), 'counts');
+  t.equal(shown(ANN), 'isExpected');
   await clock.advance(GRACE_MS - 1);
-  t.equal(shown(ANN), 'counts');
+  t.equal(shown(ANN), 'isExpected');
   await clock.advance(1);
   t.same([shown(ANN), over], ['', 1]);
   here.delete(BEN);
@@ -32,7 +32,7 @@ t.test('a machine that is gone counts for a moment, and not when it leaves; to b
   here.add(BEN);
   machines.came(BEN);
   await clock.advance(GRACE_MS);
-  t.same([shown(BEN), over], ['lives,stays,counts', 1], 'one that came back in time was never gone');
+  t.same([shown(BEN), over], ['lives,stays,isExpected', 1], 'one that came back in time was never gone');
   leaving.add(BEN).add(SELF);
   t.same([BEN, SELF].map(shown), ['lives', 'lives']);
   here.delete(BEN);

@@ -1,4 +1,4 @@
-// The worth of a cached song follows the catalog, which applies changes some time after they arrive.
+// The holders of a cached song follow the catalog, which applies changes some time after they arrive.
 import { setImmediate } from 'node:timers/promises';
 import t from 'tap';
 import { contentId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
@@ -17,16 +17,12 @@ t.test('a copy becomes the last one even if the catalog is busy when its origina
   });
   let catalogWork = Promise.resolve();
   const keeping = new Keeping({
-    self,
-    cache: { complete: () => true, has: () => true, filesOf: () => [], payloads: () => [healthy, failing], songs: 2 },
+    cache: { has: () => true, payloads: () => [healthy, failing] },
     catalog: {
       complete: () => catalogWork,
       songs: async (ids) => ids.map(songOf) as never,
       audiosOf: (payload) => [payload] as never,
     },
-    machines: { isDistant: () => false, stays: () => true },
-    keepsLastCopies: () => true,
-    wanted: () => 1,
     clock: systemClock,
     deletedWorth: () => undefined,
     onFound() {},
@@ -49,6 +45,8 @@ t.test('a copy becomes the last one even if the catalog is busy when its origina
   keeping.cacheChanged(failing);
   finishWork();
   await keeping.settled();
-  t.equal(keeping.judge(failing), 'last');
-  t.not(keeping.judge(healthy), 'last');
+  t.strictSame(
+    [failing, healthy].map((payload) => keeping.lookUp(payload).holders?.owners),
+    [[], [owner]],
+  );
 });

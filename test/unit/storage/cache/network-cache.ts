@@ -119,7 +119,7 @@ t.test('a cache that was left keeps its last copies, however old or large it is'
   const { optionsFor, leave, left } = await machine(t);
   const [last, unjudged, deleted, spare] = songs(4) as [MadeSong, MadeSong, MadeSong, MadeSong];
   await leave('away', [last, unjudged, deleted, spare]);
-  const fates = new Map([['away', new Map([...fatesOf([last], 'keep'), ...fatesOf([deleted], 'deleted'), ...fatesOf([spare])])]]);
+  const fates = new Map([['away', new Map([...fatesOf([last], 'last'), ...fatesOf([deleted], 'trash'), ...fatesOf([spare])])]]);
   await sweepNetworkCaches({ network: 'today', fates }, optionsFor(0), Date.now());
   t.strictSame(await left('away'), payloadsOf([last, unjudged, deleted]));
   await sweepNetworkCaches({ network: 'today', fates }, optionsFor(0), Date.now() + 2 * ABANDONED_MS);

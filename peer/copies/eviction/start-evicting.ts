@@ -1,14 +1,14 @@
 // Decides when the cache may begin to evict songs after a start. A copy of one of this computer's own songs looks
 // expendable, but its file may have been deleted, or its disk unplugged, while the program was stopped.
-import type { PayloadId, PeerId } from '../../lib/ids.ts';
-import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { EvictionClassifier } from '../../storage/cache/songs.ts';
-import type { Keeping } from './keeping.ts';
+import type { PayloadId, PeerId } from '../../../lib/ids.ts';
+import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
+import type { EvictionClassifier } from '../../../storage/cache/songs.ts';
+import type { CachedSong } from './eviction.ts';
 
 export interface StartEvictingOptions {
   readonly self: PeerId;
   readonly cache: Pick<ChunkCache, 'hold' | 'judgeWith' | 'payloads' | 'unusedBytes'>;
-  readonly keeping: Pick<Keeping, 'holdersOf' | 'settled'>;
+  readonly keeping: { lookUp(payload: PayloadId): CachedSong; settled(): Promise<void> };
   readonly judge: EvictionClassifier;
   /** Resolves when the library and the trash reflect the first scan of the music folders. */
   readonly scanned: () => Promise<void>;
@@ -20,7 +20,7 @@ export interface StartEvictingOptions {
 export async function startEvicting(options: StartEvictingOptions): Promise<void> {
   const { self, cache, keeping, judge, scanned, isStopped, onMoreRoom } = options;
   if (isStopped()) return;
-  const isOwn = (payload: PayloadId): boolean => keeping.holdersOf(payload)?.owners.includes(self) ?? false;
+  const isOwn = (payload: PayloadId): boolean => keeping.lookUp(payload).holders?.owners.includes(self) ?? false;
   const own = cache.payloads().filter(isOwn);
   if (own.length === 0) return cache.judgeWith(judge);
 

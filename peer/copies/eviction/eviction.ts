@@ -1,0 +1,119 @@
+// Gathers the facts about a cached copy for verdict.ts, and deletes a copy on request if the verdict allows it.
+import type { PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
+import type { Millis } from '../../../lib/time.ts';
+import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
+import type { EvictionClassifier } from '../../../storage/cache/songs.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
+import { isForeign, type Lan } from '../holders/lans.ts';
+import type { Favourites } from '../planning/favourites.ts';
+import type { Trash } from '../trash/trash.ts';
+import { holdersAhead, type House, type Standing, standingAmong } from './standing.ts';
+import { type CachedCopy, type SongState, type Verdict, verdictOn } from './verdict.ts';
+
+const NOBODY: Holders = { owners: [], copiers: [] };
+
+export interface CachedSong {
+  readonly id: SongId;
+  readonly state: SongState;
+  readonly holders?: Holders | undefined;
+  readonly unknownMs?: Millis;
+}
+
+export interface EvictionOptions {
+  readonly house: House & { readonly wanted: () => number; readonly isExpected: (peer: PeerId) => boolean };
+  readonly catalog: Pick<Catalog, 'current'>;
+  readonly cache: Pick<ChunkCache, 'complete' | 'delete' | 'filesOf'>;
+  readonly keeping: { lookUp(payload: PayloadId): CachedSong };
+  readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags'>;
+  readonly favourites: Pick<Favourites, 'isLikedOrListed' | 'weights'>;
+  readonly isPinned: (payload: PayloadId, song?: SongId) => boolean;
+  readonly machine: { readonly fullCopy: () => boolean; readonly offsiteRate: () => number | undefined };
+  readonly subnet: Pick<Lan, 'isDistant'>;
+  /** Whether files that this computer has announced may be gone from its music folders. */
+  readonly mayLackOriginals: () => boolean;
+}
+
+export class Eviction {
+  readonly #options: EvictionOptions;
+  readonly #standings = new Map<Holders, Standing>();
+
+  constructor(options: EvictionOptions) {
+    this.#options = options;
+  }
+
+  readonly judge: EvictionClassifier = (payload, incoming) => this.verdictOn(payload, incoming).worth;
+
+  /** @param incoming the song that needs the space, if there is one */
+  verdictOn(payload: PayloadId, incoming?: PayloadId): Verdict {
+    const { house, catalog, cache, keeping, trash, favourites, isPinned, mayLackOriginals } = this.#options;
+    const { id, state, holders = NOBODY, unknownMs = 0 } = keeping.lookUp(payload);
+    const isComplete = cache.complete(payload);
+    const isGone = state === 'inTrash' || state === 'unknown';
+    const entry = isComplete && mayLackOriginals() ? catalog.current?.entry(id) : undefined;
+    return verdictOn({
+      kind: 'cached',
+      song: isGone && !catalog.current ? 'unchecked' : state,
+      wasComplete: isComplete || cache.filesOf(payload).length > 0,
+      standing: this.#standingAmong(holders),
+      wanted: house.wanted(),
+      unknownMs,
+      deletion: isGone ? this.#deletionOf(payload) : undefined,
+      isPinned: isPinned(payload, id),
+      isFavourite: favourites.weights.has(id),
+      mayLackOriginal: entry?.exists === true && entry.holders.owners.includes(house.self),
+      isInFullCopy: this.#isInFullCopy(id),
+      hasWipedTags: trash.hasWipedTags(payload),
+      isUrgent: !incoming || (isGone && this.#isUrgent(incoming)),
+    });
+  }
+
+  /** Deletes a copy because a person emptied the trash. */
+  async discard(payload: PayloadId): Promise<void> {
+    const library = this.#options.catalog.current;
+    const mayBeInLibrary = library?.holders.audiosOf(payload).some((audio) => library.entry(audio)?.exists) ?? true;
+    if (verdictOn({ kind: 'emptied', mayBeInLibrary }).worth !== 'last') await this.#options.cache.delete(payload);
+  }
+
+  /** Deletes a spare that another computer's copy has replaced, unless it is kept for any other reason. */
+  async giveUp(payload: PayloadId): Promise<void> {
+    if (['free', 'spare'].includes(this.judge(payload))) await this.#options.cache.delete(payload);
+  }
+
+  #standingAmong(holders: Holders): Standing {
+    // The cache judges all of its songs in one go, and they have few combinations of holders.
+    if (this.#standings.size === 0) queueMicrotask(() => this.#standings.clear());
+    let standing = this.#standings.get(holders);
+    if (!standing) this.#standings.set(holders, (standing = standingAmong(holders, this.#options.house)));
+    return standing;
+  }
+
+  #isInFullCopy(song: SongId): boolean {
+    const { house, catalog, machine, subnet } = this.#options;
+    const entry = machine.fullCopy() || machine.offsiteRate() !== undefined ? catalog.current?.entry(song) : undefined;
+    if (!entry?.exists || !entry.holders.copiers.includes(house.self)) return false;
+    return machine.fullCopy() ? !entry.is('own') : isForeign(entry.holders, subnet);
+  }
+
+  #deletionOf(payload: PayloadId): CachedCopy['deletion'] {
+    const { house, catalog, trash, favourites } = this.#options;
+    const library = catalog.current;
+    const [audio] = library?.holders.audiosOf(payload) ?? [];
+    if (!library || !audio) return undefined;
+    const copiers = library.holders.copiesOf(payload).flatMap(({ peer, files }) => (files.length > 0 ? peer : []));
+    const entries = library.entriesOf(audio);
+    const tracks = entries.filter((entry) => entry.is('cueTrack'));
+    const hasOtherEncoding = (tracks.length > 0 ? tracks : entries).every(({ id }) => library.recordings.playable(id));
+    const isLast = !hasOtherEncoding && holdersAhead({ owners: [], copiers }, house, { isDeleted: true }) === 0;
+    return { ageMs: trash.ageOf(payload) ?? 0, isLast, isLiked: favourites.isLikedOrListed(audio) };
+  }
+
+  #isUrgent(incoming: PayloadId): boolean {
+    const { house, catalog, isPinned } = this.#options;
+    const [audio] = catalog.current?.holders.audiosOf(incoming) ?? [];
+    const entry = audio && catalog.current?.entry(audio);
+    if (!entry?.exists) return false;
+    const others = [...machinesOf(entry.holders)].filter((peer) => peer !== house.self && house.isExpected(peer));
+    return isPinned(incoming) || others.length <= 1;
+  }
+}

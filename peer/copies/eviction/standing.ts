@@ -1,0 +1,53 @@
+// Ranks the holders of a song. Computers evict without asking each other, so each relies only on those ahead of it.
+import type { PeerId } from '../../../lib/ids.ts';
+import type { Holders } from '../../../storage/library/song-view.ts';
+import { isForeign } from '../holders/lans.ts';
+import { hasOnlyMounts, isSpareNeeded, type View } from '../protection/rule.ts';
+
+export interface House {
+  readonly self: PeerId;
+  readonly present: View;
+  readonly isDistant: (peer: PeerId) => boolean;
+  /** False for releases before 0.4, which rely on unreadable files, and evict any deleted song. */
+  readonly keepsLastCopies: (peer: PeerId) => boolean;
+}
+
+export interface Standing {
+  readonly isOwner: boolean;
+  /** Whether this computer has announced its copy. */
+  readonly isCopier: boolean;
+  readonly isLeaving: boolean;
+  readonly holdersAhead: number;
+  readonly outlastsMounts: boolean;
+  readonly isSpareNeeded: boolean;
+}
+
+export function holdersAhead(holders: Holders, house: House, { isDeleted = false } = {}): number {
+  const { self, present, isDistant, keepsLastCopies } = house;
+  // Those who haven't heard that this computer is leaving may still rely on it.
+  if (!present.includes(self)) return 0;
+  const isReliable = (peer: PeerId): boolean => {
+    if (peer === self || !present.includes(peer)) return false;
+    if ((isDeleted || holders.unreadable) && !keepsLastCopies(peer)) return false;
+    // A LAN doesn't rely on other LANs for its own songs.
+    return isDeleted || !isDistant(peer) || isForeign(holders, house);
+  };
+  const owners = holders.owners.filter(isReliable);
+  // While a foreign song's owner is online, distant copies rank first, because its own LAN keeps them anyway.
+  const isAhead = (peer: PeerId): boolean =>
+    peer < self || !holders.copiers.includes(self) || (isDistant(peer) && owners.length > 0);
+  return new Set([...owners, ...holders.copiers.filter(isReliable).filter(isAhead)]).size;
+}
+
+export function standingAmong(holders: Holders, house: House): Standing {
+  const { self, present } = house;
+  const isCopier = holders.copiers.includes(self);
+  return {
+    isOwner: holders.owners.includes(self),
+    isCopier,
+    isLeaving: !present.includes(self),
+    holdersAhead: holdersAhead(holders, house),
+    outlastsMounts: isCopier && hasOnlyMounts(holders, present),
+    isSpareNeeded: isSpareNeeded(self, holders, present),
+  };
+}

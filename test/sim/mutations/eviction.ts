@@ -1,0 +1,32 @@
+// Faults that would evict a copy that is still needed.
+import type { Mutation } from '../mutation.ts';
+
+const VERDICT = 'peer/copies/eviction/verdict.js';
+const STANDING = 'peer/copies/eviction/standing.js';
+
+export const EVICTION: readonly Mutation[] = [
+  {
+    name: 'copies-rely-on-each-other',
+    why: 'Two computers evict the last two copies, each relying on the other.',
+    patches: [{ file: STANDING, find: 'peer < self', replace: 'peer !== self' }],
+    trace: { file: 'copies/eviction', claim: 'no sequence of evictions' },
+  },
+  {
+    name: 'absent-holder-trusted',
+    why: 'A copy goes although the only other holder is switched off.',
+    patches: [{ file: STANDING, find: ' || !present.includes(peer)', replace: '' }],
+    trace: { file: 'copies/eviction', claim: 'a copy relies only on the holders' },
+  },
+  {
+    name: 'liked-song-leaves-trash-early',
+    why: 'The last copy of a liked song goes after a week in the trash.',
+    patches: [{ file: VERDICT, find: ' || deletion.isLiked', replace: '' }],
+    trace: { file: 'copies/eviction', claim: 'no sequence of evictions' },
+  },
+  {
+    name: 'unchecked-copy-evicted',
+    why: 'A copy goes while its holders are being looked up.',
+    patches: [{ file: VERDICT, find: 'isUnsure && wasComplete', replace: 'false' }],
+    trace: { file: 'copies/eviction', claim: 'a copy that enough others have' },
+  },
+];

@@ -25,7 +25,9 @@ async function restoreSongs(
   await house.time.during(client.api('POST /api/restore', { body }));
   await finished(world, computer, 'restore');
   const files = house.disks.originalsIn(to);
-  const expected = [...disk.reportedSongs].flatMap(([song, one]) => (withDeleted || mustBeInMusic(one) ? song : []));
+  const expected = [...disk.reportedSongs].flatMap(([song, one]) =>
+    (withDeleted && !one.deletion?.isEmptied) || mustBeInMusic(one) ? song : [],
+  );
   const wrong = [
     ...expected.filter((song) => !files.some((file) => file.song === song)),
     ...files.flatMap(({ song, isIntact }) => (isIntact ? [] : song)),

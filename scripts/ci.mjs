@@ -11,8 +11,9 @@ import { Report } from './test-runner/report.mjs';
 import { runTogether } from './test-runner/run.mjs';
 import { countsOf, EVERYTHING, roundsOf, select, slowFiles } from './test-runner/suites.mjs';
 
-/** For the whole of .ci/run. Only changed tests give way to it, so a slow computer still runs all of the fixed set. */
-const TIME_LIMIT_SECONDS = 30 * 60;
+/** For the whole of .ci/run, leaving some of its 30 minutes for reruns and wrong estimates. Only changed tests give way
+ *  to it, so a slow computer still runs all of the fixed set. */
+const TIME_LIMIT_SECONDS = 26 * 60;
 const NAMES_SHOWN = 20;
 
 const elapsedSeconds = () => Number(process.argv[2] ?? 0) + process.uptime();

@@ -22,7 +22,7 @@ import {
 } from '../../storage/backup-disk/layout.ts';
 import { writerOfNote } from '../../storage/cache/disk-note.ts';
 import { cachesFolder, type NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
-import { CHUNKS, payloadOfName } from '../../storage/cache/stored-copies.ts';
+import { payloadsAmong } from '../../storage/cache/stored-copies.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { ListDrives } from '../../storage/disks/drives.ts';
 import { readdir } from '../../storage/gate/fs.ts';
@@ -273,7 +273,7 @@ export class DiskFinder {
               peer !== self && dirname(cache).endsWith(`(${safeName(members.nameOf(peer), '')})`) ? peer : [],
             );
       if (users.some((peer) => this.#isInHouse(peer))) continue;
-      const payloads = (await readdir(cache)).filter((name) => name.endsWith(CHUNKS)).map(payloadOfName);
+      const payloads = payloadsAmong(await readdir(cache));
       if (libraries.includes(libraryOfCache(cache)) || (await this.#hasMostOf(payloads))) result.ours.push(cache);
       else result.hasStrangers = true;
     }

@@ -11,6 +11,7 @@ import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
+import { stat } from '../../storage/gate/fs.ts';
 import { lookUpRealPath } from '../../storage/gate/look-up.ts';
 import type { Members } from '../members/members.ts';
 import type { Handler } from '../transport/stream/connection.ts';
@@ -108,7 +109,18 @@ export class FollowedFiles {
     const reader = this.#files.readerOf(join(folder, basename(typed)));
     await this.#files.forgetUnshared();
     if (this.#files.pathOf(reader) === undefined) await this.#files.search();
-    return this.#files.pathOf(reader);
+    return this.#files.pathOf(reader) ?? this.#inOtherCase(join(folder, basename(typed)));
+  }
+
+  /** Windows and macOS open a file however its letters were typed. */
+  async #inOtherCase(typed: string): Promise<string | undefined> {
+    const idOf = (path: string): Promise<bigint | undefined> =>
+      stat(path, { bigint: true }).then(
+        ({ ino }) => ino,
+        () => undefined,
+      );
+    const found = this.#files.paths.find((path) => path.toLowerCase() === typed.toLowerCase());
+    return found !== undefined && (await idOf(found)) === (await idOf(typed)) ? found : undefined;
   }
 
   async #allPaths(): Promise<readonly string[]> {

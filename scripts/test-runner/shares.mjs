@@ -17,7 +17,7 @@ export const registerHooks = Reflect.get(module, 'registerHooks');
 const FILES_PER_PROCESS = 8;
 /** Signs that a file changes or inspects the state of the whole process. */
 const PROCESS_WIDE =
-  /\bprocess\.(?!execPath|platform|pid|kill)\w|\(process,|\.prototype\b|'node:(test|v8|module)'|\b(validatedRoutes|startLauncher)\b/;
+  /\bprocess\.(?!execPath|platform|pid|kill)\w|\(process,|\.prototype\b|'node:(test|v8|module)'|\b(validatedRoutes|startLauncher|windows-rules)\b/;
 
 /** @param {readonly string[]} files */
 const bytesOf = (files) => files.reduce((sum, file) => sum + statSync(file).size, 0);

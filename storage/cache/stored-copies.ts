@@ -1,6 +1,6 @@
 // Reads the songs in a cache that isn't open, such as that of a network that this computer has left.
 import { join } from 'node:path';
-import type { PayloadId } from '../../lib/ids.ts';
+import { isId, type PayloadId } from '../../lib/ids.ts';
 import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
 import { isCompanion } from '../../lib/music/sidecars.ts';
 import { readSmallFile, readVerified, statRegular, type StoredLayout, unavailable } from '../files/read-verified.ts';
@@ -12,6 +12,13 @@ export const CHUNKS = '.chunks';
 
 /** The files of a song have names that begin with its payload. */
 export const payloadOfName = (name: string): PayloadId => name.split('.')[0] as PayloadId;
+
+/** The songs among the names in a cache. On exFAT, a Mac may put a `._` file beside each. */
+export const payloadsAmong = (names: readonly string[]): PayloadId[] =>
+  names
+    .filter((name) => name.endsWith(CHUNKS))
+    .map(payloadOfName)
+    .filter(isId);
 
 /** Selects the files of these songs from the names in a cache: their names, tags, covers and lyrics, then the audio. */
 export function namesOfSongs(names: readonly string[], payloads: ReadonlySet<PayloadId>): string[] {

@@ -13,7 +13,7 @@ import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes } from './edges.ts';
 import { eachOf } from './folder.ts';
 import type { Extras } from './songs.ts';
-import { rename } from '../files/rename.ts';
+import { rename } from '../gate/fs.ts';
 
 export const TRANSCODED = '.transcoded';
 /** Space is reserved in steps, because the size of a transcoded song isn't known in advance. */

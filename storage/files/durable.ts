@@ -2,8 +2,7 @@
 // functions have returned.
 import { dirname } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { access, constants, link, lstat, mkdir, open, rm, writeFile } from '../gate/fs.ts';
-import { rename } from './rename.ts';
+import { access, constants, link, lstat, mkdir, open, rename, rm, writeFile } from '../gate/fs.ts';
 
 /** A buffer holds a name that isn't valid UTF-8. */
 type Path = string | Buffer;
@@ -81,6 +80,11 @@ async function addName(temporary: Path, path: Path): Promise<void> {
 export async function putInPlace(temporary: Path, path: Path, { replace = true } = {}): Promise<void> {
   await syncFile(temporary);
   await (replace ? rename : addName)(temporary, path);
+  await syncName(path);
+}
+
+/** Saves the name that a file has just got. */
+export async function syncName(path: Path): Promise<void> {
   // FAT writes the new name with a size of 0, and corrects that only when the file itself is synced.
   await syncFile(path);
   await syncFolder(folderOf(path));

@@ -1,9 +1,11 @@
 // Puts good bytes in the place of a damaged music file, which stays beside it as `NAME.damaged`. Nothing is touched
 // until all of the good bytes are on the disk.
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
-import { exists, putInPlace } from './durable.ts';
-import { link, open, realpath, rm, stat } from '../gate/fs.ts';
-import { rename } from './rename.ts';
+import { exists, syncName } from './durable.ts';
+import { link, open, realpath, rename, renameAtOnce, rm, stat } from '../gate/fs.ts';
+
+/** Windows can't sync a read-only file, so the song only becomes one at the end. */
+const WRITABLE = 0o200;
 
 const withEnding = (path: Buffer, ending: string): Buffer => Buffer.concat([path, Buffer.from(ending)]);
 
@@ -25,27 +27,43 @@ export async function replaceDamagedFile(
       for await (const bytes of contents) await handle.appendFile(bytes);
       // Some disks have no owners or permissions, and refuse these.
       await handle.chown(uid, gid).catch(() => undefined);
-      await handle.chmod(mode).catch(() => undefined);
+      await handle.chmod(mode | WRITABLE).catch(() => undefined);
       await handle.utimes(new Date(), new Date(mtimeMs)).catch(() => undefined);
       await handle.sync();
     } finally {
       await handle.close();
     }
-    const aside = await keepAside(target);
-    await putInPlace(temporary, target).catch(async (error: unknown) => {
-      // Without its name, the song would count as deleted.
-      if (!(await exists(target))) await rename(aside, target);
-      throw error;
-    });
+    await swap(temporary, target);
+    await syncName(target);
+    if ((mode & WRITABLE) === 0) await setMode(target, mode).catch(() => undefined);
   } finally {
     await rm(temporary, { force: true });
   }
 }
 
-async function keepAside(path: Buffer): Promise<Buffer> {
+async function setMode(path: Buffer, mode: number): Promise<void> {
+  const file = await open(path, 'r+');
+  await file.chmod(mode).finally(() => file.close());
+}
+
+const succeeds = (call: Promise<void>): Promise<boolean> => call.then(() => true).catch(() => false);
+
+async function swap(good: Buffer, path: Buffer): Promise<void> {
   let aside = withEnding(path, '.damaged');
   for (let number = 2; await exists(aside); number++) aside = withEnding(path, `.damaged-${number}`);
   // With a link, the song's name is never missing. FAT disks and some network drives have no links.
-  await link(path, aside).catch(() => rename(path, aside));
-  return aside;
+  const isLinked = await succeeds(link(path, aside));
+  if (isLinked && (await succeeds(renameAtOnce(good, path)))) return;
+  // Windows can't replace a file that is open, but it can rename one.
+  const moved = isLinked ? withEnding(aside, '-old') : aside;
+  try {
+    await rename(path, moved);
+    await rename(good, path);
+  } catch (error) {
+    // Without its name, the song would count as deleted.
+    if (!(await exists(path))) await rename(moved, path);
+    if (isLinked) await rm(aside);
+    throw error;
+  }
+  if (isLinked) await rm(moved);
 }

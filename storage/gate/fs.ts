@@ -1,6 +1,6 @@
 // Stands in for node:fs/promises. A call on a path behind a gate passes through that gate, and may also fail with
-// NotResponding. Other paths go straight to Node.
-import type { PathLike } from 'node:fs';
+// NotResponding. Other paths go straight to Node. It also hides the ways in which Windows differs.
+import type { MakeDirectoryOptions, PathLike } from 'node:fs';
 import * as direct from 'node:fs/promises';
 import { sep } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
@@ -8,6 +8,7 @@ import { callHere, callInPool, type PathCall } from './calls.ts';
 import type { Gate } from './gate.ts';
 import { type FileHandle, GatedFile } from './gated-file.ts';
 import { gateOf } from './gates.ts';
+import { outlastingLocks, RENAME_LOCKED } from './locks.ts';
 
 export type { FileHandle };
 export { constants } from 'node:fs/promises';
@@ -19,6 +20,11 @@ type Piece = string | Uint8Array;
 const BLOCK_BYTES = 256 * 1024;
 
 let routeOf: (path: PathLike) => Pick<Gate, 'run'> | undefined = gateOf;
+
+/** Tests use this to follow another system's rules. */
+export function routeCalls(route: typeof routeOf): void {
+  routeOf = route;
+}
 
 /** Makes every call block this thread. Workers have no gates, and share Node's pool with the main thread. */
 export function useBlockingCalls(): void {
@@ -34,20 +40,34 @@ function gated<Name extends PathCall>(name: Name, { hasTarget = false } = {}): (
 }
 
 export const access = gated('access');
-export const link = gated('link', { hasTarget: true });
+export const link = outlastingLocks(gated('link', { hasTarget: true }));
 export const lstat = gated('lstat');
-export const mkdir = gated('mkdir');
 export const mkdtemp = gated('mkdtemp');
 export const readdir = gated('readdir');
-export const readFile = gated('readFile');
+export const readFile = outlastingLocks(gated('readFile'));
 export const realpath = gated('realpath');
-export const rename = gated('rename', { hasTarget: true });
+export const renameAtOnce = gated('rename', { hasTarget: true });
+export const rename = outlastingLocks(renameAtOnce, RENAME_LOCKED);
 export const rmdir = gated('rmdir');
 export const stat = gated('stat');
 export const statfs = gated('statfs');
-export const unlink = gated('unlink');
+export const unlink = outlastingLocks(gated('unlink'));
 
-export async function open(path: PathLike, flags: string | number = 'r', mode = 0o666): Promise<FileHandle> {
+/** Fails with EEXIST for every folder that exists. Windows has other codes for a drive's root, and on some shares. */
+export async function mkdir(path: PathLike, options: MakeDirectoryOptions = {}): Promise<unknown> {
+  try {
+    return await gated('mkdir')(path, options);
+  } catch (error) {
+    if (!['EACCES', 'EINVAL', 'EISDIR', 'EPERM', 'UNKNOWN'].includes(codeOf(error) ?? '')) throw error;
+    if (!(await stat(path).catch(() => undefined))?.isDirectory()) throw error;
+    if (options.recursive) return undefined;
+    throw Object.assign(error as Error, { code: 'EEXIST' });
+  }
+}
+
+export const open = outlastingLocks(openAtOnce);
+
+async function openAtOnce(path: PathLike, flags: string | number = 'r', mode = 0o666): Promise<FileHandle> {
   const gate = routeOf(path);
   if (!gate) return direct.open(path, flags, mode);
   return new GatedFile(gate, (await gate.run({ name: 'open', args: [path, flags, mode] })) as number);
@@ -73,7 +93,6 @@ export async function writeFile(
   contents: Piece | Iterable<Piece> | AsyncIterable<Piece>,
   options: { readonly flag?: string; readonly mode?: number } = {},
 ): Promise<void> {
-  if (!routeOf(path)) return direct.writeFile(path, contents, options);
   const file = await open(path, options.flag ?? 'w', options.mode);
   try {
     const isOnePiece = typeof contents === 'string' || contents instanceof Uint8Array;
@@ -85,7 +104,7 @@ export async function writeFile(
 
 /** Node's own `rm` works on all entries of a folder at once, which could block every thread. */
 export async function rm(path: Path, { force = false, recursive = false } = {}): Promise<void> {
-  if (!routeOf(path)) return direct.rm(path, { force, recursive });
+  if (!routeOf(path)) return outlastingLocks(direct.rm)(path, { force, recursive });
   try {
     if (!(await lstat(path)).isDirectory() || !recursive) return await unlink(path);
     for (const name of await readdir(path, 'buffer'))

@@ -8,7 +8,7 @@ import { backupRootsIn, readConverted, readIdentity, readWriter } from '../../..
 import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
 import { CACHE_NAME } from '../../../storage/cache/move-caches.ts';
 import { USED_FILE } from '../../../storage/cache/other-caches.ts';
-import { CHUNKS, payloadOfName } from '../../../storage/cache/stored-copies.ts';
+import { payloadsAmong } from '../../../storage/cache/stored-copies.ts';
 import { lstat, readdir, stat } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { isAudioName } from '../../../storage/scanner/folders/folder.ts';
@@ -49,7 +49,7 @@ async function cachesOn(disk: string): Promise<Cache[]> {
     folders.push(...(await foldersIn(parent, CACHE_NAME)));
   const caches: Cache[] = [];
   for (const folder of folders) {
-    const payloads = (await readdir(folder)).filter((name) => name.endsWith(CHUNKS)).map(payloadOfName);
+    const payloads = payloadsAmong(await readdir(folder));
     const { mtimeMs } = await lstat(join(folder, USED_FILE)).catch(() => stat(folder));
     if (payloads.length > 0) caches.push({ folder, payloads, usedAtMs: Math.round(mtimeMs) });
   }

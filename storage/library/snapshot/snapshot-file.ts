@@ -3,7 +3,7 @@
 // never leaves it.
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
-import { rename } from '../../files/rename.ts';
+import { rename } from '../../gate/fs.ts';
 import type { Section } from './archive.ts';
 
 /** A value, or the length of an array and the number of its words that are stored. */

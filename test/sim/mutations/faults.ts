@@ -534,7 +534,11 @@ const BYSTANDERS: readonly Mutation[] = [
     name: 'repair-resets-permissions',
     why: "A repair changes the file's permissions.",
     patches: [
-      { file: 'storage/files/replace-damaged-file.js', find: 'handle.chmod(mode)', replace: 'Promise.resolve()' },
+      {
+        file: 'storage/files/replace-damaged-file.js',
+        find: 'handle.chmod(mode | WRITABLE)',
+        replace: 'Promise.resolve()',
+      },
     ],
     trace: { file: 'verification/damage-or-edit', claim: "a repair keeps the file's permissions" },
   },

@@ -21,6 +21,7 @@ import { Originals } from '../../../peer/verification/originals.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { replaceDamagedFile } from '../../../storage/files/replace-damaged-file.ts';
+import { rename } from '../../../storage/gate/fs.ts';
 import { recordToKeep } from '../../../storage/scanner/damage.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
@@ -70,10 +71,10 @@ async function scannedSong(t: Test) {
 const touch = (path: string, seconds: number): void => utimesSync(path, seconds, seconds);
 
 /** Replaces a file in one step, so that no scan sees it half written. */
-function replace(path: string, bytes: Buffer, seconds: number): void {
+async function replace(path: string, bytes: Buffer, seconds: number): Promise<void> {
   writeFileSync(`${path}.new`, bytes);
   touch(`${path}.new`, seconds);
-  renameSync(`${path}.new`, path);
+  await rename(`${path}.new`, path);
 }
 
 t.test('damaged and truncated files keep their song until the good bytes are back', async (t) => {
@@ -88,11 +89,11 @@ t.test('damaged and truncated files keep their song until the good bytes are bac
     'an empty file': () => truncateSync(path, 0),
   };
   for (const [name, change] of Object.entries(changes)) {
-    change();
+    await change();
     t.equal(await rescan(), 'damaged', name);
     touch(path, 5_000);
     t.equal(await rescan(), 'damaged', 'also after it was touched');
-    replace(path, bytes, good.mtimeMs / 1_000);
+    await replace(path, bytes, good.mtimeMs / 1_000);
     t.equal(await rescan(), 'intact', 'until it is restored from a backup');
   }
   t.notOk(told.includes('lost'));
@@ -102,9 +103,9 @@ t.test('damaged and truncated files keep their song until the good bytes are bac
 t.test('a time that was put back with less precision counts as unchanged', async (t) => {
   const { path, bytes, rescan, close } = await scannedSong(t);
   for (const seconds of [5_000.123, 5_000]) {
-    replace(path, bytes, 5_000.1234);
+    await replace(path, bytes, 5_000.1234);
     t.equal(await rescan(), 'intact');
-    replace(path, Buffer.from(bytes).fill(0, 300_000, 300_100), seconds);
+    await replace(path, Buffer.from(bytes).fill(0, 300_000, 300_100), seconds);
     t.equal(await rescan(), 'damaged');
   }
   await close();
@@ -121,16 +122,16 @@ t.test('edits are not taken for damage', async (t) => {
     'new tags with the old time': () => replace(path, wav(tags, 'Rain', 700_000), good.mtimeMs / 1_000),
   };
   for (const [name, change] of Object.entries(changes)) {
-    change();
+    await change();
     t.equal(await rescan(), 'edited', name);
-    replace(path, bytes, 6_000);
+    await replace(path, bytes, 6_000);
     await rescan();
     touch(path, good.mtimeMs / 1_000);
     t.equal(await rescan(), 'intact');
   }
   damage(path);
   t.equal(await rescan(), 'damaged');
-  replace(path, shorter, 7_000);
+  await replace(path, shorter, 7_000);
   t.equal(await rescan(), 'edited', 'a damaged file that is replaced by another recording');
   await close();
 });

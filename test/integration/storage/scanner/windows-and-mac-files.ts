@@ -14,7 +14,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join, relative } from 'node:path';
 import t, { type Test } from 'tap';
 import { systemClock } from '../../../../lib/time.ts';
-import { rename } from '../../../../storage/files/rename.ts';
+import { outlastingLocks, RENAME_LOCKED } from '../../../../storage/gate/locks.ts';
 import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
 import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 import { Scanner, type ScannerOptions } from '../../../../storage/scanner/scanner.ts';
@@ -134,19 +134,18 @@ t.test('online-only files are skipped and counted, unless they are asked for or 
 });
 
 t.test('a rename waits for a virus scanner on Windows, and gives up in the end', async (t) => {
-  const attempts = async (platform: NodeJS.Platform, code: string, failures: number) => {
+  const attempts = async (code: string, failures: number) => {
     let count = 0;
     const failing = async () => {
       if (++count <= failures) throw Object.assign(new Error(code), { code });
     };
-    const result = await rename('a', 'b', { platform, rename: failing, sleep: async () => {} }).then(
+    const result = await outlastingLocks(failing, RENAME_LOCKED, async () => {})().then(
       () => 'renamed',
       (error) => error.code,
     );
     return [result, count];
   };
-  t.same(await attempts('win32', 'EPERM', 3), ['renamed', 4]);
-  t.same(await attempts('win32', 'EBUSY', Infinity), ['EBUSY', 9]);
-  t.same(await attempts('win32', 'ENOENT', 1), ['ENOENT', 1]);
-  t.same(await attempts('linux', 'EPERM', 1), ['EPERM', 1]);
+  t.same(await attempts('EPERM', 3), ['renamed', 4]);
+  t.same(await attempts('EBUSY', Infinity), ['EBUSY', 9]);
+  t.same(await attempts('ENOENT', 1), ['ENOENT', 1]);
 });

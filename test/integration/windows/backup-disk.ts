@@ -1,0 +1,4 @@
+// The tests of backup disks, under Windows' file rules.
+import '../../fixtures/windows-rules.ts';
+import '../backup-disks/files.ts';
+import '../backup-disks/converting.ts';

@@ -1,0 +1,4 @@
+// The tests of restoring, under Windows' file rules.
+import '../../fixtures/windows-rules.ts';
+import '../recovery/restore-from.ts';
+import '../recovery/put-back.ts';

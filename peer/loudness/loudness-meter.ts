@@ -1,5 +1,6 @@
 // Measures the songs that have no ReplayGain tags, once for the whole house. The next songs of each queue are measured
 // at once, even while music plays. All others wait until this computer is idle. Both pause on battery.
+import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { MEASURED_AHEAD_SONGS, MEASURED_AHEAD_SONG_MS_MAX } from '../../lib/limits.ts';
@@ -63,6 +64,8 @@ export interface LoudnessMeterOptions extends SongSources {
 
 type Passes = AnalysisPasses<Unmeasured, Measurement, SoundReader>;
 
+/** Somebody may install ffmpeg at any time. */
+const FFMPEG_LOOK_MS: Millis = 180_000;
 /** People often change a queue several times in a row. */
 const QUEUE_DELAY_MS: Millis = 1_000;
 const QUEUE_ANNOUNCE_MS: Millis = 5_000;
@@ -78,13 +81,14 @@ export class LoudnessMeter {
   readonly #onError: (error: unknown) => void;
   readonly #register: FeatureRegister;
   readonly #measurers: Measurers;
+  readonly #starting: Task;
   readonly #all: Passes;
   readonly #queued: Passes;
   /** The measurements under way, because both kinds of pass may reach the same song. */
   readonly #running = new Map<SongId, ReturnType<typeof measureSong>>();
   #upcoming: readonly Unmeasured[] = [];
+  #isStarted = false;
   #canMeasure = false;
-  #cancelStart: (() => void) | undefined;
   #cancelNotice: (() => void) | undefined;
 
   constructor(options: LoudnessMeterOptions) {
@@ -92,6 +96,7 @@ export class LoudnessMeter {
     const { self, catalog, replica, members, sources, isBusy, tuning, shutdown, tasks } = options;
     const delayMs = tuning?.delayMs ?? DELAY_MS;
     const onError = (this.#onError = options.trouble('cannot measure loudness'));
+    this.#starting = tasks.add('starting to measure', { onError }, () => this.#begin());
     this.#register = new FeatureRegister('loudness', options);
     const isNearby = (peer: PeerId): boolean => sources.reaches(peer, NEARBY);
     this.#measurers = new Measurers({
@@ -133,7 +138,6 @@ export class LoudnessMeter {
       this.#look();
     });
     shutdown.add(async () => {
-      this.#cancelStart?.();
       this.#cancelNotice?.();
       this.#measurers.stop();
       await Promise.all([this.#all.stop(), this.#queued.stop()]);
@@ -141,16 +145,19 @@ export class LoudnessMeter {
   }
 
   start(): void {
-    const { clock, tuning } = this.#options;
+    const { tuning } = this.#options;
     // The test suites count operations and processes, and compare the levels of recorded sound.
     if (!tuning && process.env['SPOTIFY_PEER_NO_LOUDNESS']) return;
-    const begin = (): void => void this.#begin().catch(this.#onError);
-    this.#cancelStart = clock.after(tuning?.delayMs ?? DELAY_MS, begin, { ref: false });
+    this.#isStarted = true;
+    this.#starting.runWithin(tuning?.delayMs ?? DELAY_MS);
   }
 
   async #begin(): Promise<void> {
     const { hasFfmpeg, catalog } = this.#options;
-    if (!(await hasFfmpeg())) return this.#register.withdraw();
+    if (!(await hasFfmpeg())) {
+      this.#starting.runWithin(FFMPEG_LOOK_MS);
+      return this.#register.withdraw();
+    }
     await this.#register.announce();
     await catalog.settled();
     this.#canMeasure = true;
@@ -205,7 +212,7 @@ export class LoudnessMeter {
   }
 
   #refresh(changed: readonly Operation[]): void {
-    if (!this.#cancelStart) return;
+    if (!this.#isStarted) return;
     const { self, clock, catalog } = this.#options;
     const measured = changed.filter(({ key }) => parseLoudnessKey(key));
     const isUpcoming = ({ key }: Operation): boolean => this.#upcoming.some(({ id }) => loudnessKey(id) === key);

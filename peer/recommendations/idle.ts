@@ -59,9 +59,9 @@ export class IdleDetector {
 let last = { busy: 0, all: 0 };
 
 /** Share of all processors that other programs used since the last call. Programs at low priority do not count, and so
- *  our own do not. Windows does not tell them apart: there, the low priority has to do. */
+ *  our own do not. Windows and macOS do not tell them apart: there, the low priority has to do. */
 function loadOfOthers(): number {
-  if (platform() === 'win32') return 0;
+  if (['win32', 'darwin'].includes(platform())) return 0;
   const now = { busy: 0, all: 0 };
   for (const {
     times: { user, sys, irq, idle, nice },

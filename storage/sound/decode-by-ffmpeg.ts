@@ -15,9 +15,9 @@ const RATE = 44_100;
 const SAMPLE_BYTES = 4;
 /** Processor time after which it ends by itself, where nobody is left to end it. */
 const CPU_SECONDS_MAX = 60;
-/** Only what our scanner takes for music: a playlist in disguise could make ffmpeg open other files. */
+/** Only what our scanner takes for music: a playlist in disguise could make ffmpeg open other files or addresses. */
 export const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8,dsf,matroska';
-export const NO_DECODER = /no decoder found|decoder not found/i;
+export const NO_DECODER = /no decoder found|decoder (\(codec \w+\) )?not found/i;
 
 /** The file as descriptor 3, for names that are no text. */
 const BY_DESCRIPTOR = '/proc/self/fd/3';

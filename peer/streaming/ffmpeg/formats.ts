@@ -1,5 +1,6 @@
 // Formats that a song can be transcoded into, and how ffmpeg is told to make them.
 import type { Millis } from '../../../lib/time.ts';
+import { DEMUXERS } from '../../../storage/sound/decode-by-ffmpeg.ts';
 import { gainOptions, type Gains } from './gain-tags.ts';
 
 interface Format {
@@ -97,9 +98,6 @@ export function cut(codec: string, gains?: Gains): Output | undefined {
     ? undefined
     : { contentType, options: ['-c:a', 'copy', ...tags, '-f', muxer] };
 }
-
-/** Only what our scanner takes for music: a playlist in disguise could make ffmpeg open other addresses. */
-const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8,dsf,matroska';
 
 /** No text from a file's name or tags is among these. The result is the same at each run.
  *  @param input http address of the original */

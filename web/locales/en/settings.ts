@@ -85,6 +85,7 @@ export const computer = {
   speakerProblem: (why: string): string => `The speaker reported a problem: ${why}`,
   output: 'Audio output',
   defaultOutput: 'System default',
+  thenRestart: 'Then restart spotify-peer from a new window.',
   missing: { ffmpeg: 'Converting songs needs ffmpeg.', mpv: 'Playing as a speaker needs mpv.' },
   install: 'To install it, run:',
   addToPath: 'Then add its folder to the PATH and restart spotify-peer.',

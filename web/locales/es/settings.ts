@@ -86,6 +86,7 @@ export const computer: Texts['computer'] = {
   speakerProblem: (why) => `El altavoz ha tenido un problema: ${why}`,
   output: 'Salida de audio',
   defaultOutput: 'Predeterminada del sistema',
+  thenRestart: 'Después, reinicia spotify-peer desde una ventana nueva.',
   missing: { ffmpeg: 'Para convertir canciones hace falta ffmpeg.', mpv: 'Para usarlo como altavoz hace falta mpv.' },
   install: 'Para instalarlo, ejecuta:',
   addToPath: 'Después añade su carpeta al PATH y reinicia spotify-peer.',

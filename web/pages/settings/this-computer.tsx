@@ -101,7 +101,7 @@ const MissingProgram = ({
         </>
       ) : (
         <>
-          {words.install} <code>{install}</code>
+          {words.install} <code>{install}</code> {install.startsWith('winget') && words.thenRestart}
         </>
       )}
     </p>

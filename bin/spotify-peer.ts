@@ -5,6 +5,7 @@ import { codeOf } from '../lib/errors.ts';
 import { createCommandLine } from './command-line.ts';
 import { endIfBlocked } from './end-process.ts';
 import { FAILED, fail, USAGE } from './exit.ts';
+import { checkQuotes } from './options/windows-quotes.ts';
 import { program as name } from './program.ts';
 
 // A reader such as `head` closes the pipe when it has seen enough.
@@ -16,6 +17,7 @@ const program = createCommandLine();
 export let deadline: NodeJS.Timeout | undefined;
 
 try {
+  if (process.platform === 'win32') checkQuotes(process.argv);
   await program.parseAsync();
 } catch (error) {
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : USAGE;

@@ -1,5 +1,6 @@
 // Texts in a terminal: measured, cut to fit, and cleaned of escape sequences. Titles and names come from files of other
 // machines, so an escape sequence in them may be an attack.
+import { quotePowerShell } from '../../lib/system/powershell.ts';
 
 /** Finds whole characters. The first text makes it, because that takes 10 ms. */
 let segmenter: Intl.Segmenter | undefined;
@@ -68,7 +69,12 @@ export function formatSpan(ms: number): string {
 export { formatBytes } from '../../lib/text/bytes-text.ts';
 
 /** One word of a command line, as a shell takes it. */
-export const quoted = (text: string): string => (/^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+export function quoted(text: string, platform = process.platform): string {
+  if (/^[\w.-]+$/.test(text)) return text;
+  if (platform !== 'win32') return `'${text.replaceAll("'", "'\\''")}'`;
+  // Command Prompt only knows double quotes, within which these characters would still be special.
+  return /["$%`\u201c-\u201e]/.test(text) ? quotePowerShell(text) : `"${text.replace(/\\+$/, '$&$&')}"`;
+}
 
 export const plural = (count: number, one: string, many = `${one}s`): string =>
   `${count.toLocaleString('en')} ${count === 1 ? one : many}`;

@@ -146,7 +146,7 @@ function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[]
   if (songs.length === 0) return print('There are no songs in the trash.');
   print(deletedSongsText(songs, lookOf(process.stdout)));
   const where = songs.some(({ isUndoneUpload }) => isUndoneUpload) ? '--in-place' : '--to DIR';
-  const command = printable([program, 'restore --deleted', ...words.map(quoted), where].join(' '));
+  const command = printable([program, 'restore --deleted', ...words.map((word) => quoted(word)), where].join(' '));
   const canRestore = songs.some(({ copy }) => copy !== 'none');
   print(
     canRestore ? `\nTo restore the songs that have a copy, run: ${command}` : '\nNo copy of these songs was found.',

@@ -73,6 +73,7 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--no-verify', 'Turn the monthly check off')
     .option('--folder <dir>', 'With full copy on, add this backup disk; otherwise move the copies there', filePath)
     .option('--no-folder', 'Move the copies back to the data folder, or pause the backup disks')
+    .option('--separate <name>', "Confirm that a backup disk isn't the music's own disk")
     .option('--forget-disk <name>', 'Stop using and counting a backup disk, and leave its files alone')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')

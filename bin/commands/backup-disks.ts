@@ -30,8 +30,10 @@ export async function addDisk(client: Client, folder: string, { withData, yes }:
   }
 }
 
-function findDisk(disks: readonly DiskJson[], asked: string): DiskJson {
-  const [disk, another] = disks.filter((one) => isMeant(one, asked));
+async function findDisk(client: Client, asked: string): Promise<DiskJson> {
+  const { backupDisks: disks } = await client.api('GET /api/storage');
+  if (!disks) throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it');
+  const [disk, another] = disks.filter((one) => isMeant(one, asked.replace(/(?<=.)[/\\]$/, '')));
   if (disk && !another) return disk;
   const names = disks.map(({ id, name }) => `${printable(name)} (${shortId(id)})`).join(', ');
   const named = `backup disk is named '${printable(asked)}'`;
@@ -39,10 +41,13 @@ function findDisk(disks: readonly DiskJson[], asked: string): DiskJson {
   throw new PeerError('NOT_FOUND', `no ${named}${names && `; choose from: ${names}`}`);
 }
 
+export async function confirmSeparate(client: Client, asked: string): Promise<void> {
+  const { id } = await findDisk(client, asked);
+  await client.api('POST /api/storage/disks/separate', { body: { id } });
+}
+
 export async function forgetDiskNamed(client: Client, asked: string, answers: Answers): Promise<void> {
-  const { backupDisks } = await client.api('GET /api/storage');
-  if (!backupDisks) throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it');
-  const { id, name, onlyThere } = findDisk(backupDisks, asked);
+  const { id, name, onlyThere } = await findDisk(client, asked);
   if (onlyThere > 0) {
     note(onlyThereText(onlyThere, name));
     await confirm('Forget it anyway?', answers);

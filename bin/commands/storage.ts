@@ -13,7 +13,7 @@ import { FAILED } from '../exit.ts';
 import { dataOnDiskText } from '../output/backups.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
-import { addDisk, forgetDiskNamed } from './backup-disks.ts';
+import { addDisk, confirmSeparate, forgetDiskNamed } from './backup-disks.ts';
 import { chooseDataOnDisk, dataOnDisk, warnAboutEarlierBackups } from './recovery/disk-data.ts';
 
 export interface StorageOptions extends DataOptions {
@@ -27,6 +27,7 @@ export interface StorageOptions extends DataOptions {
   /** False for --no-folder. */
   readonly folder?: string | false;
   readonly forgetDisk?: string;
+  readonly separate?: string;
   readonly json?: boolean;
 }
 
@@ -126,7 +127,7 @@ function mayEvictTrash(current: StorageJson, { cache, fullCopy }: StorageOptions
 }
 
 export async function storage(options: StorageOptions): Promise<void> {
-  const { cache, fullCopy, offsite, offsiteLimit, withData, verify, folder, forgetDisk, json } = options;
+  const { cache, fullCopy, offsite, offsiteLimit, withData, verify, folder, forgetDisk, separate, json } = options;
   if (folder === '')
     throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
   // A mistyped size is refused before anything is moved.
@@ -144,7 +145,8 @@ export async function storage(options: StorageOptions): Promise<void> {
   const isAddingDisk = folder && (fullCopy ?? current.fullCopy) && current.backupDisks;
   if (isAddingDisk) await addDisk(client, resolve(folder), options);
   else if (folder !== undefined) current = await moveCopies(client, current, options);
-  if (isAddingDisk || forgetDisk !== undefined) current = await client.api('GET /api/storage');
+  if (separate !== undefined) await confirmSeparate(client, separate);
+  if (isAddingDisk || (forgetDisk ?? separate) !== undefined) current = await client.api('GET /api/storage');
   if ([cache, fullCopy, offsite, offsiteLimit, verify].some((option) => option !== undefined)) {
     const cacheBytes = typedLimit(current, cache);
     current = await client.api('POST /api/storage', {

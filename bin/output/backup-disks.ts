@@ -2,7 +2,7 @@
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
 import { program } from '../program.ts';
-import { formatBytes, plural, printable } from './text.ts';
+import { formatBytes, plural, printable, quoted } from './text.ts';
 
 export type Paint = (line: string) => string;
 
@@ -50,12 +50,17 @@ const heldLines = (songs: number): string[] => [
   `  To confirm the deletion: ${program} empty-trash`,
 ];
 
+const cannotTellLines = ({ name, computer }: DiskJson): string[] => [
+  `Can't tell whether ${printable(name)} and the music are on separate disks, so it doesn't count yet.`,
+  printable(`  If they are, run this on ${computer.name}: ${program} storage --separate ${quoted(name)}`),
+];
+
 function diskLines(disk: DiskJson, all: readonly DiskJson[], warn: Paint): string[] {
   const name = printable(disk.name);
   const state = `The backup disk ${all.length > 1 ? `${name} ` : ''}${stateText(disk)}`;
   const sameDisk = all.length > 1 ? `${name}: ${SAME_DISK}` : SAME_DISK;
   return [
-    ...(disk.isSameDisk ? [warn(sameDisk)] : []),
+    ...(disk.isSameDisk ? (disk.mayBeSeparate ? cannotTellLines(disk) : [sameDisk]).map((line) => warn(line)) : []),
     NEEDS_HELP.has(disk.state) ? warn(state) : state,
     `  ${name} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
     ...(disk.onlyThere > 0 ? [warn(`  ${onlyThereText(disk.onlyThere, 'It')}`)] : []),

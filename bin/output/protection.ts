@@ -8,10 +8,13 @@ import { plural, printable } from './text.ts';
 export const offlineText = ({ id, name, seenAtMs }: ProtectionJson['offline'][number]): string =>
   `${printable(name) || shortId(id)}, which is offline (last seen ${dateOf(seenAtMs)})`;
 
-/** A disk that has yet to catch up says itself what it needs. */
+/** A disk that has yet to catch up, or to be confirmed, says itself what it needs. */
 const willCatchUp = ({ backupDisks, backupDisk }: ProtectionJson): boolean =>
   backupDisks
-    ? backupDisks.some(({ state, songsLeft, isSameDisk }) => songsLeft > 0 && state !== 'full' && !isSameDisk)
+    ? backupDisks.some(
+        ({ state, songsLeft, isSameDisk, mayBeSeparate }) =>
+          mayBeSeparate || (songsLeft > 0 && state !== 'full' && !isSameDisk),
+      )
     : backupDisk !== null;
 
 /** Empty for a running peer that is older than this command. */

@@ -32,6 +32,7 @@ const DiskSchema = object({
   heldSongs: { ...count, description: 'Songs of a mass deletion, which stay on it until the trash is emptied' },
   onlyThere: { ...count, description: 'Songs that no remaining computer has' },
   isSameDisk: { ...flag, description: "Whether it isn't known to be separate from the disk of its computer's music" },
+  mayBeSeparate: { ...flag, description: "Whether that is only because the system can't tell" },
   canUnplug: { ...flag, description: 'Whether it is connected, and nothing is being written to it' },
   withData: { ...flag, description: 'Whether it gets unencrypted backups of user data' },
   seenAtMs: { ...nullable(count), description: 'When it was last seen; null if it is connected, or that is unknown' },
@@ -67,6 +68,12 @@ export const backupDiskRoutes = {
       },
     ),
     response: DiskSchema,
+  },
+  'POST /api/storage/disks/separate': {
+    summary: "Confirm that a connected backup disk is separate from this computer's music, where the system can't tell",
+    audience: 'machine',
+    body: input({ id }),
+    response: backupDisks,
   },
   'POST /api/storage/disks/forget': {
     summary: 'Stop using and counting a backup disk. Its files are left alone.',

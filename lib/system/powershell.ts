@@ -27,6 +27,8 @@ export const runPowerShell: PowerShell = async (script) => {
     const running = promisify(execFile)(program, args, {
       timeout: TIMEOUT_MS,
       windowsHide: true,
+      // PowerShell 7 passes on a path to modules that Windows PowerShell can't load.
+      env: Object.fromEntries(Object.entries(process.env).filter(([name]) => name.toLowerCase() !== 'psmodulepath')),
     });
     running.child.stdin?.end();
     return (await running).stdout.trim();

@@ -91,7 +91,7 @@ export class BackupDisks extends EventEmitter<Events> {
     });
     const names = new KnownNames(options);
     this.known = known;
-    this.copies = new DiskCopies(options);
+    this.copies = new DiskCopies({ ...options, known });
     this.reports = new DiskReports({ ...options, known, connected: this.#connected, unusable: this.#unusable });
     this.#finder = new DiskFinder({ ...options, known });
     this.#source = new LibrarySource({ ...options, names });
@@ -185,8 +185,10 @@ export class BackupDisks extends EventEmitter<Events> {
       const found = await this.#finder.choose(folder, options);
       const before = this.#connected.get(found.id);
       if (before && (before.root !== found.root || before.connection.claimError)) await this.#disconnect(before);
-      if (this.known.get(found.id)?.isForgotten)
+      if (this.known.get(found.id)?.isForgotten) {
+        await this.known.save(found.id, { separateFrom: '' });
         await this.known.decide(found.id, { withData: false, isForgotten: false });
+      }
       await this.#options.settings.saveCopies({ lastDisk: found.id, areDisksPaused: undefined });
       if (!this.#connected.has(found.id)) await this.#connect(found);
       this.#looking.runWithin(LOOK_MS);
@@ -205,6 +207,18 @@ export class BackupDisks extends EventEmitter<Events> {
     const other = this.known.stored.findLast((disk) => disk.root !== '' && !disk.isForgotten);
     if (settings.copies.lastDisk === id) await settings.saveCopies({ lastDisk: other?.id });
     this.#changed();
+  }
+
+  /** @throws PeerError BAD_USAGE */
+  async confirmSeparate(id: string): Promise<void> {
+    const { places } = this.#options;
+    await this.#looking.runNow();
+    const { isSameDisk, mayBeSeparate } = this.reports.of(id);
+    if (!this.#connected.has(id)) throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer");
+    if (isSameDisk && !mayBeSeparate)
+      throw new PeerError('BAD_USAGE', "that backup is on the music's own disk; choose another disk");
+    await this.known.save(id, { separateFrom: places.measured?.folders?.join('\0') ?? '' });
+    await this.#looking.runNow();
   }
 
   async setWithData(id: string, withData: boolean): Promise<void> {
@@ -317,9 +331,21 @@ export class BackupDisks extends EventEmitter<Events> {
 
   async #dropMissing(): Promise<void> {
     for (const disk of this.connected) {
-      if (!this.known.get(disk.id)?.isForgotten && (await disk.isThere())) this.reports.saw(disk);
+      if (!this.known.get(disk.id)?.isForgotten && (await disk.isThere())) await this.#identify(disk);
       else await this.#disconnect(disk);
     }
+  }
+
+  async #identify(disk: ConnectedDisk): Promise<void> {
+    const { machine, places } = this.#options;
+    const { connection } = disk;
+    const before = this.reports.inventories.get(disk.id)?.separation;
+    if (connection.drive.ids.length === 0 && !connection.drive.isShare)
+      connection.drive = await machine.diskOf(disk.root).catch(() => connection.drive);
+    this.reports.saw(disk);
+    if (before === this.reports.inventories.get(disk.id)?.separation) return;
+    void places.publish();
+    this.#changed();
   }
 
   async #connect(found: FoundDisk): Promise<void> {

@@ -54,7 +54,8 @@ export interface ConnectedDiskOptions extends CatchUpOptions {
 
 export interface Connection extends DiskIdentity {
   readonly root: string;
-  readonly drive: Disk;
+  /** Looked up again for as long as it is unknown. */
+  drive: Disk;
   /** What the disk said when it was connected. */
   readonly writer: DiskWriter | undefined;
   /** Why this computer couldn't become its writer. Its songs play all the same. */

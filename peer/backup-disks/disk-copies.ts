@@ -3,7 +3,7 @@
 // Other computers take all of a computer's copies to be on one disk. So a backup disk is only named as that disk while
 // it has every one of them. Otherwise they are told that a copy may be on any of the disks.
 import { isDeepStrictEqual } from 'node:util';
-import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
+import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { parseCopyKey } from '../../lib/music/song.ts';
 import type { StoredSongs } from '../../storage/backup-disk/stored-songs.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
@@ -15,15 +15,14 @@ import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Places } from '../copies/protection/places.ts';
 import type { OwnRegisters } from '../replication/own-registers.ts';
 import type { ConnectedDisk } from './connected-disk.ts';
-import { isMusicDisk } from './inventory.ts';
+import { separationOf, type SeparationOptions } from './separation.ts';
 
-export interface DiskCopiesOptions {
-  readonly self: PeerId;
+export interface DiskCopiesOptions extends SeparationOptions {
   readonly store: Pick<OperationStore, 'registersOf'>;
   readonly catalog: Pick<Catalog, 'current'>;
   readonly cache: { readonly chunks: ChunkCache };
   readonly ownRegisters: Pick<OwnRegisters, 'cached' | 'evicted' | 'settled'>;
-  readonly places: Pick<Places, 'present' | 'publish'>;
+  readonly places: Pick<Places, 'measured' | 'publish'>;
   readonly storedSongs: StoredSongs;
 }
 
@@ -49,11 +48,9 @@ export class DiskCopies {
 
   /** The disk that other computers should take this one's copies to be on. */
   diskOfCopies(cacheDisk: Disk): Disk {
-    const { self, places } = this.#options;
-    const best =
-      this.#complete.find(({ connection }) => !isMusicDisk(connection.drive, self, places.present)) ??
-      this.#complete[0];
-    if (best) return best.connection.drive;
+    const complete = this.#complete.map((disk) => separationOf(disk, this.#options));
+    const best = complete.find(({ separation }) => separation === 'separate') ?? complete[0];
+    if (best) return best.drive;
     const all = [cacheDisk, ...[...this.#disks].map(({ connection }) => connection.drive)];
     return {
       ids: all.some(({ ids }) => ids.length === 0) ? [] : all.flatMap(({ ids }) => ids),

@@ -35,6 +35,8 @@ export interface StoredDisk extends DiskRecord {
   /** The key hashes of the house that it backs up, and of the house in which `withData` was decided. */
   readonly house: string;
   readonly decidedIn: string;
+  /** The music folders that a person has confirmed it to be separate from, joined by NUL. */
+  readonly separateFrom: string;
 }
 
 export type DiskReport = Omit<DiskJson, 'id' | 'name' | 'computer' | 'withData'>;
@@ -52,6 +54,7 @@ export const NEW_DISK: StoredDisk = {
   birthMs: 0,
   house: '',
   decidedIn: '',
+  separateFrom: '',
 };
 
 export const NO_REPORT: DiskReport = {
@@ -64,6 +67,7 @@ export const NO_REPORT: DiskReport = {
   heldSongs: 0,
   onlyThere: 0,
   isSameDisk: false,
+  mayBeSeparate: false,
   canUnplug: false,
   seenAtMs: null,
   completeAtMs: null,
@@ -98,8 +102,10 @@ export function parseReport(value: unknown): DiskReport {
   };
 }
 
-export const encodeDisk = ({ root, birthMs, house, decidedIn, ...record }: StoredDisk, report: DiskReport): Value =>
-  encode([JSON.stringify({ ...record, report })]);
+export const encodeDisk = (
+  { root, birthMs, house, decidedIn, separateFrom, ...record }: StoredDisk,
+  report: DiskReport,
+): Value => encode([JSON.stringify({ ...record, report })]);
 
 /** @throws if the value is malformed */
 export function decodeDisk(value: Value): (DiskRecord & { readonly report: DiskReport }) | undefined {

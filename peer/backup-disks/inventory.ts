@@ -1,22 +1,22 @@
 // Remembers what is on each of this computer's disks, so that one in a drawer still counts in its reports.
 //
-//     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too]
+//     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too, or null]
 //     <id> payloads   the ids of its audio, joined
 import { dirname } from 'node:path';
 import { checker } from '../../lib/check.ts';
-import { hex, type PeerId } from '../../lib/ids.ts';
+import { hex } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
 import type { Disk } from '../../storage/disks/disk.ts';
-import { diskTuple, opaqueDisk, parseDisk } from '../copies/protection/layout-register.ts';
-import { isProtected, type View } from '../copies/protection/rule.ts';
+import { diskTuple, parseDisk } from '../copies/protection/layout-register.ts';
 import { readable } from '../user-data/base/merge.ts';
 import type { StoredDisk } from './disk-record.ts';
+import type { Separation } from './separation.ts';
 
 export interface Inventory {
   /** With hashes in place of names, as in the layout of a computer's disks. */
   readonly drive: Disk;
-  readonly isSameDisk: boolean;
+  readonly separation: Separation;
   readonly seenAtMs: WallClock;
   readonly completeAtMs: WallClock | null;
   readonly payloads: ReadonlySet<string>;
@@ -24,14 +24,9 @@ export interface Inventory {
 
 const check = checker('BAD_FILE');
 
-/** Whether a drive isn't known to be separate from the disks of this computer's music. */
-export function isMusicDisk(drive: Disk, self: PeerId, view: View): boolean {
-  const place = { peer: self, disk: opaqueDisk(drive) };
-  return (
-    Boolean(view.layoutOf(self)?.music.length) &&
-    !isProtected({ owners: [self], copiers: [] }, { ...view, includes: () => true }, [place])
-  );
-}
+/** The system numbers its drives anew at every boot, so one that is away goes by the id of its backup. */
+export const whileAway = (id: string, drive: Disk): Disk =>
+  drive.isShare || drive.ids.length === 0 ? drive : { ...drive, ids: [id.slice(0, 8)] };
 
 export class Inventories {
   readonly #database: Database;
@@ -63,7 +58,7 @@ export class Inventories {
       if (isFormer && dirname(String(completeAtMs)) !== dirname(root)) return undefined;
       return {
         drive: parseDisk(drive),
-        isSameDisk: isSameDisk === true,
+        separation: isSameDisk === null ? 'unknown' : isSameDisk ? 'same' : 'separate',
         seenAtMs: check.count(seenAtMs),
         completeAtMs: typeof completeAtMs === 'number' ? completeAtMs : null,
         payloads: new Set(hex(ids).match(/.{32}/g)),
@@ -76,11 +71,13 @@ export class Inventories {
     for (const [id, inventory] of this.#loaded) {
       const saved = this.#saved.get(id);
       if (saved === inventory) continue;
-      const { completeAtMs, seenAtMs, drive, isSameDisk, payloads } = inventory;
+      const { completeAtMs, seenAtMs, drive, separation, payloads } = inventory;
+      const isSameDisk = separation === 'unknown' ? null : separation === 'same';
+      const record = [completeAtMs, seenAtMs, diskTuple(whileAway(id, drive)), isSameDisk];
       await written(this.#database, async () => {
         if (saved?.payloads !== payloads)
           await this.#rows.put(`${id} payloads`, Buffer.from([...payloads].join(''), 'hex'));
-        await this.#rows.put(id, Buffer.from(JSON.stringify([completeAtMs, seenAtMs, diskTuple(drive), isSameDisk])));
+        await this.#rows.put(id, Buffer.from(JSON.stringify(record)));
       });
       this.#saved.set(id, inventory);
     }

@@ -16,8 +16,9 @@ import { isProtected, type Place } from '../copies/protection/rule.ts';
 import type { Members } from '../members/members.ts';
 import type { ConnectedDisk } from './connected-disk.ts';
 import { type DiskReport, NO_REPORT } from './disk-record.ts';
-import { Inventories, isMusicDisk } from './inventory.ts';
+import { Inventories, whileAway } from './inventory.ts';
 import type { KnownDisks } from './known-disks.ts';
+import { separationOf } from './separation.ts';
 
 export interface DiskReportsOptions {
   readonly self: PeerId;
@@ -26,7 +27,7 @@ export interface DiskReportsOptions {
   readonly known: KnownDisks;
   readonly catalog: Pick<Catalog, 'complete' | 'counts' | 'encodings' | 'leaves' | 'library'>;
   readonly members: Pick<Members, 'isOnline' | 'nameOf'>;
-  readonly places: Pick<Places, 'recent' | 'seenAt'>;
+  readonly places: Pick<Places, 'measured' | 'recent' | 'seenAt'>;
   readonly connected: ReadonlyMap<string, ConnectedDisk>;
   /** The disks that were found, but can't be used. */
   readonly unusable: ReadonlyMap<string, Partial<DiskReport>>;
@@ -90,8 +91,14 @@ export class DiskReports {
   /** This computer's view of a disk, as of the last `count`. */
   of(id: string): DiskReport {
     const { connected, unusable } = this.#options;
-    const { seenAtMs = null, completeAtMs = null, isSameDisk = false } = this.inventories.get(id) ?? {};
-    const report = { ...NO_REPORT, ...this.#tallies.get(id), completeAtMs, isSameDisk };
+    const { seenAtMs = null, completeAtMs = null, separation = 'separate' } = this.inventories.get(id) ?? {};
+    const report = {
+      ...NO_REPORT,
+      ...this.#tallies.get(id),
+      completeAtMs,
+      isSameDisk: separation !== 'separate',
+      mayBeSeparate: separation === 'unknown',
+    };
     const disk = connected.get(id);
     if (!disk) return { ...report, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
     const { error, neededBytes, canUnplug } = disk;
@@ -111,10 +118,11 @@ export class DiskReports {
     const { self, clock, places, connected } = this.#options;
     const placeOf = (id: string): Place[] => {
       const inventory = this.inventories.get(id);
-      // The name of a drive may have changed since it was unplugged.
-      const counts =
-        inventory && (connected.has(id) || (isRecent(inventory.seenAtMs, clock.wall()) && !inventory.isSameDisk));
-      return counts && places.recent.includes(self) ? [{ peer: self, disk: inventory.drive }] : [];
+      if (!inventory || !places.recent.includes(self)) return [];
+      const disk = connected.get(id);
+      if (disk) return [{ peer: self, disk: opaqueDisk(separationOf(disk, this.#options).drive) }];
+      const isCounted = isRecent(inventory.seenAtMs, clock.wall()) && inventory.separation === 'separate';
+      return isCounted ? [{ peer: self, disk: whileAway(id, inventory.drive) }] : [];
     };
     let total = 0;
     for (const [ids, songs] of this.#groups.get(holdersKey(holders)) ?? [])
@@ -133,13 +141,13 @@ export class DiskReports {
 
   /** Notes that a disk is there. */
   saw(disk: ConnectedDisk): void {
-    const { self, clock, places } = this.#options;
-    const { drive } = disk.connection;
+    const { clock } = this.#options;
+    const { drive, separation } = separationOf(disk, this.#options);
     const { payloads = new Set<string>(), completeAtMs = null } = this.inventories.get(disk.id) ?? {};
     const seenAtMs = Math.round(clock.wall());
     this.inventories.set(disk.id, {
       drive: opaqueDisk(drive),
-      isSameDisk: isMusicDisk(drive, self, places.recent),
+      separation,
       seenAtMs,
       completeAtMs: disk.state === 'complete' ? seenAtMs : completeAtMs,
       payloads,

@@ -37,6 +37,7 @@ export const NAMED_TESTS = [
   'test/integration/backup-disks/files.ts',
   'test/integration/backup-disks/taking-turns.ts',
   'test/integration/core/background-work.ts',
+  'test/integration/windows/files.ts',
 
   'test/browser/away-table.ts',
   'test/browser/logging-in.ts',

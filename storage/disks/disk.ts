@@ -6,6 +6,10 @@ export interface Disk {
   readonly ids: readonly string[];
   /** Whether it is on a file server. */
   readonly isShare: boolean;
+  /** The number of its file system. It stays on this computer, and is only given if the drives are unknown. */
+  readonly volume?: number;
+  /** Whether a person has confirmed that it is separate from the music on its computer. */
+  readonly isSeparate?: boolean;
 }
 
 /** Rejects if the path doesn't exist. */

@@ -47,11 +47,21 @@ export async function linuxDiskOf(path: string, root: string, layers = 0): Promi
   if (type === 'tmpfs') return { ids: [`memory ${device}`], isShare: false };
   if (type === 'ecryptfs') return linuxDiskOf(source, root, layers + 1);
   // Btrfs reports a made-up device number, so its source is looked up instead.
-  const name = source.startsWith('/dev/') && basename(await realpath(join(root, source)).catch(() => source));
   const block = await realpath(join(root, 'sys/dev/block', device))
-    .catch(() => (name ? realpath(join(root, 'sys/class/block', name)) : undefined))
+    .catch(() => blockOf(source, root))
     .catch(() => undefined);
   return block === undefined ? UNKNOWN_DISK : drivesBehind(block, root, layers);
+}
+
+async function blockOf(source: string, root: string): Promise<string | undefined> {
+  if (!source.startsWith('/dev/')) return undefined;
+  const blocks = join(root, 'sys/class/block');
+  // A container lacks the links /dev/mapper/NAME and /dev/GROUP/VOLUME. LVM doubles the hyphens within the latter two.
+  const [, , group = '', volume = ''] = source.split('/');
+  const mapped = group === 'mapper' ? volume : [group, volume].map((part) => part.replaceAll('-', '--')).join('-');
+  for (const name of volume ? await readdir(blocks) : [])
+    if ((await textOf(join(blocks, name, 'dm/name'))) === mapped) return realpath(join(blocks, name));
+  return realpath(join(blocks, basename(await realpath(join(root, source)).catch(() => source))));
 }
 
 async function drivesBehind(block: string, root: string, layers: number): Promise<Disk> {

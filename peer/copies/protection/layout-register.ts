@@ -1,7 +1,7 @@
 // The register in which a computer says which disks it uses. It is below `holding/`, which older releases don't log.
 //
 //     holding/computer/disks   [wall ms, disk of its spares, [disk of a music folder, …], [id of an address, …]]
-//     disk                     [is a share, [id, …]]
+//     disk                     [is a share, [id, …], true if a person confirmed that it is separate]
 //
 // An id is 8 characters of a hash. The register is written once the library has songs, and renewed daily.
 import { createHash } from 'node:crypto';
@@ -29,9 +29,10 @@ const hashed = (ids: readonly string[]): string[] =>
     .sort();
 
 /** A disk with too many ids to list becomes unknown, because any that were left out would look independent. */
-export const opaqueDisk = ({ ids, isShare }: Disk): Disk => ({
+export const opaqueDisk = ({ ids, isShare, isSeparate }: Disk): Disk => ({
   ids: new Set(ids).size > DISK_LAYOUT_MAX.ids ? [] : hashed(ids),
   isShare,
+  ...(isSeparate && { isSeparate }),
 });
 
 /** Replaces names with hashes. Music disks of one kind are merged, since an original may be on any of them. */
@@ -44,7 +45,7 @@ export function opaque({ music, spares, addresses }: Layout): Layout {
   return { music: [...kinds.values()].map(opaqueDisk), spares: opaqueDisk(spares), addresses: hashed(addresses) };
 }
 
-export const diskTuple = ({ isShare, ids }: Disk): unknown => [isShare, ids];
+export const diskTuple = ({ isShare, ids, isSeparate }: Disk): unknown => [isShare, ids, ...(isSeparate ? [true] : [])];
 
 export const encodeLayout = ({ layout: { spares, music, addresses }, atMs }: DatedLayout): Value =>
   encode([Math.round(atMs), diskTuple(spares), music.map(diskTuple), addresses]);
@@ -56,8 +57,8 @@ const parseIds = (list: unknown): string[] =>
     .map((id) => check.text(id, ID_CHARACTERS));
 
 export function parseDisk(tuple: unknown): Disk {
-  const [isShare, ids] = check.list(tuple, 2);
-  return { ids: parseIds(ids), isShare: isShare === true };
+  const [isShare, ids, isSeparate] = check.list(tuple, 2);
+  return { ids: parseIds(ids), isShare: isShare === true, ...(isSeparate === true && { isSeparate }) };
 }
 
 /** @throws PeerError BAD_OPERATION */

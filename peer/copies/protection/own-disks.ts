@@ -26,6 +26,7 @@ export class OwnDisks {
       music: folders.flatMap((folder) => this.#last.get(folder) ?? []),
       spares: this.#last.get(copiesFolder) ?? UNKNOWN_DISK,
       addresses: ownAddresses(),
+      folders,
     };
   }
 }

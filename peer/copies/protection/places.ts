@@ -90,6 +90,11 @@ export class Places extends EventEmitter<{ change: [] }> {
     void this.refresh();
   }
 
+  /** This computer's disks under their real names; undefined until they have answered. */
+  get measured(): Layout | undefined {
+    return this.#measured;
+  }
+
   /** When an offline computer was last known to be running; 0 if that is unknown. */
   seenAt(peer: PeerId): WallClock {
     const { known, clock } = this.#options;

@@ -14,6 +14,8 @@ export interface Layout {
   readonly spares: Disk;
   /** The ids that a share has if this computer serves it. */
   readonly addresses: readonly string[];
+  /** The paths of its music folders, which no other computer learns. */
+  readonly folders?: readonly string[];
 }
 
 export interface View {
@@ -26,12 +28,14 @@ export interface View {
 export interface Place {
   readonly peer: PeerId;
   readonly disk: Disk;
+  readonly isOriginal?: boolean;
 }
 
 const overlap = (a: readonly string[], b: readonly string[]): boolean => a.some((id) => b.includes(id));
 
 /** Whether two places fail separately. */
 function areIndependent(a: Place, b: Place, { layoutOf }: View): 'yes' | 'probably' | 'no' {
+  if (a.disk.isSeparate && a.peer === b.peer && b.isOriginal) return 'yes';
   // One server may have several addresses, so two shares are never known to be on different ones.
   if (overlap(a.disk.ids, b.disk.ids) || (a.disk.isShare && b.disk.isShare)) return 'no';
   const areKnown = a.disk.ids.length > 0 && b.disk.ids.length > 0;
@@ -43,7 +47,7 @@ function areIndependent(a: Place, b: Place, { layoutOf }: View): 'yes' | 'probab
 
 function originalsOn(peer: PeerId, { layoutOf }: View): Place[] {
   const music = layoutOf(peer)?.music ?? [];
-  return (music.length > 0 ? music : [UNKNOWN_DISK]).map((disk) => ({ peer, disk }));
+  return (music.length > 0 ? music : [UNKNOWN_DISK]).map((disk) => ({ peer, disk, isOriginal: true }));
 }
 
 /** @param others further places that are known to have a spare of the song */

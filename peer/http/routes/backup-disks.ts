@@ -14,6 +14,12 @@ export const backupDiskHandlers: Handlers<typeof backupDiskRoutes> = {
     return disk;
   },
 
+  'POST /api/storage/disks/separate': async ({ body, core }) => {
+    const { backupDisks } = await core.session();
+    await backupDisks.confirmSeparate(body.id);
+    return backupDisks.reports.all;
+  },
+
   'POST /api/storage/disks/forget': async ({ body, core }) => {
     const { backupDisks } = await core.session();
     await backupDisks.forget(body.id);

@@ -117,3 +117,18 @@ appTest("another library's disk can be restored, or get a second backup", async 
   await page.locator('.backup-disk').waitFor();
   t.strictSame((await readdir(disk)).sort(), ['spotify-peer backup', 'spotify-peer backup (2)']);
 });
+
+appTest("a disk that the system can't tell from the music's is confirmed from a phone", async (t, watch) => {
+  const folders = await home(t);
+  await addAlbums(folders, [WINDOW]);
+  const { peer, api } = await computer(t, 'nas', folders, { diskOf: async () => ({ ids: [], isShare: false }) });
+  await api.post('storage/disks', { folder: (await home(t)).music });
+  const page = await watch.open(PHONE);
+  await visit(page, peer.loginLink(), 'Anna');
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await page.locator('.attention').getByText('Can’t tell whether').waitFor();
+  t.strictSame(await faultsOf(page), []);
+  for (const within of [page, page.getByRole('dialog')])
+    await within.getByRole('button', { name: 'They’re separate' }).tap();
+  await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
+});

@@ -109,6 +109,7 @@ async function useBackupDisk(t: Test): Promise<void> {
   await fresh.api.post('backup-disk/setup', { from, to: fresh.music });
   await fresh.api.get('storage/drives');
   const { id } = await fresh.api.post('storage/disks', { folder: from, beside: true });
+  await fresh.api.post('storage/disks/separate', { id });
   await fresh.api.post('storage/disks/forget', { id });
   await fresh.peer.stop();
 }

@@ -97,6 +97,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/storage/folder': ['machine', DRY],
   'GET /api/storage/drives': ['machine'],
   'POST /api/storage/disks': ['machine', DRY],
+  'POST /api/storage/disks/separate': ['machine', DRY],
   'POST /api/storage/disks/forget': ['owner', DRY],
   'GET /api/verify': ['machine'],
   'POST /api/verify': ['machine', DRY],

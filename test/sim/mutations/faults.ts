@@ -14,6 +14,8 @@ import { HUNG_START } from './hung-start.ts';
 import { STAYING_AWAKE } from './staying-awake.ts';
 import { INVITATION_FAULTS } from './invitations.ts';
 import { PEOPLE } from './people.ts';
+import { EVICTION } from './eviction.ts';
+import { OTHER_SYSTEMS } from './other-systems.ts';
 import { PROTECTION } from './protection.ts';
 
 const TRASH = 'peer/copies/trash/trash.js';
@@ -552,6 +554,8 @@ export const FAULTS: readonly Mutation[] = [
   ...HOMECOMING_FAULTS,
   ...AWAY_FOLDERS,
   ...PROTECTION,
+  ...EVICTION,
+  ...OTHER_SYSTEMS,
   ...BACKUP_DISK,
   ...DATA_RULES,
   ...KEEPING_BACKUPS,

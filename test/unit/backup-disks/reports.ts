@@ -37,7 +37,7 @@ async function laptop(t: Test) {
       self,
       clock,
       database,
-      known: { all: [{ ...disk, computer: self }] } as unknown as KnownDisks,
+      known: { here: () => disk, all: [{ ...disk, computer: self }] } as unknown as KnownDisks,
       catalog: {
         counts: { songs: 0, ownSongs: 0, albums: 0, artists: 0 },
         complete: async () => undefined,
@@ -48,7 +48,11 @@ async function laptop(t: Test) {
         },
       },
       members: { isOnline: () => true, nameOf: () => 'laptop' },
-      places: { recent: { layoutOf: () => layout, includes: () => true }, seenAt: () => clock.wall() },
+      places: {
+        measured: { ...layout, music: [driveNamed(musicDrive)] },
+        recent: { layoutOf: () => layout, includes: () => true },
+        seenAt: () => clock.wall(),
+      },
       connected: new Map(),
       unusable: new Map(),
     });
@@ -123,4 +127,10 @@ t.test("a missing folder that was on the music's own disk protects nothing", asy
   await backUp('internal');
   t.equal(await safeSongs(), 0);
   t.equal(await safeSongs(RED, 'renamed'), 0, 'even if that disk has another name now');
+});
+
+t.test("an unplugged disk still counts when a reboot gives its name to the music's disk", async (t) => {
+  const { backUp, safeSongs } = await laptop(t);
+  await backUp('sda');
+  t.equal(await safeSongs(RED, 'sda'), 1);
 });

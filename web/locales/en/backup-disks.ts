@@ -49,6 +49,12 @@ export const backupDisks = {
     `${name} is a clone of a backup disk, or is from a previous house. It’s left alone until you add it.`,
   sameDisk: (name: string): string =>
     `${name} seems to be on the same disk as the music, so it won’t survive its failure.`,
+  cannotTell: (name: string): string =>
+    `Can’t tell whether ${name} and the music are on separate disks, so it doesn’t count yet.`,
+  separate: 'They’re separate',
+  separateTitle: (name: string): string => `Is ${name} a separate disk?`,
+  separateMore:
+    'Another folder or partition on the music’s disk, or a disk in the same pool, can fail together with it.',
   held: (name: string, songs: number): string =>
     `Most of your music was deleted, so ${name} still keeps ${common.songs(songs)}. If that was on purpose, empty the trash.`,
   emptyMore: 'Your backup disks will permanently lose the deleted songs too.',

@@ -48,6 +48,11 @@ export const backupDisks: Texts['backupDisks'] = {
   unrecognised: (name) =>
     `${name} es un clon de un disco de respaldo o procede de una casa anterior. No se usará hasta que lo añadas.`,
   sameDisk: (name) => `${name} parece estar en el mismo disco que la música y se perderá si este falla.`,
+  cannotTell: (name) => `No se sabe si ${name} y la música están en discos distintos, así que aún no cuenta.`,
+  separate: 'Son distintos',
+  separateTitle: (name) => `¿Es ${name} un disco distinto?`,
+  separateMore:
+    'Otra carpeta o partición del disco de la música, o un disco del mismo grupo, puede fallar junto con él.',
   held: (name, songs) =>
     `Se ha eliminado la mayor parte de tu música, así que ${name} aún conserva ${common.songs(songs)}. Si fue a propósito, vacía la papelera.`,
   emptyMore: 'Las canciones eliminadas también se borrarán definitivamente de tus discos de respaldo.',

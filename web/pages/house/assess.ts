@@ -111,6 +111,8 @@ function diskProblem(disk: DiskJson, hasUnsafeSongs: boolean): Item | undefined 
     return { text: absence(backupDisks[state](name), disk), action: advice(backupDisks.connect) };
   if (state === 'paused' && hasUnsafeSongs)
     return { text: backupDisks.paused(name), action: settings(words.checkDisk, computer, 'copies') };
+  if (disk.mayBeSeparate)
+    return { text: backupDisks.cannotTell(name), action: settings(words.checkDisk, computer, 'copies') };
   return disk.isSameDisk ? { text: backupDisks.sameDisk(name), action: addDisk(computer) } : undefined;
 }
 

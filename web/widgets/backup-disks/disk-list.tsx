@@ -4,7 +4,7 @@ import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { session } from '../../api/session.ts';
-import { houseDisks } from '../../api/status.ts';
+import { houseDisks, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
@@ -23,10 +23,21 @@ function askToForget({ id, name, onlyThere }: DiskJson): void {
   });
 }
 
+function askIfSeparate({ id, name }: DiskJson): void {
+  askToConfirm({
+    title: words.separateTitle(name),
+    text: words.separateMore,
+    action: words.separate,
+    isHarmless: true,
+    act: () => api('POST /api/storage/disks/separate', { body: { id } }).then(() => (changes.cache.value += 1)),
+  });
+}
+
 function Disk({ disk }: { readonly disk: DiskJson }): VNode {
   const { name, computer, state, songs, songsLeft, completeAtMs, canUnplug } = disk;
   const isConnected = state !== 'unplugged' && state !== 'overdue';
   const isOurs = state !== 'unrecognised';
+  const canConfirm = isConnected && session.value?.machine && computer.id === status.value?.peer.id;
   const facts = [
     isOurs && words.progress(songs, songs + songsLeft),
     state === 'full' && words.needs(size(disk.neededBytes)),
@@ -51,7 +62,10 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
       {isOurs && isConnected && (
         <p class="small">{(canUnplug ? words.canUnplug : words.keepConnected)(computer.name)}</p>
       )}
-      {disk.isSameDisk && <p class="small setting-fault">{words.sameDisk(name)}</p>}
+      {disk.isSameDisk && (
+        <p class="small setting-fault">{(disk.mayBeSeparate ? words.cannotTell : words.sameDisk)(name)}</p>
+      )}
+      {disk.mayBeSeparate && canConfirm && <Button onClick={() => askIfSeparate(disk)}>{words.separate}</Button>}
     </li>
   );
 }

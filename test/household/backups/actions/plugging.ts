@@ -72,6 +72,9 @@ export async function chooseDisk(world: World, disk: BackupDisk, withData: boole
   if (id !== (disk.id ?? id)) throw new BreachError({ rule: 'loss', text: `${disk.name} is taken for a new disk.` });
   Object.assign(disk, { id, withData, network: model.computer(disk.computer).network, leftAs: undefined });
   disk.hadConsent ||= withData;
+  // People also vouch for a folder on the music's own disk, which must not make any song safe.
+  const confirming = house.client(disk.computer).api('POST /api/storage/disks/separate', { body: { id } });
+  await house.time.during(confirming.catch((error: Error) => /own disk/.test(error.message) || Promise.reject(error)));
 }
 
 export const consentText = (withData: boolean): string => `${withData ? 'with' : 'without'} user data`;

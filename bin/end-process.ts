@@ -1,6 +1,7 @@
 // Ends this process even while a share hangs. process.exit waits for every thread, so only a signal can end it then.
 import { writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
 import type { Worker } from 'node:worker_threads';
 import type { Millis } from '../lib/time.ts';
 import { INTERRUPTED, STOPPED_ANYWAY } from './exit.ts';
@@ -24,10 +25,17 @@ function endBySignal(code: number): void {
   process.removeAllListeners('SIGTERM').kill(process.pid, isRequested ? 'SIGTERM' : 'SIGKILL');
 }
 
+/** Since Node 24, process.exit can deadlock with two compilers that work in the background (nodejs/node #64274). Call this
+ *  well before, but after saving the code cache, which V8 rejects if the flags differ. */
+export const stopBackgroundCompilers = (): void => setFlagsFromString('--no-maglev --no-concurrent-sparkplug');
+
 /** Exits with `code`, or by a signal if some thread is still busy after `graceMs`. */
 export async function endProcess(code: number, graceMs = GRACE_MS): Promise<never> {
   const isBusy = (): boolean => workers.size > 0 || hasFileCalls();
+  stopBackgroundCompilers();
   for (const worker of workers) void worker.terminate();
+  // A compiler's last job may need this thread for a garbage collection.
+  await sleep(POLL_MS);
   for (let waitedMs = 0; waitedMs < graceMs && isBusy(); waitedMs += POLL_MS) await sleep(POLL_MS);
   if (isBusy()) endBySignal(code);
   process.exit(code);

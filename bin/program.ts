@@ -19,3 +19,9 @@ export const { program, inFolder, isClone, startLine } = invocationOf({
 });
 
 export const { version } = manifest;
+
+/** The Windows downloads include ffmpeg. It goes last on the PATH, so that one that a person has installed wins. */
+export function useIncludedTools(): void {
+  const tools = fileURLToPath(new URL('../../tools', import.meta.url));
+  if (manifest.isDownload) process.env.PATH = [process.env.PATH, tools].filter(Boolean).join(delimiter);
+}

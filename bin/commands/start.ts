@@ -9,11 +9,11 @@ import { Peer } from '../../peer/peer.ts';
 import { allGates } from '../../storage/gate/gates.ts';
 import { onShareFound } from '../../storage/gate/presence.ts';
 import { connectToDemo } from '../demo/channel.ts';
-import { endProcess } from '../end-process.ts';
+import { endProcess, stopBackgroundCompilers } from '../end-process.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
 import { STILL_LEAVING } from '../output/leaving.ts';
-import { inFolder, program, version } from '../program.ts';
+import { inFolder, program, useIncludedTools, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { isInAppMenu } from '../start/app-menu.ts';
@@ -33,6 +33,7 @@ const WARM_UP_MS = 3_000;
 export async function start(folders: readonly string[], options: StartOptions, saveCode?: () => void): Promise<void> {
   // Anyone on the network can read these hints, and a full path often contains the user's name.
   setCommand(inFolder ?? program);
+  useIncludedTools();
   const parsed = await parseStart(folders, options);
   // An explicit --speaker without mpv fails before anything is started or remembered.
   if (options.speaker) await findMpv();
@@ -67,6 +68,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
   onExposure(peer.core, (exposure) => console.exposure(exposure));
   void Promise.race([pause(WARM_UP_MS), stopRequested])
     .then(saveCode)
+    .finally(stopBackgroundCompilers)
     .then(() => scanned)
     .then(preferSize, preferSize);
 

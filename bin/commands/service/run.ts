@@ -1,5 +1,6 @@
 // `service run`: the supervisor process that launchd, the Windows logon script and `open` start.
 import { delimiter } from 'node:path';
+import { stopBackgroundCompilers } from '../../end-process.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { type Job, ownCommand } from '../../service/job.ts';
 import { claimPipe } from '../../service/supervisor-pipe.ts';
@@ -12,6 +13,7 @@ export interface RunOptions extends DataOptions {
 }
 
 export async function run(args: readonly string[], options: RunOptions): Promise<void> {
+  stopBackgroundCompilers();
   const path = [process.env.PATH, options.path].filter(Boolean).join(delimiter);
   const job: Job = { command: ownCommand(), data: dataFolder(options), args, path };
   const stop = new AbortController();

@@ -61,3 +61,16 @@ t.test('a process with a blocked thread ends, and the supervisor tells a stop fr
   t.equal(await run('worker', '0'), 0);
   t.equal(await run('pool', '1'), 1);
 });
+
+t.test('the compilers that can deadlock with an exit are given no more work', async (t) => {
+  const traceOf = (first: string) => {
+    const script = `import { stopBackgroundCompilers } from ${JSON.stringify(END_PROCESS)};
+      ${first}
+      function hot(n) { return n % 7; }
+      for (let i = 0; i < 1e6; i++) hot(i);`;
+    const flags = ['--trace-opt', '--no-concurrent-recompilation', '--input-type=module'];
+    return execFileSync(process.execPath, [...flags, '-e', script], { encoding: 'utf8' });
+  };
+  t.equal(/hot.*MAGLEV/.test(traceOf('')), Number.parseInt(process.versions.node) > 22, 'they are on since Node 23');
+  t.notMatch(traceOf('stopBackgroundCompilers();'), /hot.*MAGLEV/);
+});

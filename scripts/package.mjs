@@ -5,7 +5,9 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { archive, writeChecksums } from './package/archive.mjs';
 import { buildDeb } from './package/deb.mjs';
+import { addFfmpeg } from './package/ffmpeg.mjs';
 import { assemble } from './package/folder.mjs';
+import { buildSetup } from './package/setup.mjs';
 import { TARGETS } from './package/targets.mjs';
 import { requireTool, Unavailable } from './package/tools.mjs';
 
@@ -13,7 +15,7 @@ const USAGE = `Usage: npm run package -- [OPTION...] [TARGET...]
   TARGET         ${TARGETS.map(({ name }) => name).join(', ')} (default: all)
   --out DIR      where to put the downloads (default: dist)
   --runtime DIR  for a single target, use this unpacked Node release instead of conda-forge's
-  --fast         compress quickly, for testing`;
+  --fast         for testing: compress quickly, and leave out Windows' ffmpeg and setup file`;
 const EXIT_USAGE = 2;
 /** A tool or a download is missing. The checks in test/package skip themselves on this code. */
 const EXIT_UNAVAILABLE = 3;
@@ -47,7 +49,13 @@ for (const target of targets) {
   try {
     requireTool(target.os === 'win32' ? 'zip' : 'tar');
     if (target.debianArch !== undefined) requireTool('dpkg-deb');
+    const hasSetup = target.os === 'win32' && !isFast;
+    if (hasSetup) requireTool('makensis');
     const folder = assemble(target, { scratch, runtime });
+    if (hasSetup) {
+      console.log(`  ${addFfmpeg(folder, { scratch, out })}`);
+      console.log(`  ${await buildSetup(folder, { scratch, out })}`);
+    }
     console.log(`  ${archive(target, folder, { out, isFast })}`);
     if (target.debianArch !== undefined)
       console.log(`  ${await buildDeb(target.debianArch, folder, { scratch, out, isFast })}`);

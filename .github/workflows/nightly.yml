@@ -17,19 +17,19 @@ jobs:
       image: node:20-bookworm
       options: --privileged --init --shm-size 2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # Earlier releases are built from the history.
           fetch-depth: 0
       - run: git config --system --add safe.directory '*'
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: .ci/tools all
       - run: npm ci
       - run: npm run test:all
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v7
         with:
           name: results
           include-hidden-files: true

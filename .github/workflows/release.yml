@@ -18,10 +18,13 @@ jobs:
 
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    # The ffmpeg for Windows is built from Debian's sources.
+    container: buildpack-deps:bookworm
+    timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - run: apt-get update && apt-get install --yes --no-install-recommends zip nsis gcc-mingw-w64-x86-64-win32 pkg-config
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       - name: Check that the tag names this version
@@ -46,7 +49,7 @@ jobs:
         run: |
           npm pack --pack-destination dist
           cd dist && sha256sum spotify-peer-*.tgz >> SHA256SUMS
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: downloads
           path: dist
@@ -62,12 +65,13 @@ jobs:
           - { os: ubuntu-24.04-arm, file: linux-arm64.tar.gz }
           - { os: ubuntu-24.04-arm, file: arm64.deb }
           - { os: windows-latest, file: windows-x64.zip }
+          - { os: windows-latest, file: setup.exe }
           - { os: macos-latest, file: macos-arm64.tar.gz }
           - { os: macos-15-intel, file: macos-x64.tar.gz }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 10
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: downloads
       - name: Install it, start it and fetch the sample song
@@ -77,6 +81,7 @@ jobs:
           file=$(echo ./*"$ENDING")
           case $file in
             *.deb) sudo apt-get install --yes --no-install-recommends "$file"; program=spotify-peer ;;
+            *.exe) "$file" //S; program=$(cygpath "$LOCALAPPDATA")/Programs/spotify-peer/spotify-peer.cmd; "$program" stop ;;
             *.zip) unzip -q "$file"; program=${file%.zip}/spotify-peer.cmd ;;
             *) tar -xf "$file"; program=${file%.tar.gz}/spotify-peer ;;
           esac
@@ -95,7 +100,7 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: docker build --tag "spotify-peer:${{ matrix.arch }}" --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
       - name: Start it as an unknown user with read-only music, and fetch the sample song
         run: |
@@ -104,7 +109,7 @@ jobs:
           curl --fail --retry 30 --retry-all-errors --retry-delay 2 --output sample http://127.0.0.1:7700/api/sample
           docker exec spotify-peer spotify-peer folders
       - run: docker save --output "${{ matrix.arch }}.tar" "spotify-peer:${{ matrix.arch }}"
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: image-${{ matrix.arch }}
           path: ${{ matrix.arch }}.tar
@@ -118,7 +123,7 @@ jobs:
     permissions:
       packages: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: image-*
           merge-multiple: true
@@ -144,7 +149,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: downloads
       - run: gh release create "$GITHUB_REF_NAME" ./* --draft --notes 'CHANGELOG.md has the upgrade notes and changes.'

@@ -51,4 +51,12 @@ export function declareService(program: Command): void {
     .option('--path <folders>', 'Additional folders to search for ffmpeg and mpv')
     .addHelpText('after', examples('service run -- --http=7701'))
     .action(async (args, options) => (await import('../commands/service/run.ts')).run(args, all(options)));
+  if (process.platform !== 'win32') return;
+  service
+    .command('setup', { hidden: true })
+    .description('Stop spotify-peer, and take over or remove its service (used by the installer)')
+    .option('--login', 'Make an installed service start this version')
+    .option('--no-login', 'Remove an installed service')
+    .addHelpText('after', examples('service setup --login'))
+    .action(async (options) => (await import('../commands/service/setup.ts')).setup(options));
 }

@@ -34,7 +34,7 @@ export async function openBrowser(url: string): Promise<boolean> {
   );
 }
 
-/** Shows a message on the desktop, if that is possible. On Windows the launcher has a console for it. */
+/** Shows a message on the desktop, if that is possible. On Windows the launchers show the output. */
 export async function notify(message: string): Promise<void> {
   const alert = ['-e', 'on run argv', '-e', 'display alert "spotify-peer" message (item 1 of argv)', '-e', 'end run'];
   if (process.platform === 'darwin') await launch(['osascript', ...alert, message]).catch(() => undefined);

@@ -1,7 +1,7 @@
 // Manages the service on Windows. The user's Run key starts a script at logon, and the script starts the supervisor. It is
 // needed because Windows gives Node a console window unless the program that starts it asks for a hidden one.
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { win32 } from 'node:path';
 import { stopPeer } from '../commands/stop.ts';
 import type { Account } from './account.ts';
@@ -9,7 +9,7 @@ import { launch } from './desktop.ts';
 import { clearFailure, readFailure } from './failure.ts';
 import { dataNote, type Job } from './job.ts';
 import { logFile } from './log-file.ts';
-import type { Service } from './service.ts';
+import type { Installation, Service } from './service.ts';
 import { isSupervised, stopSupervisor } from './supervisor-pipe.ts';
 import { readUnit, runTool, tryTool, writeUnit } from './tools.ts';
 
@@ -42,6 +42,16 @@ export function logonScript({ command, data, args, path }: Job): string {
       : [`shell.Run(${literal(line)}, 0, false);`]),
     '',
   ].join('\r\n');
+}
+
+/** Reads back what `logonScript` wrote. */
+export async function readJob({ file, data }: Installation): Promise<Omit<Job, 'command'>> {
+  const line = JSON.parse(/"\\".*\\""/.exec(await readFile(file, 'utf8'))?.[0] ?? '""') as string;
+  const words = Array.from(line.matchAll(/"((?:\\.|[^"\\])*)"/g), ([, word = '']) =>
+    word.replaceAll(/(\\*)\1(?:\\(")|$)/g, '$1$2'),
+  );
+  const path = words.find((word) => word.startsWith('--path='))?.slice('--path='.length) ?? '';
+  return { data, path, args: words.slice(words.indexOf('--') + 1) };
 }
 
 export function windowsService({ home }: Account): Service {

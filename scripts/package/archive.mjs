@@ -31,7 +31,7 @@ export function archive({ os }, folder, { out, isFast }) {
  * @returns {string} the path of a list in the format that `sha256sum --check` reads
  */
 export function writeChecksums(out) {
-  const downloads = readdirSync(out).filter((name) => /^spotify-peer.*\.(deb|tar\.gz|zip)$/.test(name));
+  const downloads = readdirSync(out).filter((name) => /^spotify-peer.*\.(deb|exe|tar\.gz|zip)$/.test(name));
   const lines = downloads.sort().map((name) => {
     const bytes = readFileSync(join(out, name));
     return `${createHash('sha256').update(bytes).digest('hex')}  ${name}\n`;

@@ -10,7 +10,7 @@ import { launchAgent } from '../../../bin/service/launchd.ts';
 import { appendToLog, LOG_BYTES_MAX, logFile, makeLogFolder } from '../../../bin/service/log-file.ts';
 import { nextDelayMs, supervise } from '../../../bin/service/supervisor.ts';
 import { systemUnit, templateUnit, userUnit } from '../../../bin/service/systemd-unit.ts';
-import { logonScript } from '../../../bin/service/windows.ts';
+import { logonScript, readJob } from '../../../bin/service/windows.ts';
 
 const data = `/a b/100%h%/$HOME/"it's"/<&>--é\\`;
 const job: Job = { command: [process.execPath, '/app/main.js'], data, args: ['--port=1'], path: '/50%/$bin' };
@@ -123,4 +123,11 @@ t.test('the log stays within two files and keeps the latest lines', async (t) =>
   for (let i = 0; i < 35; i++) appendToLog(data, `${'x'.repeat(LOG_BYTES_MAX / 10)} ${i}\n`);
   for (const file of [logFile(data), `${logFile(data)}.1`]) t.ok(statSync(file).size <= LOG_BYTES_MAX);
   t.ok(readFileSync(logFile(data), 'utf8').endsWith(' 34\n'));
+});
+
+t.test("an upgrade on Windows reads back the service's options", async (t) => {
+  const args = ['--http=7701', '--interface=Conexión de área "local"', '--join=%a% \\\\b\\'];
+  const folder = t.testdir({ plain: logonScript({ ...job, args: [] }), odd: logonScript({ ...job, args }) });
+  t.strictSame(await readJob({ file: `${folder}/odd`, data }), { data, path: '', args });
+  t.strictSame((await readJob({ file: `${folder}/plain`, data })).args, []);
 });

@@ -26,10 +26,10 @@ export function fileEndingIn(folder: string, ending: string): string {
 }
 
 /** Builds a target's downloads in `scratch/dist` and unpacks its archive as `scratch/my apps/spotify-peer-…`. */
-export function buildDownload(scratch: string, target: string, options: readonly string[] = []): void {
+export function buildDownload(scratch: string, target: string, { options = ['--fast'], root = ROOT } = {}): void {
   const dist = join(scratch, 'dist');
-  const args = ['scripts/package.mjs', target, '--fast', '--out', dist, ...options];
-  const { status, stderr } = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
+  const args = ['scripts/package.mjs', target, '--out', dist, ...options];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   if (status === EXIT_UNAVAILABLE) throw new Skip(stderr.trim().replaceAll(/\s+/g, ' '));
   if (status !== 0) throw new Error(stderr);
 
@@ -38,6 +38,17 @@ export function buildDownload(scratch: string, target: string, options: readonly
   mkdirSync(cwd);
   if (target.startsWith('windows')) execFileSync('unzip', ['-q', fileEndingIn(dist, '.zip')], { cwd });
   else execFileSync('tar', ['-xf', fileEndingIn(dist, '.tar.gz')], { cwd });
+}
+
+/** Like `buildDownload`, for an earlier commit. */
+export function buildReleasedDownload(scratch: string, target: string, commit: string): void {
+  const root = join(scratch, 'checkout');
+  mkdirSync(root, { recursive: true });
+  execFileSync('tar', ['-x', '-C', root], {
+    input: execFileSync('git', ['archive', commit], { cwd: ROOT, maxBuffer: Infinity }),
+  });
+  execFileSync('npm', ['ci'], { cwd: root, stdio: 'pipe' });
+  buildDownload(scratch, target, { root });
 }
 
 export const unpackedFolder = (scratch: string, target: string): string =>

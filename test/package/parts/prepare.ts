@@ -4,13 +4,21 @@ import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fetchArm64System, fetchKernel } from './debian.ts';
-import { buildDownload, requireTools, Skip } from './downloads.ts';
+import { buildDownload, buildReleasedDownload, requireTools, Skip } from './downloads.ts';
+
+/** Release 0.5.0. */
+const LAST_WITHOUT_SETUP = '880aa466';
 
 const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
   linux: (scratch) => buildDownload(scratch, 'linux-x64'),
   windows(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip' });
     buildDownload(scratch, 'windows-x64');
+  },
+  'windows-setup'(scratch) {
+    requireTools({ wine: 'wine and wine64', unzip: 'unzip', ffmpeg: 'ffmpeg', makensis: 'nsis' });
+    buildDownload(scratch, 'windows-x64', { options: [] });
+    buildReleasedDownload(join(scratch, 'released'), 'windows-x64', LAST_WITHOUT_SETUP);
   },
   arm64(scratch) {
     requireTools({ 'qemu-aarch64': 'qemu-user' });
@@ -23,7 +31,7 @@ const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
       if (!(error instanceof Skip)) throw error;
       console.log(`# Using Debian's arm64 Node instead of conda-forge's. ${error.message}`);
       cpSync(join(system, 'usr/share/doc/nodejs/copyright'), join(system, 'usr/LICENSE'));
-      buildDownload(scratch, 'linux-arm64', ['--runtime', join(system, 'usr')]);
+      buildDownload(scratch, 'linux-arm64', { options: ['--fast', '--runtime', join(system, 'usr')] });
     }
   },
   boot(scratch) {

@@ -108,12 +108,13 @@ function readProc(path: string): string {
 /** Runs a program, and resolves with its output, which is empty if it can't be run. */
 type Run = (program: string, args: readonly string[], input?: string) => Promise<string>;
 
-const runProgram: Run = (program, args, input) =>
-  new Promise((resolve) => {
+// For some failures, such as Windows' UNKNOWN, execFile throws instead of calling back.
+export const runProgram: Run = (program, args, input) =>
+  new Promise<string>((resolve) => {
     const options = { timeout: COMMAND_TIMEOUT_MS, windowsHide: true };
     const { stdin } = execFile(program, args, options, (_error, stdout) => resolve(stdout));
     stdin?.on('error', () => undefined).end(input);
-  });
+  }).catch(() => '');
 
 /** A table that can be read has at least a heading. */
 function parseOutputs(parse: typeof parseLinux, [routes, arp]: readonly [string, string]): RouterTables {

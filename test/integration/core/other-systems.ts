@@ -4,6 +4,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { runProgram } from '../../../discovery/routers.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { isSystemMuted, unmuteSystem } from '../../../peer/speakers/mpv/system-mute.ts';
@@ -82,4 +83,8 @@ t.test("analysis doesn't pause for load on a Mac, which counts ours as that of o
   }
   Object.assign(os, { cpus, platform });
   syncBuiltinESMExports();
+});
+
+t.test("a network tool that the system refuses to run doesn't fail the start", async (t) => {
+  t.equal(await runProgram(join(process.execPath, 'route'), []), '');
 });

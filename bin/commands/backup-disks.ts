@@ -33,7 +33,7 @@ export async function addDisk(client: Client, folder: string, { withData, yes }:
 async function findDisk(client: Client, asked: string): Promise<DiskJson> {
   const { backupDisks: disks } = await client.api('GET /api/storage');
   if (!disks) throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it');
-  const [disk, another] = disks.filter((one) => isMeant(one, asked.replace(/(?<=.)[/\\]$/, '')));
+  const [disk, another] = disks.filter((one) => isMeant(one, asked));
   if (disk && !another) return disk;
   const names = disks.map(({ id, name }) => `${printable(name)} (${shortId(id)})`).join(', ');
   const named = `backup disk is named '${printable(asked)}'`;

@@ -118,9 +118,9 @@ export function decodeDisk(value: Value): (DiskRecord & { readonly report: DiskR
 export const isConnectedState = (state: DiskJson['state']): boolean =>
   !['unplugged', 'overdue', 'unrecognised'].includes(state);
 
-/** Disks that take turns are often mounted under one name. */
+/** Disks that take turns are often mounted under one name. A drive letter is no name, because it passes on. */
 export function diskNameOf(folder: string, others: readonly DiskRecord[]): string {
-  const name = displayPath(basename(folder) || folder.replace(/\\$/, ''));
+  const name = displayPath(basename(folder) || 'Backup');
   const taken = others.flatMap((disk) => (disk.isForgotten ? [] : disk.name.toLowerCase()));
   for (let number = 1; ; number++) {
     const numbered = number === 1 ? name : `${name} ${number}`;

@@ -97,7 +97,7 @@ t.test('the setup file needs neither Node nor ffmpeg', { skip, timeout: TEST_MS 
     await run('storage', '--full-copy', '--folder', 'U:/', '--yes');
     await eventually('the disk is complete', async () => (await run('storage')).includes('is up to date'));
     t.match(await run('safe'), "Can't tell", 'Wine has no PowerShell');
-    await run('storage', '--separate', 'U:');
+    await run('storage', '--separate', 'Backup');
     t.match(await run('safe'), '2 of 2 songs safe');
     damage(heron);
     await run('verify', '--repair');

@@ -30,7 +30,7 @@ t.test("a drive's root counts as a folder that exists", async (t) => {
 
 t.test('saving a file outlasts a virus scanner', async (t) => {
   const folder = t.testdir();
-  for (const text of ['first', 'second']) await saveFile(join(folder, 'settings'), text);
+  for (const text of ['first', 'second']) await t.resolves(saveFile(join(folder, 'settings'), text));
   t.strictSame(contentsOf(folder), { settings: 'second' });
 });
 
@@ -40,7 +40,7 @@ t.test('a read-only song is repaired while it is open', async (t) => {
   chmodSync(path, 0o444);
   const playing = await open(path);
   await t.rejects(renameAtOnce(join(folder, 'other'), path), { code: 'EPERM' });
-  await repair(path);
+  await t.resolves(repair(path));
   await playing.close();
   t.strictSame(contentsOf(folder), { song: 'good', 'song.damaged': 'bad', other: 'other' });
   t.equal(statSync(path).mode & 0o777, 0o444);

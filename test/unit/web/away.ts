@@ -18,15 +18,24 @@ const openPage = await webPage(
 const song = (id: string) => ({ id, title: id, codec: 'mp3', durationMs: 180_000, genre: [] });
 const [HERON, OTTER, WILLOW] = [song('heron'), song('otter'), song('willow')];
 
+/** A computer lists a queue's present position, and the page sets its clock by that. */
+const asOfNow = (queue: any) => ({
+  ...queue,
+  positionMs: (queue.positionMs ?? 0) + (queue.playing ? Date.now() - queue.placeAtMs : 0),
+  placeAtMs: Date.now(),
+});
+
 /** Lists each queue with the last value of every field that was sent to it, and logs the updates. */
 class Computer {
   readonly queues = new Map<string, any>();
   updates: { readonly queue: string; readonly body: any }[] = [];
+  isReachable = true;
 
   respond({ method, path, body }: PageRequest): Response {
+    if (!this.isReachable) throw new TypeError('Failed to fetch');
     if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
     if (path === '/api/time') return Response.json({ houseMs: Date.now() });
-    if (path === '/api/queues') return Response.json([...this.queues.values()]);
+    if (path === '/api/queues') return Response.json([...this.queues.values()].map(asOfNow));
     const [, person, id] = /^\/api\/queues\/(\w+)\/(\w+)$/.exec(path) ?? [];
     if (method !== 'POST' || id === undefined) return errorResponse(404, 'NOT_FOUND');
     this.updates.push({ queue: id, body });
@@ -56,6 +65,7 @@ async function phoneAway(t: Test) {
   await pass();
   web.playSongs([HERON, OTTER]);
   await pass();
+  computer.isReachable = false;
   web.isConnected.value = false;
   computer.updates = [];
   return {
@@ -68,6 +78,7 @@ async function phoneAway(t: Test) {
       await pass();
     },
     async comeHome() {
+      computer.isReachable = true;
       web.isConnected.value = true;
       await pass();
     },

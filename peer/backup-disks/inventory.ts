@@ -24,7 +24,7 @@ export interface Inventory {
 
 const check = checker('BAD_FILE');
 
-/** The system numbers its drives anew at every boot, so one that is away goes by the id of its backup. */
+/** The system renumbers its drives at every boot, so one that is away goes by the id of its backup. */
 export const whileAway = (id: string, drive: Disk): Disk =>
   drive.isShare || drive.ids.length === 0 ? drive : { ...drive, ids: [id.slice(0, 8)] };
 

@@ -1,4 +1,4 @@
-// What the model knows about something that was deleted.
+// The model's record of a deleted song or playlist.
 
 export interface Deletion {
   readonly day: number;

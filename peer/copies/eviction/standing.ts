@@ -24,7 +24,7 @@ export interface Standing {
 
 export function holdersAhead(holders: Holders, house: House, { isDeleted = false } = {}): number {
   const { self, present, isDistant, keepsLastCopies } = house;
-  // Those who haven't heard that this computer is leaving may still rely on it.
+  // Computers that haven't heard that this one is leaving may still rely on it.
   if (!present.includes(self)) return 0;
   const isReliable = (peer: PeerId): boolean => {
     if (peer === self || !present.includes(peer)) return false;

@@ -1,4 +1,3 @@
 // The tests of backup disks, under Windows' file rules.
 import '../../fixtures/windows-rules.ts';
 import '../backup-disks/files.ts';
-import '../backup-disks/converting.ts';

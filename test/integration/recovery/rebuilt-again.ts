@@ -186,8 +186,9 @@ for (const withData of [true, false])
     await writeFile(path, bytes);
     t.strictSame(await seriesOn(disk), expected, 'a half-moved series is listed once');
     const fresh = await computer(t, 'fresh');
-    const { stdout } = await fresh.run('restore', '--from', disk, '--to', fresh.music, '--with-data', '--house', house);
-    t.match(stdout, /\d playlists.*5 of 5 songs/s, 'the old id still chooses the library');
+    const result = await fresh.run('restore', '--from', disk, '--to', fresh.music, '--with-data', '--house', house);
+    t.equal(result.stderr, '');
+    t.match(result.stdout, /\d playlists.*5 of 5 songs/s, 'the old id still chooses the library');
   });
 
 t.test('a followed playlist restores as editable, and can follow its file again', async (t) => {

@@ -14,7 +14,9 @@ interface LanguageIntl {
 }
 
 export function intlFor(language: string): LanguageIntl {
-  const locale = navigator.languages.find((tag) => tag.startsWith(language)) ?? language;
+  // Tests read the texts without a browser.
+  const { navigator } = globalThis as { navigator?: { readonly languages: readonly string[] } };
+  const locale = navigator?.languages.find((tag) => tag.startsWith(language)) ?? language;
   const numbers = new Intl.NumberFormat(locale);
   const rules = new Intl.PluralRules(language);
   const number = (value: number): string => numbers.format(value);

@@ -400,6 +400,8 @@ export const INVITATION_LIFE_MS = 7 * 86_400_000;
 export const INVITATIONS_MAX = 100;
 /** Passwords checked at a time. Each check takes 32 MiB and a thread that files need too. */
 export const HTTP_PASSWORD_CHECKS_MAX = 2;
+/** Each attempt to add a computer is one guess at an owner's password. Nobody mistypes this often in a minute. */
+export const JOIN_ATTEMPTS = { perAddress: 5, total: 20, lifeMs: 60_000 } as const;
 /** A wrong password is answered late. With all connections that a machine takes, guessing two words then takes
  *  weeks. No name or address is ever locked out: a phone with an old password would lock out its whole house. */
 export const WRONG_PASSWORD_MS = 1_000;

@@ -7,7 +7,7 @@ import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { LanWatcher } from '../discovery/lan-watcher.ts';
 import { unrestricted } from '../lib/async/background.ts';
 import { Tasks } from '../lib/async/tasks.ts';
-import type { Network } from '../lib/crypto/network-key.ts';
+import { type Network, storeOf } from '../lib/crypto/network-key.ts';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { eachStep, Shutdown } from '../lib/async/shutdown.ts';
@@ -26,7 +26,7 @@ import { OwnMusic } from './core/this-computer/local-music.ts';
 import { type Machine, openMachine } from './core/machine.ts';
 import { CurrentNetwork } from './core/networks/current.ts';
 import { LeftBehind } from './core/networks/left-behind.ts';
-import { NetworkMigration, hashOf } from './core/networks/migration.ts';
+import { NetworkMigration } from './core/networks/migration.ts';
 import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
 import { type Session, startSession } from './core/session/session.ts';
@@ -307,12 +307,12 @@ export class Peer {
   async #openSession(network: Network, from?: Network): Promise<Session> {
     const { database, settings } = this.#machine;
     await reopenIfFailed(database);
-    await migrateFullCopy(settings, hashOf(from ?? network));
+    await migrateFullCopy(settings, storeOf(from ?? network));
     await this.#cacheLocation.open();
     const toMove = await this.#migration.gather(network, from);
     // A cache that is still to be moved is spared, as is that of the network just left.
-    const left = new Set([...toMove.map((move) => move.from), ...(from ? [hashOf(from)] : [])]);
-    await this.#leftBehind.sweep({ network: hashOf(network), left }, this.#clock.wall());
+    const left = new Set([...toMove.map((move) => move.from), ...(from ? [storeOf(from)] : [])]);
+    await this.#leftBehind.sweep({ network: storeOf(network), left }, this.#clock.wall());
     const session = await this.#startSession(network);
     if (session.replica.salvaged?.missing.commits) await this.#machine.health.recordLoss();
     // Moves are struck off only now. If the session had failed, the next start would need them.
@@ -357,7 +357,7 @@ export class Peer {
         if (what === 'network') this.#migration.lookForMore(this.#current);
         this.core.emit(what, changes);
       },
-      wereIn: (id, machines) => former.wereIn(id, { here: hashOf(network), machines }),
+      wereIn: (id, machines) => former.wereIn(id, { open: settings.openNetworks(network.name).map(storeOf), machines }),
       onClone: () => {
         const what = 'this computer has the same identity as another one and could not create a new one';
         this.#current.renewIdentity().catch((error: unknown) => log('trouble', { what, why: messageOf(error) }));

@@ -73,8 +73,9 @@ export function declareNetwork(program: Command): void {
     .action(async (what, value, options) => (await import('../commands/network.ts')).set(what, value, all(options)));
   network
     .command('join')
-    .description('Join a private house, or merge with another open house')
+    .description('Move this computer and its music to another house')
     .argument('[code-or-id...]', 'Join code, or the start of a house ID from network show')
+    .option('--alone', 'With an ID: move only this computer. Otherwise the two houses are merged for good')
     .option('--bring', 'Permanently copy playlists and likes from the previous house to this one')
     .option('--profile <name>', "With --bring: copy only this person's data")
     .option(
@@ -89,7 +90,7 @@ export function declareNetwork(program: Command): void {
       'after',
       examples(
         'network join lusab-babad-gutih-tugad-haguz-lusab-babad-gutih-tugad',
-        'network join 85cfa209',
+        'network join 85cfa209 --alone',
         'network join --bring',
         'network join --bring --profile Anna --same Anna',
       ),

@@ -3,7 +3,7 @@ import type { MovePreviewJson, NamesakeJson, NetworkJson } from '../../lib/api/n
 import { PeerError } from '../../lib/errors.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
-import { confirm } from '../confirm.ts';
+import { agrees, confirm } from '../confirm.ts';
 import { rememberMovedProfile } from '../options/network-profiles.ts';
 import { Passwords } from '../options/passwords.ts';
 import { profileOf, type ProfileOptions } from '../options/profile.ts';
@@ -15,6 +15,7 @@ export interface MoveOptions extends ProfileOptions {
 }
 
 export interface BringOptions extends MoveOptions {
+  readonly alone?: boolean;
   readonly same?: readonly string[];
   readonly passwordStdin?: boolean;
 }
@@ -58,16 +59,34 @@ export async function chooseExposure(client: Client, action: 'open' | 'back', op
   return { self, exposeOthers: await exposesOthers(othersPrivate, options) };
 }
 
-/** Lists the names that a merge would unite, if `code` is the ID of a network. @throws PeerError CANCELLED */
-export async function confirmMerge(client: Client, code: string, options: MoveOptions): Promise<void> {
-  if (!NETWORK_ID.test(code)) return;
-  const { people, namesKnown } = await client.api('GET /api/network/preview', { query: { action: 'merge', id: code } });
-  if (namesKnown && people.length === 0) return;
-  const names = namesKnown
-    ? `Both houses have these names: ${listed(people)}`
-    : "Couldn't compare names, because the other house is offline or runs an older version.";
-  process.stderr.write(`${names}\nPeople with the same name will share their playlists, likes and history.\n`);
+/** Lists whom a merge would bring along and unite, if `code` is the ID of a network. @throws PeerError CANCELLED */
+export async function confirmMerge(client: Client, code: string, options: BringOptions): Promise<void> {
+  if (!NETWORK_ID.test(code) || options.alone) return;
+  const { people, namesKnown, coming } = await client.api('GET /api/network/preview', {
+    query: { action: 'merge', id: code },
+  });
+  if (coming && process.stdin.isTTY)
+    process.stderr.write(
+      `These computers would come along: ${listed(coming.computers)}\n` +
+        `So would the playlists, likes and history of: ${listed(coming.people)}\n` +
+        'To move only this computer, cancel and add --alone.\n',
+    );
+  if (!namesKnown || people.length > 0) {
+    const names = namesKnown
+      ? `Both houses have these names: ${listed(people)}`
+      : "Couldn't compare names, because the other house is offline or runs an older version.";
+    process.stderr.write(`${names}\nPeople with the same name will share their playlists, likes and history.\n`);
+  } else if (!coming) return;
   await confirm('Merge the houses permanently?', options);
+}
+
+/** Asks about each person of the house that this computer has just left. */
+export async function chooseWhoseData(client: Client, options: MoveOptions): Promise<string[]> {
+  if (!mayAsk(options)) return [];
+  const { people } = await client.api('GET /api/network/preview', { query: { action: 'bring' } });
+  const chosen: string[] = [];
+  for (const name of people) if (await agrees(`Bring ${printable(name)}'s playlists and likes?`)) chosen.push(name);
+  return chosen;
 }
 
 /** A shared name comes before a restored backup, which may be forged. */
@@ -126,7 +145,7 @@ async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson)
 /** Joins without copying first, because only members can learn a household's names. */
 async function askAndBring(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
   if (code !== undefined) {
-    await client.api('POST /api/network/join', { body: { code } });
+    await client.api('POST /api/network/join', { body: { code, alone: options.alone } });
     process.stderr.write('Switched houses. Comparing names before copying…\n');
   }
   const who = { self: selfOf(options), profile: options.profile };
@@ -138,10 +157,10 @@ async function askAndBring(client: Client, code: string | undefined, options: Br
 }
 
 export async function bringData(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
-  const { profile, ...defaults } = options;
-  const body = { code, bring: true, profile, self: profileOf(options), exposeOthers: options.yes };
+  const { profile, alone, ...defaults } = options;
+  const body = { code, alone, bring: true, profile, self: profileOf(options), exposeOthers: options.yes };
   // A merge has no questions left, and must be refused before it happens if a profile is given.
-  const hasQuestions = (mayAsk(options) || options.same) && !NETWORK_ID.test(code ?? '');
+  const hasQuestions = (mayAsk(options) || options.same) && (alone || !NETWORK_ID.test(code ?? ''));
   const network = await (hasQuestions
     ? askAndBring(client, code, options)
     : client.api('POST /api/network/join', { body }));

@@ -15,7 +15,7 @@ import { userDataCountsText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { program, startLine } from '../program.ts';
 import { handOverLastCopies } from './hand-over.ts';
-import { bringData, type BringOptions, chooseExposure, confirmMerge, heldBackLines, type MoveOptions, peopleLines } from './network-people.ts';
+import { bringData, type BringOptions, chooseExposure, chooseWhoseData,  confirmMerge, heldBackLines, type MoveOptions, peopleLines } from './network-people.ts';
 import { makeFirstOwner } from './user.ts';
 
 const MEET_MS = 4_000;
@@ -90,7 +90,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   await confirmMerge(client, asked, options);
   const before = await client.api('GET /api/network');
   if (asked) await handOverLastCopies(client);
-  const network = bring ? await bringData(client, asked || undefined, options) : await client.api('POST /api/network/join', { body: { code: asked } });
+  const network = bring ? await bringData(client, asked || undefined, options) : await client.api('POST /api/network/join', { body: { code: asked, alone: options.alone } });
   await followMovedProfile(client, options);
   if (json) {
     process.stdout.write(`${JSON.stringify(network)}\n`);
@@ -109,13 +109,16 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   process.stdout.write(
     met.length > 0
       ? `Connected to ${met.join(', ')}\n`
-      : `No computers with this code found yet. Unless this is a new house, check that they are online and that you typed the code exactly. To switch back, run: ${program} network back\n`,
+      : `${network.open ? 'None of its computers is online.' : 'No computers with this code found yet. Unless this is a new house, check that they are online and that you typed the code exactly.'} To switch back, run: ${program} network back\n`,
   );
   // Only one previous network is remembered, and this computer may hold its only key.
   if (met.length === 0 && network.came && before.code && process.stdout.isTTY)
     process.stdout.write(`Switch back before you try another code, or keep the previous one: ${before.code}\n`);
   // which network this is tells what of this machine belongs to it
   const after = await client.api('GET /api/network');
+  const names = !bring && met.length > 0 && network.stayed && !after.came ? await chooseWhoseData(client, options) : [];
+  for (const profile of names) await join([], { ...options, bring: true, profile });
+  if (names.length > 0) return;
   process.stdout.write((after.came || after.songsCame ? cameLine(after) : stayedLine(network)) + peopleLines(network) + heldBackLines(after));
 }
 
@@ -144,11 +147,11 @@ const stayedLine = (network: NetworkJson): string => userDataStayedLine(network)
 const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   if (!stayed) return '';
   const who = isOpen ? 'everyone on the local network' : 'all computers in this house';
-  return `Left behind in the previous house: ${userDataCountsText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\n`;
+  return `Left behind in the previous house: ${userDataCountsText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\nFor one person's only, add: --profile NAME\n`;
 };
 
 const machinesHere = async (client: Client): Promise<string[]> =>
-  (await client.status()).members.filter(({ state }) => state === 'alive').map(({ name, id }) => printable(name || shortId(id)));
+  (await client.status()).members.filter(({ state, apart }) => state === 'alive' && apart == null).map(({ name, id }) => printable(name || shortId(id)));
 
 /** @returns the names of those who are there, as soon as anybody is and has told which network this is, or nobody after a while */
 async function meet(client: Client): Promise<string[]> {
@@ -169,7 +172,7 @@ async function print({ json, ...options }: NetworkOptions, ask: (client: Client)
 function describe(network: NetworkJson): string {
   const apart = network.apart.map(
     ({ id, peer, name }) =>
-      `\nFound another house with the same name (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}). Each has its own playlists or likes.\nTo merge them and keep everything, run: ${program} network join ${id.slice(0, 8)}\n`,
+      `\nFound another house with the same name (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}). Each has its own playlists or likes.\nTo move this computer there, run: ${program} network join ${id.slice(0, 8)} --alone\n`,
   );
   const { copies } = network;
   const copiesLine = copies === undefined ? '' : `Target: each song on ${plural(copies, 'computer')}. To change this, run: ${program} network set copies N\n`;

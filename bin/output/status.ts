@@ -240,7 +240,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(behind.length === 0 ? [] : [shown('behind', colors.yellow(namesThatFit(behind, width - LABEL_COLUMNS)))]),
     ...(replication.localOnly ? [shown('', localOnlyText(status))] : []),
     ...(network.apart ?? []).map(({ id, peer: with_, name }) =>
-      shown('', colors.yellow(`found another house with the same name (${shortId(id)}, with ${printable(name || shortId(with_))}); to merge them, run: ${program} network join ${shortId(id)}`)),
+      shown('', colors.yellow(`found another house with the same name (${shortId(id)}, with ${printable(name || shortId(with_))}); to move this computer there, run: ${program} network join ${shortId(id)} --alone`)),
     ),
     ...(network.otherVersions ?? []).map((other) => shown('', colors.yellow(otherVersionText(other, network.version ?? 0)))),
     '',

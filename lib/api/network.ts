@@ -8,7 +8,7 @@ import { password } from './users.ts';
 
 export const ApartSchema = array(object({ id, peer: peerId, name: text }), {
   description:
-    'Separate networks with the same name and their own user data, each listed with one of its computers. Joining one by its `id` merges it with this network.',
+    'Separate networks with the same name and their own user data, each listed with one of its computers. Enter one by joining it with its `id` and `alone`.',
 });
 
 const LanSchema = object(
@@ -102,13 +102,23 @@ const unprotected = array(text, {
   description: 'With `bring`: people whose private data everyone in this private network can see until it has accounts',
 });
 
-const MovePreviewSchema = object({
-  people: array(text, { description: 'The people whom `bring` copies, or the names that both sides of a merge have' }),
-  othersPrivate: array(text, { description: 'The people whose private data `exposeOthers` would make visible' }),
-  unprotected,
-  namesakes: array(NamesakeSchema),
-  namesKnown: { ...flag, description: "False if the other network's names could not be compared" },
-});
+const MovePreviewSchema = object(
+  {
+    people: array(text, {
+      description: 'The people whom `bring` copies, or the names that both sides of a merge have',
+    }),
+    othersPrivate: array(text, { description: 'The people whose private data `exposeOthers` would make visible' }),
+    unprotected,
+    namesakes: array(NamesakeSchema),
+    namesKnown: { ...flag, description: "False if the other network's names could not be compared" },
+  },
+  {
+    coming: {
+      ...object({ people: array(text), computers: array(text) }),
+      description: "With `merge`: this network's people and computers, who would all come along",
+    },
+  },
+);
 export type MovePreviewJson = Infer<typeof MovePreviewSchema>;
 
 const sameAs = { ...personName, description: 'The `namesake` who is meant. Required for one that is `restored`.' };
@@ -172,6 +182,13 @@ const NetworkSchema = object(
   },
 );
 export type NetworkJson = Infer<typeof NetworkSchema>;
+
+const JoinAttemptSchema = object({
+  id: text,
+  response: { ...text, description: 'The second message of OPAQUE, in base64url' },
+  knowsAllOwners: { ...flag, description: "False if some owner's password can't be checked before their next login" },
+});
+export type JoinAttemptJson = Infer<typeof JoinAttemptSchema>;
 
 export const networkRoutes = {
   'GET /api/network': {
@@ -250,6 +267,11 @@ export const networkRoutes = {
           description:
             'Join code, passphrase, or a prefix of the ID of a network listed in `apart`. Optional with `bring`, in which case the computer stays in its network.',
         }),
+        alone: {
+          ...flag,
+          description:
+            'With an ID: only this computer and its music enter that network. Otherwise the two are merged for good.',
+        },
         bring: {
           ...flag,
           description: 'Whether to copy user data from the previous network into this one. The copy is permanent.',
@@ -266,10 +288,19 @@ export const networkRoutes = {
     response: NetworkSchema,
   },
   'POST /api/network/join-nearby': {
-    summary: 'Join the network of a computer in `privateNearby`, by logging in there as an owner to get the join code',
+    summary: "Join the network of a computer in `privateNearby` with an owner's password, and bring that person's data",
     audience: 'machine',
     body: input({ peer: peerId, name: personName, password }),
     response: NetworkSchema,
+  },
+  'POST /api/join-attempts': {
+    summary: "Start proving an owner's password without sending it. A computer calls this during its `join-nearby`.",
+    audience: 'anybody',
+    body: input({
+      name: personName,
+      request: string({ maxLength: 1_000, description: 'The first message of OPAQUE, in base64url' }),
+    }),
+    response: JoinAttemptSchema,
   },
   'POST /api/network/trust': {
     summary: "Trust the local network that this computer is on. The network's other computers there do the same.",

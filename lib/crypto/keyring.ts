@@ -2,7 +2,7 @@
 // before it, so that a key can be changed while some machines are switched off. Times are those of the day, because the
 // seven days of a rotation outlast the process.
 import { hex } from '../ids.ts';
-import { deriveFrom, type Network, networkHash } from './network-key.ts';
+import { deriveFrom, type Network, networkHash, storeOf } from './network-key.ts';
 import type { WallClock } from '../time.ts';
 
 /** Long enough for a laptop that is opened at the weekend. */
@@ -21,6 +21,8 @@ export interface NetworkKeys {
   readonly network: Network;
   /** 8 hexadecimal digits; says nothing about the key. */
   readonly hash: string;
+  /** See `storeOf`. */
+  readonly store: string;
   /** Pre-shared key of TLS, 32 bytes. */
   readonly psk: Uint8Array;
 }
@@ -33,6 +35,7 @@ const entryOf = ({ network, until }: PreviousNetwork): Entry => ({
   network,
   until,
   hash: hex(networkHash(network)),
+  store: storeOf(network),
   psk: deriveFrom(network, 'stream', 32),
 });
 

@@ -12,6 +12,8 @@ export interface Network {
   readonly name: string;
   readonly key: Uint8Array;
   readonly open: boolean;
+  /** Where this computer keeps an open network that it entered from another with the same name, and so the same key. */
+  readonly store?: string | undefined;
 }
 
 export const KEY_BYTES = 16;
@@ -41,7 +43,7 @@ export const openNetwork = (name: string): Network => ({
 export const closeNetwork = (name: string): Network => ({ name, key: randomBytes(KEY_BYTES), open: false });
 
 /** Keys for one purpose each; none of them says anything about another, nor about the network's key. */
-export type Purpose = 'app-passwords' | 'apps' | 'datagram' | 'hash' | 'invitations' | 'sessions' | 'stream';
+export type Purpose = 'app-passwords' | 'apps' | 'datagram' | 'hash' | 'invitations' | 'joining' | 'sessions' | 'stream';
 
 export const deriveFrom = (network: Network, purpose: Purpose, length: number, context: Uint8Array = new Uint8Array()): Buffer =>
   derive(network.key, { salt: `spotify-peer/${purpose}/${network.name}`, info: context, length });
@@ -50,6 +52,9 @@ const derive = (key: Uint8Array, { salt, info, length }: { salt: string; info: s
   Buffer.from(hkdfSync('sha256', key, salt, info, length));
 
 export const networkHash = (network: Network): Buffer => deriveFrom(network, 'hash', NETWORK_HASH_BYTES);
+
+/** The name under which this computer keeps a network's data and copies. */
+export const storeOf = (network: Network): string => network.store ?? networkHash(network).toString('hex');
 
 // --- codes
 

@@ -174,7 +174,7 @@ export class DiskFinder {
       pathOnDrive,
       turn: writer?.turn ?? 0,
       birthMs: await birthOf(root),
-      house: keys.current.hash,
+      house: keys.current.store,
     });
     this.#strangers.delete(id);
     return { id, library, root, writer, claimError, drive: await machine.diskOf(root) };

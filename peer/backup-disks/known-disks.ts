@@ -117,7 +117,7 @@ export class KnownDisks {
 
   isThisHouse(keyHash: string): boolean {
     const { keys, settings } = this.#options;
-    return keyHash === keys.current.hash || settings.areOneHouse(keyHash, keys.current.hash);
+    return keyHash === keys.current.store || settings.areOneHouse(keyHash, keys.current.store);
   }
 
   /** Whether a backup with this id was created at another time than the one that this computer knows. */
@@ -132,7 +132,7 @@ export class KnownDisks {
     const { settings, keys } = this.#options;
     return this.#saves.run(async () => {
       const { library = '', name = '', pathOnDrive = '' } = this.get(id) ?? {};
-      const before = this.here(id) ?? { ...NEW_DISK, id, library, name, pathOnDrive, house: keys.current.hash };
+      const before = this.here(id) ?? { ...NEW_DISK, id, library, name, pathOnDrive, house: keys.current.store };
       await settings.saveCopies({
         disks: [...this.stored.filter((disk) => disk.id !== id), { ...before, ...changed }],
       });
@@ -143,7 +143,7 @@ export class KnownDisks {
   decide(id: string, choice: Pick<DiskRecord, 'withData' | 'isForgotten'>): Promise<void> {
     const { clock, keys } = this.#options;
     const decidedAtMs = Math.max(Math.round(clock.wall()), (this.get(id)?.decidedAtMs ?? 0) + 1);
-    return this.save(id, { ...choice, decidedAtMs, decidedIn: keys.current.hash });
+    return this.save(id, { ...choice, decidedAtMs, decidedIn: keys.current.store });
   }
 
   /** Keeps the house's latest decision here too, and tells the house about any change. */
@@ -153,7 +153,7 @@ export class KnownDisks {
     if (!own || !merged) return;
     const { withData, isForgotten, decidedAtMs } = merged;
     if (decidedAtMs > own.decidedAtMs)
-      await this.save(id, { withData, isForgotten, decidedAtMs, decidedIn: keys.current.hash });
+      await this.save(id, { withData, isForgotten, decidedAtMs, decidedIn: keys.current.store });
     const value = encodeDisk({ ...own, withData, isForgotten, decidedAtMs }, report);
     if (!isDeepStrictEqual({ ...decodeDisk(value), computer: self }, this.#registers.get(`${id} ${self}`)))
       await replica.write([{ key: DISK_PREFIX + id, value }]);

@@ -1,7 +1,7 @@
 // Opens what a peer needs of its machine before it can meet anybody: the data folder with the settings in it, the
 // network to be in, and a port.
 import type { Unicast } from '../../discovery/unicast.ts';
-import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
+import { DEFAULT_NETWORK_NAME, type Network, openNetwork, storeOf } from '../../lib/crypto/network-key.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import { systemClock } from '../../lib/time.ts';
 import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
@@ -11,7 +11,6 @@ import { DatabaseHealth } from '../recovery/database-health.ts';
 import { Known } from '../transport/known-peers.ts';
 import { openPort } from '../transport/ports.ts';
 import { FormerNetworks } from './networks/former.ts';
-import { hashOf } from './networks/migration.ts';
 import type { PeerOptions } from './options.ts';
 import { Settings } from './settings/settings.ts';
 import { markStarting, unmarkStarting } from './starting.ts';
@@ -68,13 +67,13 @@ async function chooseNetwork({ network, networkKey, log }: PeerOptions, settings
       ? networkFromTypedKey(networkKey, { name, warn })
       : networkFromKeyFile(networkKey, { name, warn, current: last });
   }
-  if (network !== undefined && network !== last?.name) return openNetwork(network);
+  if (network !== undefined && network !== last?.name) return settings.openNetworks(network)[0];
   return last ?? openNetwork(DEFAULT_NETWORK_NAME);
 }
 
 /** Notes, once, what earlier versions left under other keys of the network. */
 async function lookBack(settings: Settings, former: FormerNetworks): Promise<void> {
   const { network: last } = settings;
-  const keys = last && { here: hashOf(last), open: hashOf(openNetwork(last.name)) };
+  const keys = last && { here: storeOf(last), open: storeOf(openNetwork(last.name)) };
   await settings.addMoves(keys ? await former.leftByEarlierVersions(keys) : [], { lookedBack: true });
 }

@@ -5,6 +5,7 @@ import type { RouteName } from '../../lib/api/request.ts';
 import type { InputPart, ResponseOf, Validated } from '../../lib/api/route.ts';
 import type { Core } from '../core/core.ts';
 import type { Access } from './auth/access.ts';
+import type { JoinAttempts } from './auth/join-attempts.ts';
 import type { PersonLogins } from './auth/login.ts';
 import type { OpenResponses } from './auth/open-responses.ts';
 import type { Outsiders } from './auth/outsiders.ts';
@@ -19,6 +20,7 @@ export interface RouteContext {
   readonly access: Access;
   readonly outsiders: Outsiders;
   readonly persons: PersonLogins;
+  readonly joinAttempts: JoinAttempts;
   readonly running: OpenResponses;
   readonly playUrls: PlayUrls;
   readonly events: EventStreams;

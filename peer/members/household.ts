@@ -1,7 +1,7 @@
 // The computers that belong to this network, remembered across restarts. An open network keeps talking to them away
 // from home. After the network is made private, the same records show who has yet to join.
 import type { JoiningJson } from '../../lib/api/network.ts';
-import { type Network, networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
+import { type Network, networkHash, storeOf } from '../../lib/crypto/network-key.ts';
 import { hex, type PeerId } from '../../lib/ids.ts';
 import { PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { type Feature, supports } from '../../lib/protocol/features.ts';
@@ -10,6 +10,8 @@ import type { Known } from '../transport/known-peers.ts';
 export interface HouseholdOptions {
   readonly self: PeerId;
   readonly network: Network;
+  /** The latest open network of the same name. */
+  readonly openNetwork: Network;
   readonly known: Known;
   /** Peers whose changes are in this network's data. */
   readonly origins: () => ReadonlyMap<PeerId, unknown>;
@@ -31,13 +33,13 @@ export class Household {
 
   constructor(options: HouseholdOptions) {
     this.#options = options;
-    this.#key = hex(networkHash(options.network));
-    this.#openKey = hex(networkHash(openNetwork(options.network.name)));
+    this.#key = storeOf(options.network);
+    this.#openKey = hex(networkHash(options.openNetwork));
   }
 
   async load(): Promise<void> {
     const { known, network } = this.#options;
-    if (!network.open) this.#openMembers = await known.members(this.#openKey);
+    if (!network.open) this.#openMembers = await known.members(storeOf(this.#options.openNetwork));
     this.#members = new Set(await known.members(this.#key));
   }
 

@@ -44,6 +44,7 @@ export interface ReplicaOptions {
   readonly store: OperationStore;
   readonly clock: Clock;
   readonly random: Random;
+  readonly isChosen?: boolean;
   readonly carryOut: (effect: NetworkEffect) => void;
 }
 
@@ -88,11 +89,11 @@ export class Replica {
   }
 
   static async open(options: ReplicaOptions): Promise<Replica> {
-    const { self, store, random } = options;
+    const { self, store, random, isChosen } = options;
     let stored = await store.load();
     const salvaged = stored.missing ? await store.salvage(self) : null;
     if (salvaged) stored = await store.load();
-    return new Replica({ ...options, salvaged }, new Replication({ self, stored, random, newEpoch: randomEpochId, newNetwork: randomId<NetworkId> }));
+    return new Replica({ ...options, salvaged }, new Replication({ self, stored, random, isChosen, newEpoch: randomEpochId, newNetwork: randomId<NetworkId> }));
   }
 
   /** Equal digests mean equal winners; hex. */

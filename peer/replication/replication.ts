@@ -87,6 +87,8 @@ export interface ReplicationOptions {
   /** 8 random bytes. */
   readonly newEpoch: () => EpochId;
   readonly newNetwork: () => NetworkId;
+  /** A person chose this network, so it gives way to no other, even before its user data has arrived. */
+  readonly isChosen?: boolean | undefined;
 }
 
 /** A first peer mints the network's id when nobody has told it one for so long. */
@@ -161,7 +163,7 @@ export class Replication {
   }
 
   get user(): boolean {
-    if (this.ledger.user || this.#invitedBy !== null) return true;
+    if (this.ledger.user || this.#options.isChosen || this.#invitedBy !== null) return true;
     for (const beat of this.beats.values()) if (beat.user) return true;
     return false;
   }

@@ -184,7 +184,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       gatewayName: () => this.names.gatewayNameHeard,
       // Without it, pages of machines that are off now would have to be opened anew.
       onRemember: (pages) => {
-        if (this.#hasRecalled) options.known.rememberPages(keys.current.hash, pages).catch(() => undefined);
+        if (this.#hasRecalled) options.known.rememberPages(keys.current.store, pages).catch(() => undefined);
       },
     });
     this.presence = new Presence({
@@ -276,7 +276,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.datagrams.isDeaf = this.#isWaiting;
     if (!this.#isWaiting) await this.#accept();
     this.#book.take(await known.addresses(keys.current.hash), 'remembered');
-    this.webPages.recall(await known.pages(keys.current.hash));
+    this.webPages.recall(await known.pages(keys.current.store));
     this.#hasRecalled = true;
   }
 

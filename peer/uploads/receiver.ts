@@ -1,7 +1,7 @@
 // Answers requests about this computer's inbox, from its own API and from other computers.
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads.ts';
-import { networkHash } from '../../lib/crypto/network-key.ts';
+import { storeOf } from '../../lib/crypto/network-key.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, hex, ID_BYTES, type SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
@@ -164,7 +164,7 @@ export class LocalReceiver implements Receiver {
   }
 
   async #network(): Promise<string> {
-    return hex(networkHash((await this.#host.core.session()).network));
+    return storeOf((await this.#host.core.session()).network);
   }
 
   async #find({ id, caller }: UploadRef): Promise<UploadRecord> {

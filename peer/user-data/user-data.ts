@@ -26,6 +26,7 @@ import { avoidsExplicit, isSet } from './privacy.ts';
 export interface PeopleOptions extends Pick<
   WriterOptions,
   | 'self'
+  | 'network'
   | 'hasOlderPeers'
   | 'write'
   | 'knowsSong'

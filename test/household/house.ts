@@ -3,11 +3,10 @@ import { randomBytes } from 'node:crypto';
 import { cpSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client } from '../../bin/client.ts';
-import { closeNetwork, codeOf, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
+import { closeNetwork, codeOf, type Network, openNetwork, storeOf } from '../../lib/crypto/network-key.ts';
 import { codeOf as errorCodeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import { hashOf } from '../../peer/core/networks/migration.ts';
 import type { Peer } from '../../peer/peer.ts';
 import { type Home, startPeer } from '../fixtures/whole-peer.ts';
 import { contentsOf, songsOn, stampsOn } from './backups/contents.ts';
@@ -158,7 +157,7 @@ export class House {
       ...this.disks.copiesIn(join(data, 'cache')).map((found) => ({
         ...found,
         kind: 'copy' as const,
-        network: this.#networks.findIndex((key) => found.path.includes(hashOf(key))),
+        network: this.#networks.findIndex((key) => found.path.includes(storeOf(key))),
       })),
     ].map((found) => ({ ...found, computer, disk: this.places.diskAt(found.path) }));
   }

@@ -60,7 +60,7 @@ export class OutdatedCopies {
 
   constructor(options: OutdatedCopiesOptions) {
     this.#options = options;
-    this.#saved = new WithdrawnDescriptions(options.database, options.keys.current.hash);
+    this.#saved = new WithdrawnDescriptions(options.database, options.keys.current.store);
   }
 
   start(): void {

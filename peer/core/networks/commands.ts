@@ -5,9 +5,9 @@
 // that joined by a code may be a guest. So `open` takes nothing from there into a network that everybody on the LAN can
 // read. Accounts never go there, nor to another house (former.ts).
 import type { MovePreviewJson, NetworkJson } from '../../../lib/api/network.ts';
-import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { closeNetwork, codeOf, type Network, networkFromText, storeOf } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { PeerId } from '../../../lib/ids.ts';
+import { type PeerId, shortId } from '../../../lib/ids.ts';
 import { PASSPHRASE_CHARACTERS_MIN } from '../../../lib/limits.ts';
 import { isDecided } from '../../../lib/protocol/kinds.ts';
 import type { TrustedLans } from '../../transport/trusted-lans.ts';
@@ -19,7 +19,7 @@ import { exposureOf } from './exposure.ts';
 import { firstSync } from './first-sync.ts';
 import type { FormerNetworks, FoundState } from './former.ts';
 import type { LeftBehind } from './left-behind.ts';
-import { type NetworkMigration, hashOf } from './migration.ts';
+import { type NetworkMigration } from './migration.ts';
 import { planArrivals } from './people/arrivals.ts';
 import {
   confirmSame,
@@ -44,11 +44,14 @@ export interface NetworkApiOptions {
 }
 
 export interface JoinRequest extends ExposureRequest {
+  /** Enters another open network, instead of merging the two. */
+  readonly alone?: boolean | undefined;
   /** Copies the user data of the previous network, which keeps it too. */
   readonly bring?: boolean | undefined;
   /** Copies only this person's data. */
   readonly profile?: string | undefined;
   readonly same?: readonly SameRequest[] | undefined;
+  readonly withoutSongs?: boolean;
 }
 
 const NOBODY: MovePreviewJson = { people: [], othersPrivate: [], unprotected: [], namesakes: [], namesKnown: true };
@@ -112,7 +115,7 @@ export class NetworkApi {
     const { current, settings } = this.#options;
     const before = settings.networkBefore;
     if (before === undefined) return {};
-    if (!settings.areOneHouse(hashOf(before), hashOf(current.key))) return { previous: 'other' };
+    if (!settings.areOneHouse(storeOf(before), storeOf(current.key))) return { previous: 'other' };
     return current.key.open && !before.open ? { previous: 'private' } : {};
   }
 
@@ -128,13 +131,13 @@ export class NetworkApi {
 
   #heldBack(): readonly FoundState[] {
     const { current, migration } = this.#options;
-    return migration.heldBack.filter(({ move }) => move.to === hashOf(current.key));
+    return migration.heldBack.filter(({ move }) => move.to === storeOf(current.key));
   }
 
   async open(request: ExposureRequest = {}): Promise<NetworkJson> {
-    const { current } = this.#options;
+    const { current, settings } = this.#options;
     if (current.key.open) return this.show();
-    return this.#change(openNetwork(current.key.name), { ...request, along: false });
+    return this.#change(settings.openNetworks(current.key.name)[0], { ...request, along: false });
   }
 
   /** Joins another network.
@@ -145,21 +148,26 @@ export class NetworkApi {
     const { current, settings, former, migration } = this.#options;
     const { bring, profile } = request;
     const other = code === undefined ? undefined : await this.#apart(code);
-    if (other !== undefined) {
+    if (request.alone && (other === undefined ? NETWORK_ID_START.test(code ?? '') : !current.key.open))
+      throw new PeerError('NOT_FOUND', "no other open house has that ID; 'network show' lists them");
+    if (other !== undefined && !request.alone) {
       if (profile !== undefined)
         throw new PeerError(
           'BAD_USAGE',
-          "merging two houses shares everyone's data, so it cannot be limited to one person",
+          "merging two houses shares everyone's data, so it cannot be limited to one person; add --alone",
         );
       await (await current.session()).merging.merge(other);
       return { ...(await this.show()), united: true };
     }
-    const network = code === undefined ? current.key : await networkFromText(code, { name: current.key.name });
+    const { name } = current.key;
+    let network = current.key;
+    if (other !== undefined) network = await former.openWithId(other, settings.openNetworks(name));
+    else if (code !== undefined) network = await networkFromText(code, { name });
     const home = settings.networkBefore;
-    const isRetry = home && ![home, current.key].map(hashOf).includes(hashOf(network)) && (await this.#isMistyped());
+    const isRetry = home && ![home, current.key].map(storeOf).includes(storeOf(network)) && (await this.#isMistyped());
     // A mistyped name must not leave the computer in the other network.
-    if (profile !== undefined && hashOf(network) !== hashOf(current.key))
-      personIn(isRetry ? (await former.read(hashOf(home))).people : await this.#people(), profile);
+    if (profile !== undefined && storeOf(network) !== storeOf(current.key))
+      personIn(isRetry ? (await former.read(storeOf(home))).people : await this.#people(), profile);
     const shown =
       code === undefined
         ? await this.show()
@@ -208,9 +216,9 @@ export class NetworkApi {
     const to = current.key;
     const isSynced = await firstSync(() => current.session(), this.#switchedAt);
     await migration.settled();
-    const source = await former.read(hashOf(from));
+    const source = await former.read(storeOf(from));
     const target = await current.session();
-    if (hashOf(target.network) !== hashOf(to))
+    if (storeOf(target.network) !== storeOf(to))
       throw new PeerError('BUSY', 'nothing was copied, because this computer has switched houses again');
     await target.people.settled();
     const only = request.profile === undefined ? undefined : personIn(source.people, request.profile);
@@ -221,10 +229,11 @@ export class NetworkApi {
     const exposed = isExposing ? exposedBy(request, source.people) : 'everyone';
     const hasOlderComputers = target.household.lacking('renames', target.members.online()).length > 0;
     const move = {
-      from: hashOf(from),
-      to: hashOf(to),
+      from: storeOf(from),
+      to: storeOf(to),
       copy: true,
       only,
+      withoutSongs: request.withoutSongs ?? (only !== undefined && from.open && to.open),
       namesKnown,
       hasOlderComputers,
       ...(to.open && { exposed }),
@@ -247,7 +256,7 @@ export class NetworkApi {
 
   async previewSwitch(action: 'open' | 'back', request: ExposureRequest): Promise<MovePreviewJson> {
     const { current, settings } = this.#options;
-    const network = action === 'open' ? openNetwork(current.key.name) : settings.networkBefore;
+    const network = action === 'open' ? settings.openNetworks(current.key.name)[0] : settings.networkBefore;
     if (network === undefined || !this.#wouldExpose(network)) return NOBODY;
     return { ...NOBODY, othersPrivate: othersWithPrivateData(request, await this.#people()) };
   }
@@ -256,13 +265,21 @@ export class NetworkApi {
   async previewMerge(id: string): Promise<MovePreviewJson> {
     const other = await this.#apart(id);
     if (other === undefined) return NOBODY;
-    const names = await (await this.#options.current.session()).merging.sharedNames(other);
-    return { ...NOBODY, people: names ?? [], namesKnown: names !== undefined };
+    const { current, nameOf } = this.#options;
+    const { merging, people, household, replica } = await current.session();
+    const names = await merging.sharedNames(other);
+    // A forgotten computer would be part of the merged house too, if it ever came by.
+    const computers = new Set([replica.self, ...household.remembered, ...replica.origins.keys()]);
+    const coming = {
+      people: people.profiles.all().map(({ name }) => name),
+      computers: [...computers].map((peer) => nameOf(peer) || shortId(peer)),
+    };
+    return { ...NOBODY, people: names ?? [], namesKnown: names !== undefined, coming };
   }
 
   #wouldExpose(network: Network): boolean {
     const { current, settings } = this.#options;
-    return network.open && !current.key.open && settings.areOneHouse(hashOf(current.key), hashOf(network));
+    return network.open && !current.key.open && settings.areOneHouse(storeOf(current.key), storeOf(network));
   }
 
   async #people(): Promise<People> {
@@ -284,7 +301,7 @@ export class NetworkApi {
     const { current, settings, former, migration, leftBehind } = this.#options;
     migration.came = undefined;
     migration.songsCame = 0;
-    const [from, to] = [hashOf(current.key), hashOf(network)];
+    const [from, to] = [storeOf(current.key), storeOf(network)];
     if (from === to) return this.show();
     await migration.settled();
     const isSeparate = this.#heldBack().some(({ move }) => move.from === to);
@@ -292,7 +309,7 @@ export class NetworkApi {
     const people = this.#wouldExpose(network) ? await this.#people() : undefined;
     await current.change(network, { along, previous: how.previous, exposed: people && exposedBy(how, people) });
     this.#switchedAt = performance.now();
-    const left = how.previous ? hashOf(how.previous) : from;
+    const left = how.previous ? storeOf(how.previous) : from;
     const stayed = along ? undefined : await former.made(left);
     const songs = along ? [] : await leftBehind.toBring({ from: left, to });
     const songsStayed = new Set(songs.map(({ description }) => description.payload)).size;

@@ -10,6 +10,8 @@
 //
 // Merging and copying happen between two sessions. A session that began earlier would show other machines one on which
 // nobody ever made anything.
+import { randomBytes } from 'node:crypto';
+import { type Network, NETWORK_HASH_BYTES, storeOf } from '../../../lib/crypto/network-key.ts';
 import type { NetworkId, PeerId } from '../../../lib/ids.ts';
 import { uniteKey } from '../../../lib/protocol/kinds.ts';
 import { seededRandom } from '../../../lib/random.ts';
@@ -180,7 +182,7 @@ export class FormerNetworks {
   /** States under other keys that belong to the same network as `here`: both have a network id in common. */
   async ofOneNetwork(here: string): Promise<readonly FoundState[]> {
     const current = await this.#look(here);
-    const related = (await this.#all({ except: here })).filter((former) =>
+    const related = (await this.#all({ except: [here] })).filter((former) =>
       intersects(former.networks, current.networks),
     );
     return Promise.all(
@@ -202,13 +204,23 @@ export class FormerNetworks {
     }
   }
 
-  /** Whether all these machines were in that network, under another key than `here`. */
+  /** Finds the store of the open network with this id, or creates it.
+   *  @param known the open networks of that name that this computer has been in */
+  async openWithId(id: NetworkId, known: readonly [Network, ...Network[]]): Promise<Network> {
+    for (const network of known) if ((await this.#look(storeOf(network))).networks.has(id)) return network;
+    const store = randomBytes(NETWORK_HASH_BYTES).toString('hex');
+    const { replica } = await this.#open(store);
+    await replica.enter(id).finally(() => replica.close());
+    return { ...known[0], store };
+  }
+
+  /** Whether all these machines were in that network, while it was private. @param open the stores of open networks */
   async wereIn(
     network: NetworkId,
-    { here, machines }: { readonly here: string; readonly machines: Iterable<PeerId> },
+    { open, machines }: { readonly open: readonly string[]; readonly machines: Iterable<PeerId> },
   ): Promise<boolean> {
     const others = [...machines].filter((peer) => peer !== this.#options.self());
-    return (await this.#all({ except: here })).some(
+    return (await this.#all({ except: open })).some(
       (former) => former.networks.has(network) && others.every((peer) => former.others.has(peer)),
     );
   }
@@ -235,12 +247,12 @@ export class FormerNetworks {
       former.key === open
         ? others.size === 0 || intersects(former.others, others)
         : former.others.size > 0 && [...former.others].every((peer) => others.has(peer));
-    return (await this.#all({ except: here })).filter(isOurs).map(({ key }) => ({ from: key, to: here }));
+    return (await this.#all({ except: [here] })).filter(isOurs).map(({ key }) => ({ from: key, to: here }));
   }
 
-  /** All former states except one. Empty and unreadable states are skipped. */
-  async #all({ except }: { readonly except: string }): Promise<readonly Former[]> {
-    const keys = (await keysWithState(this.#options.database)).filter((key) => key !== except);
+  /** All former states except some. Empty and unreadable states are skipped. */
+  async #all({ except }: { readonly except: readonly string[] }): Promise<readonly Former[]> {
+    const keys = (await keysWithState(this.#options.database)).filter((key) => !except.includes(key));
     const all = await Promise.all(keys.map((key) => this.#look(key).catch(() => undefined)));
     return all.flatMap((former) => (former && !former.isEmpty ? former : []));
   }

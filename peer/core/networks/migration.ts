@@ -2,9 +2,8 @@
 // happens between two sessions, so that other computers never meet one that seems to have no user data.
 import { join } from 'node:path';
 import { messageOf } from '../../../lib/errors.ts';
-import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
-import { type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { type Network, storeOf } from '../../../lib/crypto/network-key.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { shareSongs } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, moveNetworkCache, type NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
@@ -14,8 +13,6 @@ import type { LeftBehind } from './left-behind.ts';
 import { hasUserData, type UserDataCounts } from './user-data-counts.ts';
 import { type NetworkMove, takeAlong } from '../settings/pending-migrations.ts';
 import type { Settings } from '../settings/settings.ts';
-
-export const hashOf = (network: Network): string => hex(networkHash(network));
 
 export interface NetworkMigrationOptions {
   readonly settings: Settings;
@@ -44,11 +41,11 @@ export class NetworkMigration {
    *  @returns moves that are still to be done */
   async gather(network: Network, from?: Network): Promise<readonly NetworkMove[]> {
     const { settings, log } = this.#options;
-    const here = hashOf(network);
-    const before = from && hashOf(from);
+    const here = storeOf(network);
+    const before = from && storeOf(from);
     // A pending move may be from before a start with another network name.
     const openKeys = [network, from, settings.networkBefore].flatMap((one) =>
-      one ? hashOf(openNetwork(one.name)) : [],
+      one ? settings.openNetworks(one.name).map(storeOf) : [],
     );
     // a change of networks may have to be undone: the former network must then find its state in place
     const found = before === undefined || before === here ? await this.ofOneNetwork(network) : [];
@@ -79,7 +76,7 @@ export class NetworkMigration {
   async ofOneNetwork(network: Network): Promise<readonly NetworkMove[]> {
     const { settings, former } = this.#options;
     const pending = new Set(settings.moves.map(({ from }) => from));
-    const all = network.open ? [] : await former.ofOneNetwork(hashOf(network));
+    const all = network.open ? [] : await former.ofOneNetwork(storeOf(network));
     const found = all.filter(({ move }) => !pending.has(move.from));
     this.heldBack = found.filter(({ atRisk }) => atRisk.length > 0);
     return found.flatMap(({ move, atRisk }) => (atRisk.length > 0 ? [] : move));
@@ -105,7 +102,7 @@ export class NetworkMigration {
   /** Copies the user data of another household's network, and the songs that exist only as copies on this computer. */
   async #bring(move: NetworkMove): Promise<UserDataCounts | undefined> {
     const { former, leftBehind, caches } = this.#options;
-    const songs = await leftBehind.toBring(move);
+    const songs = move.withoutSongs ? [] : await leftBehind.toBring(move);
     const files = new Set(songs.map(({ description }) => description.file));
     const payloads = new Set(songs.map(({ description }) => description.payload));
     const made = await former.copy(move, { files, owners: new Set(songs.flatMap((song) => song.departedOwners)) });

@@ -1,6 +1,5 @@
 // Opens the connections to other computers, and the list of members on top of them.
-import { networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
-import { hex } from '../../../lib/ids.ts';
+import { storeOf } from '../../../lib/crypto/network-key.ts';
 import { heardName } from '../../../lib/protocol/messages.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Duties } from '../../coordination/duties.ts';
@@ -24,10 +23,12 @@ export function openMembers(
   later: () => { readonly catalog: Catalog; readonly roles: Duties },
 ): MemberParts {
   const { network, settings, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
+  const [openNetwork] = settings.openNetworks(network.name);
   // Deriving these takes three HKDF runs, and `wasOpen` is called every second while this computer is alone.
-  const [openHash, ownHash] = [hex(networkHash(openNetwork(network.name))), hex(networkHash(network))];
+  const [openHash, ownHash] = [storeOf(openNetwork), storeOf(network)];
   const household: Household = new Household({
     ...context,
+    openNetwork,
     origins: () => replica.origins,
     isForgotten: (peer) => later().catalog.isForgotten(peer),
     previous: () => settings.networkBefore,

@@ -1,7 +1,7 @@
 // Opens the exchange of audio, tags and artwork with other computers, in both directions.
 import { join } from 'node:path';
-import { networkHash } from '../../../lib/crypto/network-key.ts';
-import { type FileId, hex, type PayloadId, type PeerId } from '../../../lib/ids.ts';
+import { storeOf } from '../../../lib/crypto/network-key.ts';
+import { type FileId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
 import { StoredSongs } from '../../../storage/backup-disk/stored-songs.ts';
 import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
 import { CompanionFiles } from '../../../storage/files/companion-files.ts';
@@ -87,7 +87,7 @@ export function openSharing(context: SessionContext & MemberParts & Views): Shar
   const store = new ThumbnailStore(join(machine.caches.data, 'thumbnails'));
   shutdown.add(() => Promise.all([pictureDecoder.close(), store.close()]));
   const thumbnails = new Thumbnails({
-    network: hex(networkHash(context.network)),
+    network: storeOf(context.network),
     store,
     pictures,
     decoder: pictureDecoder,

@@ -51,14 +51,14 @@ export async function openStores(
   const { identity } = settings;
   const self = identity.peer;
   const keys = new Keyring(network, { wall: () => clock.wall() });
-  const { hash } = keys.current;
+  const { store: hash } = keys.current;
   const cache = await NetworkCache.open(hash, machine.caches);
   shutdown.add(() => cache.close());
   const afterReplica = shutdown.nested();
   const store = new OperationStore(database, await stateOf(database, hash));
   const bootId = randomId<BootId>();
   const random = seededRandom(Number.parseInt(bootId.slice(0, 12), 16));
-  const replica = await Replica.open({ self, store, clock, random, carryOut });
+  const replica = await Replica.open({ self, store, clock, random, carryOut, isChosen: network.store !== undefined });
   shutdown.add(() => replica.close());
   const seenDeletions = await SeenDeletions.open(database, {
     clock: awakeClock(clock),

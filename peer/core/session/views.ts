@@ -67,6 +67,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   });
   const people: People = openPeople({
     self,
+    network: context.network,
     hasOlderPeers: async () => (await queueSupport.lacking(members.online())).length > 0,
     store,
     summaries: new Summaries({ store, vectors: () => replica.origins }),

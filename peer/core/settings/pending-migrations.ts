@@ -15,6 +15,8 @@ export interface SamePerson {
 export interface BringChoices {
   /** Copies only this person's data. */
   readonly only?: Profile | undefined;
+  /** Leaves the copies of other computers' songs behind. */
+  readonly withoutSongs?: boolean;
   readonly same?: readonly SamePerson[];
   /** Whether this computer had synced with the other household, and so knows which names are taken. */
   readonly namesKnown?: boolean;

@@ -12,6 +12,7 @@ export interface StoredNetwork {
   readonly name: string;
   /** Hex; absent for an open network, whose key follows from its name. */
   readonly key?: string | undefined;
+  readonly store?: string | undefined;
 }
 
 /** The options that `start` remembers. An absent one has its default. */
@@ -51,6 +52,8 @@ export interface Stored {
   readonly network?: StoredNetwork;
   /** Where this machine was before. */
   readonly networkBefore?: StoredNetwork;
+  /** The open networks that it has been in, the latest first. Absent until two had the same name. */
+  readonly openNetworks?: readonly StoredNetwork[];
   /** Hashes of keys, together where this machine knows that they are of one house. */
   readonly houses?: readonly (readonly string[])[];
   /** What lies under one network key goes along to another, in this order. */
@@ -91,6 +94,7 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['network.key', isText, 'a string'],
   ['networkBefore', isObject, 'an object such as { "name": "home" }'],
   ['networkBefore.key', isText, 'a string'],
+  ['openNetworks', listOf((one) => isObject(one) && isText(one['name'])), 'a list such as [{ "name": "home" }]'],
   ['houses', listOf(listOf(isText)), 'a list of lists of strings'],
   ['port', (value) => isCount(Number(value)) && Number(value) <= 65_535, 'a number from 0 to 65535'],
   ['tagEncoding', isText, 'a string such as "windows-1251"'],

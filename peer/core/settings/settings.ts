@@ -3,9 +3,8 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
-import { hex } from '../../../lib/ids.ts';
 import { generateIdentity, type Identity, identityFromPem } from '../../../lib/crypto/identity.ts';
-import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, networkHash, openNetwork, parseNetworkName } from '../../../lib/crypto/network-key.ts';
+import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, openNetwork, parseNetworkName, storeOf } from '../../../lib/crypto/network-key.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readFile } from '../../../storage/gate/fs.ts';
@@ -78,10 +77,17 @@ export class Settings {
   #networkFrom(stored: StoredNetwork | undefined): Network | undefined {
     if (!stored) return undefined;
     const name = parseNetworkName(stored.name);
-    if (stored.key === undefined) return openNetwork(name);
+    if (stored.key === undefined) return openFrom({ ...stored, name });
     const key = Buffer.from(stored.key, 'hex');
     if (key.byteLength !== KEY_BYTES) throw new PeerError('BAD_FILE', `the house's key in ${join(this.#folder, SETTINGS)} is damaged; join the house again`);
     return { name, key, open: false };
+  }
+
+  /** The open networks of this name that the computer has been in, the latest first, or else a new one. */
+  openNetworks(name: string): readonly [Network, ...Network[]] {
+    const known = (this.#stored.openNetworks ?? []).filter((one) => one.name === name).map(openFrom);
+    if (known.every(({ store }) => store !== undefined)) known.push(openNetwork(name));
+    return known as [Network, ...Network[]];
   }
 
   get port(): number | undefined {
@@ -192,12 +198,14 @@ export class Settings {
   }
 
   #changeTo(network: Network, along: Network | undefined, exposed?: Exposed): Stored {
-    const { name, key, open } = network;
-    const moved = along ? [{ from: hex(networkHash(along)), to: hex(networkHash(network)), ...(exposed && { exposed }) }] : [];
-    const stored = { name, key: open ? undefined : Buffer.from(key).toString('hex') };
+    const { name, key, open, store } = network;
+    const moved = along ? [{ from: storeOf(along), to: storeOf(network), ...(exposed && { exposed }) }] : [];
+    const stored = { name, key: open ? undefined : Buffer.from(key).toString('hex'), store };
     const before = this.#stored.network;
-    const isOther = before !== undefined && (before.name !== stored.name || before.key !== stored.key);
-    return { network: stored, ...(isOther && { networkBefore: before }), moves: [...this.moves, ...moved], ...(along && { houses: this.#housesWith(moved) }) };
+    const isOther = before !== undefined && (before.name !== stored.name || before.key !== stored.key || before.store !== store);
+    const earlier = this.#stored.openNetworks?.filter((one) => one.name !== name || one.store !== store);
+    const opened = open && (store ?? earlier) !== undefined && { openNetworks: [stored, ...(earlier ?? [])] };
+    return { network: stored, ...opened, ...(isOther && { networkBefore: before }), moves: [...this.moves, ...moved], ...(along && { houses: this.#housesWith(moved) }) };
   }
 
   /** @param moves each joins the houses of both its keys */
@@ -237,6 +245,8 @@ export class Settings {
     });
   }
 }
+
+const openFrom = ({ name, store = '' }: StoredNetwork): Network => ({ ...openNetwork(name), ...(HASH_PATTERN.test(store) && { store }) });
 
 async function readOrMake(folder: string, name: string, make: () => string): Promise<string> {
   try {

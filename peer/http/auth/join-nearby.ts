@@ -1,15 +1,21 @@
 // Adds this computer to a private house on the LAN with an owner's name and password, so that nobody has to type the
-// join code. It asks one of that house's computers for the code, through routes that every release with accounts has.
+// join code. The password is never sent, and a computer of another house can't pass for the right one (join-attempts.ts).
+import { once } from 'node:events';
+import { request } from 'node:http';
+import { addAbortSignal } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { connect } from 'node:tls';
 import { type Address, formatAddress } from '../../../discovery/address.ts';
-import type { NetworkJson } from '../../../lib/api/network.ts';
-import { networkFromText } from '../../../lib/crypto/network-key.ts';
+import type { JoinAttemptJson, NetworkJson } from '../../../lib/api/network.ts';
+import { networkFromText, storeOf } from '../../../lib/crypto/network-key.ts';
+import { opaque } from '../../../lib/crypto/opaque.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { HTTP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Core } from '../../core/core.ts';
-import { hashOf } from '../../core/networks/migration.ts';
+import type { SameRequest } from '../../core/networks/people/choices.ts';
+import { clientOptions, isKeyed } from '../../transport/stream/psk.ts';
 
 export interface OwnerLogin {
   readonly name: string;
@@ -22,58 +28,92 @@ const REQUEST_MS: Millis = 20_000;
 const ACCOUNTS_MS: Millis = 30_000;
 const POLL_MS: Millis = 100;
 
-interface Reply {
-  readonly status: number;
-  readonly json: Readonly<Record<string, unknown>>;
+const needsCode = (reason: string): PeerError => new PeerError('UNSUPPORTED', `${reason}; enter the join code instead`);
+const NO_RECORD =
+  "an owner who hasn't logged in since the house was updated, or since its join code changed, can't be checked";
+
+async function readText(stream: AsyncIterable<Uint8Array> | null): Promise<string> {
+  let bytes = Buffer.alloc(0);
+  for await (const part of stream ?? []) {
+    bytes = Buffer.concat([bytes, part]);
+    if (bytes.length > HTTP_BODY_BYTES_MAX) throw new Error('the response is too large');
+  }
+  return bytes.toString();
 }
 
-/** The other computer has not proved who it is, so its response is bounded and its redirects are refused. */
-async function ask(address: Address, path: string, { pass, body }: { pass?: string; body?: object }): Promise<Reply> {
-  const response = await fetch(`http://${formatAddress(address)}${path}`, {
+/** The other computer has not proved who it is, so its redirects are refused and its error messages aren't shown. */
+async function startAttempt(address: Address, body: object): Promise<JoinAttemptJson> {
+  const response = await fetch(`http://${formatAddress(address)}/api/join-attempts`, {
+    method: 'POST',
     redirect: 'error',
     signal: AbortSignal.timeout(REQUEST_MS),
-    headers: { ...(body && { 'content-type': 'application/json' }), ...(pass && { authorization: `Bearer ${pass}` }) },
-    ...(body && { method: 'POST', body: JSON.stringify(body) }),
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(body),
   });
-  let bytes = Buffer.alloc(0);
-  for await (const part of response.body ?? []) {
-    bytes = Buffer.concat([bytes, part]);
-    if (bytes.length > HTTP_BODY_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the response is too large');
-  }
-  return { status: response.status, json: { ...JSON.parse(bytes.toString()) } };
+  const json = JSON.parse(await readText(response.body));
+  if (response.status === 404)
+    throw needsCode("that computer runs an older version, which can't check a password without receiving it");
+  if (json.error?.code === 'UNSUPPORTED') throw needsCode(NO_RECORD);
+  if (json.error?.code === 'BUSY')
+    throw new PeerError('BUSY', 'too many attempts; wait a minute, or use the join code');
+  return json;
 }
 
-/** @returns undefined if the computer gave no code. @throws PeerError FORBIDDEN */
-async function fetchCode(address: Address, { name, password }: OwnerLogin): Promise<string | undefined> {
-  const refusal = new PeerError('FORBIDDEN', "that is not an owner's name and password");
-  const login = await ask(address, '/api/login', { body: { name, password } }).catch(() => undefined);
-  if (login?.status === 403) throw refusal;
-  const pass = login?.json['pass'];
-  if (typeof pass !== 'string') return undefined;
-  const network = await ask(address, '/api/network', { pass }).catch(() => undefined);
-  // Nobody needs this login again.
-  await ask(address, '/api/logout', { pass, body: {} }).catch(() => undefined);
-  if (network?.status === 403) throw refusal;
-  const code = network?.json['code'];
-  return typeof code === 'string' ? code : undefined;
+export async function fetchCode(address: Address, { name, password }: OwnerLogin): Promise<string> {
+  const { clientLoginState, startLoginRequest } = await opaque('startClient', { password });
+  const { id, response, knowsAllOwners } = await startAttempt(address, { name, request: startLoginRequest });
+  const proof = await opaque('finishClient', { clientLoginState, loginResponse: response, password });
+  if (!proof && !knowsAllOwners) throw needsCode(`the name and password didn't match, and ${NO_RECORD}`);
+  if (!proof)
+    throw new PeerError('FORBIDDEN', "that computer isn't in your house, or that is not an owner's name and password");
+
+  const signal = AbortSignal.timeout(REQUEST_MS);
+  const headers = { 'join-attempt': id, 'join-proof': proof.finishLoginRequest };
+  const tunnel = request({
+    ...address,
+    method: 'CONNECT',
+    path: formatAddress(address),
+    headers,
+    agent: false,
+    signal,
+  });
+  const [, socket] = await once(tunnel.end(), 'connect');
+  const psk = Buffer.from(proof.sessionKey, 'base64url');
+  const secure = addAbortSignal(signal, connect({ socket, ...clientOptions({ hash: id, psk }) }));
+  await once(secure, 'secureConnect');
+  if (!isKeyed(secure)) secure.destroy();
+  return readText(secure);
+}
+
+/** Copies the data that the owner had on this computer, as the same person. Everyone else's stays behind. */
+async function bringOwnData(core: Core, { name, password }: OwnerLogin): Promise<NetworkJson | undefined> {
+  const account = await core.people(({ accounts }) => accounts.logIn(name, password));
+  if (account === undefined) return undefined;
+  const same: SameRequest[] = [{ name, hasConsent: async ({ id }) => id === account.id }];
+  return core.network.join(undefined, { bring: true, profile: name, same, withoutSongs: true });
 }
 
 /** Resolves once the owner can log in here, or the sync is taking long.
- *  @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND, UNSUPPORTED */
+ *  @throws PeerError BAD_USAGE, BUSY, FORBIDDEN, NOT_FOUND, UNSUPPORTED */
 export async function joinNearby(core: Core, peer: PeerId, owner: OwnerLogin): Promise<NetworkJson> {
   if (!core.open) throw new PeerError('BAD_USAGE', 'this computer is already in a private house; use a join code');
   const found = (await core.session()).neighbours.nearby.find(peer);
   if (found === undefined || !['here', 'trusted'].includes(core.lans.locate(found.host)))
     throw new PeerError('NOT_FOUND', 'that computer was not found on a trusted network; check that it is switched on');
   const { name, host, httpPort: port, networkHash } = found;
-  const code = port === 0 ? undefined : await fetchCode({ host, port }, owner);
+  const code =
+    port === 0
+      ? undefined
+      : await fetchCode({ host, port }, owner).catch((error: unknown) =>
+          error instanceof PeerError ? Promise.reject(error) : undefined,
+        );
   const { name: house } = await core.network.show();
   const network = code && (await networkFromText(code, { name: house }).catch(() => undefined));
-  if (!network || hashOf(network) !== networkHash)
-    throw new PeerError('UNSUPPORTED', `${name} did not hand over its join code; enter the code instead`);
+  if (!network || storeOf(network) !== networkHash) throw needsCode(`${name} did not let this computer in`);
   const joined = await core.network.join(code);
   const hasAccount = (): Promise<boolean> => core.people(({ accounts }) => accounts.called(owner.name).length > 0);
   const end = performance.now() + ACCOUNTS_MS;
   while (performance.now() < end && !(await hasAccount())) await sleep(POLL_MS);
-  return joined;
+  // The computer has joined even if there is nothing to copy, or the copy fails. `stayed` then offers it again.
+  return (joined.stayed && (await bringOwnData(core, owner).catch(() => undefined))) ?? joined;
 }

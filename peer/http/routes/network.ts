@@ -6,6 +6,7 @@ import type { SameRequest } from '../../core/networks/people/choices.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { joinNearby } from '../auth/join-nearby.ts';
+import { addressOf } from '../auth/origins.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 import { forbidden, manages } from './users.ts';
@@ -87,6 +88,9 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   },
 
   'POST /api/network/join-nearby': ({ body: { peer, ...owner }, core }) => joinNearby(core, peer, owner),
+
+  'POST /api/join-attempts': ({ body, joinAttempts, request }) =>
+    joinAttempts.start(addressOf(request), body.name, body.request),
 
   'POST /api/network/trust': async ({ body, core }) => {
     await core.lans.decide('confirmed', body.interface);

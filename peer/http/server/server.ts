@@ -10,6 +10,7 @@ import { type Clock, systemClock } from '../../../lib/time.ts';
 import type { Core } from '../../core/core.ts';
 import { Access } from '../auth/access.ts';
 import { secureCookies } from '../auth/cookies.ts';
+import { JoinAttempts } from '../auth/join-attempts.ts';
 import { PersonLogins } from '../auth/login.ts';
 import { OpenResponses } from '../auth/open-responses.ts';
 import { Origins, PREFLIGHT } from '../auth/origins.ts';
@@ -72,7 +73,9 @@ export async function openHttp({
   const events = new EventStreams(core);
   const logStreams = new LogStreams(core.eventLog);
   const playUrls = new PlayUrls(clock);
+  const joinAttempts = new JoinAttempts(core, clock);
   const context: RouteContext = {
+    joinAttempts,
     core,
     access,
     outsiders,
@@ -135,6 +138,7 @@ export async function openHttp({
   app.register(async (apps) => registerSubsonic(apps, context));
   await app.ready();
   app.server.maxConnections = HTTP_CONNECTIONS_MAX;
+  app.server.on('connect', (request) => joinAttempts.finish(request, request.socket));
   let bound: HttpAddress;
   try {
     bound = await listen(app.server, address);
@@ -150,6 +154,7 @@ export async function openHttp({
     loginLink: () => url + access.createLoginLink().url,
     close: async () => {
       events.close();
+      joinAttempts.close();
       logStreams.close();
       const closed = new Promise((resolve) => app.server.close(resolve));
       app.server.closeAllConnections();

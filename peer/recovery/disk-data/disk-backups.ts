@@ -8,9 +8,8 @@ import type { Readable } from 'node:stream';
 import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
-import { type Network, networkHash } from '../../../lib/crypto/network-key.ts';
+import { type Network, storeOf } from '../../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
-import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
 import { FOLDER_MODE, USER_DATA } from '../../../storage/backup-disk/layout.ts';
@@ -80,7 +79,7 @@ interface Attempt {
 }
 
 const isWorthRenewing = ({ isSmall = false, isOutdated = false }: Attempt): boolean => isSmall && isOutdated;
-const seriesName = (network: Network, id: string): string => `${hex(networkHash(network))}-${id}`;
+const seriesName = (network: Network, id: string): string => `${storeOf(network)}-${id}`;
 const isEmpty = ({ profiles, accounts }: UserData['people']): boolean =>
   profiles.all().length + accounts.all().length === 0;
 

@@ -7,7 +7,7 @@ import { constants } from 'node:crypto';
 import type { Socket } from 'node:net';
 import tls from 'node:tls';
 import { PeerError, codeOf } from '../../../lib/errors.ts';
-import type { Keyring, NetworkKeys } from '../../../lib/crypto/keyring.ts';
+import type { NetworkKeys } from '../../../lib/crypto/keyring.ts';
 
 const context = tls.createSecureContext({
   ciphers: 'TLS_AES_128_GCM_SHA256:TLS_CHACHA20_POLY1305_SHA256',
@@ -19,7 +19,7 @@ const context = tls.createSecureContext({
 });
 
 /** @param identity the hash of the network whose key the client holds */
-export const serverSide = (socket: Socket, keys: Keyring): tls.TLSSocket =>
+export const serverSide = (socket: Socket, keys: { find(identity: string): Pick<NetworkKeys, 'psk'> | undefined }): tls.TLSSocket =>
   new tls.TLSSocket(socket, {
     isServer: true,
     secureContext: context,
@@ -32,14 +32,18 @@ export interface Reading {
   readonly filled: (bytes: number) => void;
 }
 
+export const clientOptions = ({ hash, psk }: Pick<NetworkKeys, 'hash' | 'psk'>): tls.ConnectionOptions => ({
+  secureContext: context,
+  pskCallback: () => ({ psk: psk as NodeJS.ArrayBufferView, identity: hash }),
+  // asked only when the server came with a certificate and not with the key
+  checkServerIdentity: () => new PeerError('HANDSHAKE_FAILED', 'a certificate is no key'),
+});
+
 /** Only a socket that connects can read into our buffers: Node ignores `onread` on those that a server accepts. */
-export const clientSide = (address: { readonly host: string; readonly port: number }, { hash, psk }: NetworkKeys, { space, filled }: Reading): tls.TLSSocket =>
+export const clientSide = (address: { readonly host: string; readonly port: number }, keys: NetworkKeys, { space, filled }: Reading): tls.TLSSocket =>
   tls.connect({
     ...address,
-    secureContext: context,
-    pskCallback: () => ({ psk: psk as NodeJS.ArrayBufferView, identity: hash }),
-    // asked only when the server came with a certificate and not with the key
-    checkServerIdentity: () => new PeerError('HANDSHAKE_FAILED', 'a certificate is no key'),
+    ...clientOptions(keys),
     onread: {
       buffer: space,
       callback: (bytes: number): boolean => {

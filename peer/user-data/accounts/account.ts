@@ -59,6 +59,14 @@ import {
   type InvitationRecord,
   parseInvitationKey,
 } from './invitation-records.ts';
+import {
+  bindingOf,
+  decodeJoinRecord,
+  JOIN_PART,
+  type JoinRecord,
+  newJoinRecord,
+  parseJoinKey,
+} from './join-records.ts';
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;
@@ -108,6 +116,8 @@ interface Shown {
   readonly days: Map<AccountId, Map<AppId, number>>;
   readonly logouts: Map<AccountId, Map<LoginId, true>>;
   readonly invitations: Map<InvitationId, InvitationRecord>;
+  /** Every computer's record, because the latest may be for an earlier password. */
+  readonly joinRecords: Map<AccountId, readonly JoinRecord[]>;
   /** Logical time of each removal. */
   readonly removed: Map<AccountId, Lamport>;
 }
@@ -190,8 +200,40 @@ export class Accounts {
   async logIn(name: string, password: string): Promise<Account | undefined> {
     const accounts = this.called(name);
     if (accounts.length === 0) await verifyPassword(password);
-    for (const account of accounts) if (await verifyPassword(password, this.passwordOf(account.id))) return account;
+    for (const account of accounts) {
+      const hash = this.passwordOf(account.id);
+      if (!(await verifyPassword(password, hash)) || !hash) continue;
+      // A full disk must not keep an owner from logging in.
+      if (!this.joinRecordOf(account.id)) await this.#addJoinRecord(account, password, hash).catch(() => undefined);
+      // The password may have been changed in the meantime.
+      if (Buffer.from(hash).equals(this.passwordOf(account.id) ?? Buffer.alloc(0))) return account;
+    }
     return undefined;
+  }
+
+  /** An owner has none until their password is set or used under this key, on release 0.6 or later. */
+  joinRecordOf(id: AccountId): JoinRecord | undefined {
+    const [network, hash] = [this.#writer.privateNetwork, this.passwordOf(id)];
+    if (!network || !hash || this.account(id)?.rank !== 'owner') return undefined;
+    return this.#shown()
+      .joinRecords.get(id)
+      ?.find(({ binding }) => bindingOf(network, hash).equals(binding));
+  }
+
+  async #joinChanges(
+    account: Pick<Account, 'id' | 'rank'> | undefined,
+    password: string,
+    hash: Uint8Array,
+  ): Promise<Change[]> {
+    const network = this.#writer.privateNetwork;
+    return network && account?.rank === 'owner'
+      ? [await newJoinRecord(account.id, password, bindingOf(network, hash))]
+      : [];
+  }
+
+  async #addJoinRecord(account: Account, password: string, hash: Uint8Array): Promise<void> {
+    const changes = await this.#joinChanges(account, password, hash);
+    if (changes.length > 0) await this.#writer.write(changes);
   }
 
   /** Changes with the password, which invalidates older logins. */
@@ -212,6 +254,7 @@ export class Accounts {
     const wanted = profileNamed(typed);
     const hash = await hashPassword(password);
     const id = randomHalfId<AccountId>();
+    const joining = await this.#joinChanges({ id, rank }, password, hash);
     await this.#writer.inTurn('accounts', async () => {
       const more = (await admit?.(id)) ?? [];
       this.checkFree(typed);
@@ -226,6 +269,7 @@ export class Accounts {
         ...this.#endedOf(name).map((ended) => this.#removal(ended, name)),
         { key: accountKey(id), value: encodeAccount(record) },
         { key: passwordKey(id), value: encodePassword({ hash, name }) },
+        ...joining,
         ...more,
       ]);
     });
@@ -268,7 +312,11 @@ export class Accounts {
   /** Ends all logins too. @throws PeerError BAD_USAGE, NOT_FOUND */
   async setPassword(id: AccountId, password: string): Promise<Acknowledgement> {
     const hash = await hashPassword(password);
-    return this.#change(id, ({ name }) => [{ key: passwordKey(id), value: encodePassword({ hash, name }) }]);
+    const joining = await this.#joinChanges(this.account(id), password, hash);
+    return this.#change(id, ({ name }) => [
+      { key: passwordKey(id), value: encodePassword({ hash, name }) },
+      ...joining,
+    ]);
   }
 
   /** Keeps the person's user data. @throws PeerError NOT_FOUND */
@@ -414,9 +462,14 @@ export const accounts = defineKind({
       },
     }),
     'app-day': register({
-      parts: (key) => parserOf('app-day', 2)(key) ?? parseResetKey(key) ?? parseInvitationKey(key),
-      put: ({ days, successors, invitations }, { account, part }, winners) => {
+      parts: (key) => parserOf('app-day', 2)(key) ?? parseResetKey(key) ?? parseInvitationKey(key) ?? parseJoinKey(key),
+      put: ({ days, successors, invitations, joinRecords }, { account, part }, winners) => {
         if (part === RESET_PART) setOrDelete(successors, account, newest(winners, decodeResetsOn)?.record);
+        else if (part === JOIN_PART)
+          joinRecords.set(
+            account,
+            winners.flatMap(({ value }) => (value && readable(value, decodeJoinRecord)) ?? []),
+          );
         else if (part === INVITATION_PART) {
           const record = isDeleted(winners) ? undefined : newest(winners, decodeInvitation)?.record;
           setOrDelete(invitations, account as string as InvitationId, record);
@@ -436,6 +489,7 @@ export const accounts = defineKind({
     days: new Map(),
     logouts: new Map(),
     invitations: new Map(),
+    joinRecords: new Map(),
     removed: new Map(),
   }),
   actions: (writer, shown) => new Accounts(writer, shown),

@@ -1,5 +1,6 @@
 // The writer of all commands that people give. A command reads what is shown, decides, and writes one batch. Commands
 // about the same thing take turns. Otherwise a rename could run beside a deletion, and bring the playlist back.
+import type { Network } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
@@ -28,6 +29,8 @@ export interface NameRequest {
 
 export interface WriterOptions {
   readonly self: PeerId;
+  /** Default: an open one. */
+  readonly network?: Network;
   /** Whether any computer of the network reads only the released format of queues. Default: yes. */
   readonly hasOlderPeers?: () => Promise<boolean>;
   /** Writes all changes as one batch. The batch is on this machine's disk when this resolves. */
@@ -72,6 +75,11 @@ export class Writer {
 
   get self(): PeerId {
     return this.#options.self;
+  }
+
+  get privateNetwork(): Network | undefined {
+    const { network } = this.#options;
+    return network?.open ? undefined : network;
   }
 
   async hasOlderPeers(): Promise<boolean> {

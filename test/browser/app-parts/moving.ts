@@ -3,7 +3,10 @@ import { buffer } from 'node:stream/consumers';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { network as words } from '../../../web/locales/en/network.ts';
 import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
+import { settled } from '../../fixtures/settled.ts';
+import { contentsOf, laptopFromFriend } from '../../fixtures/two-houses.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { REFUSED, visit } from './visitor.ts';
@@ -44,10 +47,11 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   await press('Join another house');
   await dialog.getByLabel('Join code', { exact: true }).fill((await theirs.core.network.show()).code as string);
   await agree('Join');
-  await page.getByRole('button', { name: 'Copy them to this house' }).waitFor();
+  await dialog.getByLabel(words.whose).waitFor();
   await page.reload();
   await page.getByText('Previous house', { exact: true }).click();
   await press('Copy them to this house');
+  await dialog.getByLabel(words.whose).selectOption({ label: words.everyone });
   await dialog.getByLabel('Anna in this house is the same person').check();
   await dialog.getByText('Tom got a backup that may be Dad’s.').waitFor();
   await dialog.getByLabel('Tom in this house is the same person').check();
@@ -70,9 +74,26 @@ appTest('copying to a network without accounts says whose private data it shows'
   await page.goto(`${ours.httpUrl}/settings/advanced#network`);
   await page.getByText('Previous house', { exact: true }).click();
   await page.getByRole('button', { name: 'Copy them to this house' }).click();
+  await page.getByLabel(words.whose).selectOption({ label: words.everyone });
   const warning = page.getByRole('dialog').getByText('Until this house has an owner');
   t.match(await warning.textContent(), /of: Anna, Dad\.$/);
   await page.getByLabel('Whose data').selectOption('Dad');
   await warning.filter({ hasNotText: 'Anna' }).waitFor();
   t.match(await warning.textContent(), /of: Dad\.$/);
+});
+
+appTest('a computer enters another open house alone, and offers to bring its own person', async (t, watch) => {
+  const { desk, laptop } = await laptopFromFriend(t);
+  const page = await watch.open();
+  await visit(page, laptop.peer.loginLink(), 'Anna');
+  await page.goto(`${laptop.peer.httpUrl}/settings/advanced#network`);
+  for (const name of [words.joinHouseOf('desk'), words.joinIt, words.bringIt]) {
+    await page.getByRole('button', { name, exact: true }).waitFor();
+    await page.waitForTimeout(500);
+    await page.screenshot({ path: `/tmp/j-${name.length}${name[0]}.png` });
+    await page.getByRole('button', { name, exact: true }).click();
+  }
+  await page.getByText(words.brought).waitFor();
+  await settled(desk, laptop);
+  t.strictSame((await contentsOf(desk)).playlists, ['desk', 'laptop']);
 });

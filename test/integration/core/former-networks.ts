@@ -355,9 +355,9 @@ t.test('networks are one by any id that they have in common', async (t) => {
   await disk.write(OPEN, HOUSE, [ANN, [star()]]);
   await disk.write(CLOSED, OTHER, [ME, holdings(1)]);
   t.same(await disk.former.ofOneNetwork(CLOSED), []);
-  t.ok(await disk.former.wereIn(HOUSE, { here: CLOSED, machines: [ME, ANN] }));
-  t.notOk(await disk.former.wereIn(HOUSE, { here: CLOSED, machines: [ME, BEN] }), 'somebody else was never there');
-  t.notOk(await disk.former.wereIn(OTHER, { here: CLOSED, machines: [ME] }));
+  t.ok(await disk.former.wereIn(HOUSE, { open: [CLOSED], machines: [ME, ANN] }));
+  t.notOk(await disk.former.wereIn(HOUSE, { open: [CLOSED], machines: [ME, BEN] }), 'somebody else was never there');
+  t.notOk(await disk.former.wereIn(OTHER, { open: [CLOSED], machines: [ME] }));
   await disk.write(CLOSED, null, [
     ANN,
     [

@@ -1,14 +1,11 @@
 // Tests which data is copied when a computer joins another household, moves out, or opens its network.
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
-import { openNetwork } from '../../../lib/crypto/network-key.ts';
+import { openNetwork, storeOf } from '../../../lib/crypto/network-key.ts';
 import { type DeviceId, type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
-import { hashOf } from '../../../peer/core/networks/migration.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import { Settings } from '../../../peer/core/settings/settings.ts';
 import type { Peer } from '../../../peer/peer.ts';
@@ -17,15 +14,15 @@ import { encodeHistory } from '../../../peer/user-data/history.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import type { NewPlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
-import { carryOut, PROGRAM } from '../../fixtures/command.ts';
+import { carryOut } from '../../fixtures/command.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { inTerminal, terminalMissing } from '../../fixtures/terminal.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
 
-const script = spawnSync('script', ['--version']).stdout?.includes('util-linux');
 const PASSWORD = 'seven red boats';
 const NEW_PASSPHRASE = 'a lantern in the kitchen window';
 const PRIVATE = { visibility: 'private' } as const;
@@ -260,27 +257,9 @@ t.test("the request of release 0.3, which has no body, opens the network with th
   t.strictSame(await one.lists(), ['Ben: Mine (private)', 'Mum: Dinner']);
 });
 
-t.test('a terminal is asked before anything is exposed or copied', { skip: !script && 'needs script' }, async (t) => {
+t.test('a terminal is asked before anything is exposed or copied', { skip: terminalMissing }, async (t) => {
   const { ours, code } = await twoAnnas(t);
-  const answer = async (words: string, ...answers: string[]): Promise<string> => {
-    const command = `'${process.execPath}' '${PROGRAM}' network ${words} --data '${ours.home.data}'`;
-    const child = spawn('script', ['--quiet', '--command', command, '/dev/null']);
-    t.teardown(() => child.kill());
-    const closed = once(child, 'close');
-    let screen = '';
-    child.stdout.on('data', (text) => (screen += text));
-    for (const [i, text] of answers.entries()) {
-      await until(
-        'it asks',
-        SOON_MS,
-        async () => screen,
-        (shown) => shown.split(/N\] |house: /).length > i + 1,
-      );
-      child.stdin.write(`${text}\n`);
-    }
-    await closed;
-    return screen;
-  };
+  const answer = (words: string, ...answers: string[]) => inTerminal(t, ours.home.data, `network ${words}`, ...answers);
   await carryOut({ args: ['profile', 'Anna', '--data', ours.home.data], input: '' });
   t.match(await answer('open', ''), /private listening: Anna/, "the laptop may remember its previous owner's name");
   t.match(await answer('open --profile Ben', ''), /private listening: Anna.*nothing was changed/s);
@@ -649,7 +628,7 @@ t.test('a move that a kill interrupted exposes nothing, whichever network the ne
     const settings = await Settings.open(one.home.data);
     const open = openNetwork(networkOf(t));
     await settings.saveNetwork(open);
-    await settings.addMoves([{ from: hashOf(network), to: hashOf(open), copy }]);
+    await settings.addMoves([{ from: storeOf(network), to: storeOf(open), copy }]);
     await one.start({ network: `${networkOf(t)}b` });
     await one.peer.stop();
     await one.start();

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import t, { type Test } from 'tap';
+import { opaque } from '../../../lib/crypto/opaque.ts';
 import { routes } from '../../../lib/api/index.ts';
 import { type AnyInput, type InputArguments, type JsonRoute, type Output, prepare } from '../../../lib/api/request.ts';
 import type { starRoutes } from '../../../lib/api/stars.ts';
@@ -123,6 +124,8 @@ async function joinNearby(t: Test): Promise<void> {
     () => api('GET /api/network'),
     ({ privateNearby = [] }) => privateNearby.some(({ peer }) => peer === kitchen.core.id),
   );
+  const { startLoginRequest } = await opaque('startClient', { password: PASSWORD });
+  await clientOf(kitchen)('POST /api/join-attempts', { body: { name: 'Anna', request: startLoginRequest } });
   await api('POST /api/network/join-nearby', { body: { peer: kitchen.core.id, name: 'Anna', password: PASSWORD } });
 }
 

@@ -48,6 +48,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /login': ['anybody'],
   'GET /api/session': ['anybody'],
   'POST /api/login': ['anybody', DRY],
+  'POST /api/join-attempts': ['anybody', DRY],
   'POST /api/logout': ['anybody', DRY],
   'POST /api/login-link': ['owner'],
   'POST /api/login-link/own': ['guest'],

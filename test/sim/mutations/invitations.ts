@@ -13,7 +13,7 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
   {
     name: 'joins-unseen-house',
     why: 'A computer joins whichever house the code that it is handed belongs to.',
-    patches: [{ file: 'peer/http/auth/join-nearby.js', find: ' || hashOf(network) !== networkHash', replace: '' }],
+    patches: [{ file: 'peer/http/auth/join-nearby.js', find: ' || storeOf(network) !== networkHash', replace: '' }],
     trace: { file: 'http/going-private', claim: 'a computer joins the chosen private one' },
   },
 ];

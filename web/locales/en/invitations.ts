@@ -63,13 +63,15 @@ export const goPrivate = {
   done: 'Done',
   addTitle: (computer: string): string => `Add ${computer} to your private house`,
   addAbout: (computer: string): string =>
-    `${computer} will share its music with that house. Your password is sent to the computer below, so only continue if it’s yours.`,
+    `${computer} will share its music with that house. Your own playlists and likes come along.`,
   computer: 'Private computer',
   ownerName: 'Owner’s name',
   useCode: 'Use a join code instead',
-  notOwner: 'That isn’t an owner’s name and password.',
+  notOwner: 'That computer isn’t in your house, or that isn’t an owner’s name and password.',
+  tooManyAttempts: 'Too many attempts. Wait a minute, or use a join code.',
   notFound: 'Couldn’t find that computer on a trusted network. Check that it’s switched on, or use a join code.',
-  needsCode: 'Couldn’t join through that computer. Try again, or use a join code.',
+  needsCode:
+    'That computer couldn’t check your password. It may need an update, or you may need to log in there again. Use a join code instead.',
   added: (computer: string): string => `${computer} has joined your private house`,
   addedSyncing: (computer: string): string => `${computer} is still syncing. You can log in when it has finished.`,
 };

@@ -55,14 +55,10 @@ export const network = {
   restorePrivate: 'Restore private data',
   previous: 'Previous house',
   previousMore: (computer: string): string => `${computer} keeps any playlists and likes from its previous house.`,
-  uniteMore: 'All computers will share everything. This can’t be undone.',
-  sharedNames: (names: readonly string[]): string =>
-    `Both houses have these names: ${names.join(', ')}. People with the same name will share their playlists, likes and history.`,
   brought: 'Playlists and likes copied',
   handingOver: (songs: number): string => `Copying ${common.songs(songs)} to the computers that stay…`,
   back: 'Return to previous house',
   apart: (name: string): string =>
     `${name} is in a separate house with the same name. Each house has its own playlists.`,
-  unite: 'Merge houses',
-  united: 'Houses merged',
+  joinHouseOf: (computer: string): string => `Join ${computer}’s house`,
 };

@@ -63,14 +63,16 @@ export const goPrivate: Texts['goPrivate'] = {
   done: 'Hecho',
   addTitle: (computer) => `Añadir ${computer} a tu casa privada`,
   addAbout: (computer) =>
-    `${computer} compartirá su música con esa casa. Tu contraseña se envía al ordenador de abajo, así que continúa solo si es tuyo.`,
+    `${computer} compartirá su música con esa casa. Tus listas y tus «Me gusta» también se copiarán.`,
   computer: 'Ordenador privado',
   ownerName: 'Nombre del propietario',
   useCode: 'Usar un código de acceso',
-  notOwner: 'Ese nombre y esa contraseña no son de un propietario.',
+  notOwner: 'Ese ordenador no es de tu casa, o ese nombre y esa contraseña no son de un propietario.',
+  tooManyAttempts: 'Demasiados intentos. Espera un minuto o usa un código de acceso.',
   notFound:
     'No se encuentra ese ordenador en una red de confianza. Comprueba que está encendido o usa un código de acceso.',
-  needsCode: 'No ha sido posible unirse a través de ese ordenador. Vuelve a intentarlo o usa un código de acceso.',
+  needsCode:
+    'Ese ordenador no ha podido comprobar tu contraseña. Puede que haya que actualizarlo o que debas volver a iniciar sesión en él. Usa un código de acceso.',
   added: (computer) => `${computer} se ha unido a tu casa privada`,
   addedSyncing: (computer) => `${computer} aún se está sincronizando. Podrás iniciar sesión cuando termine.`,
 };

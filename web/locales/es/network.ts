@@ -55,13 +55,9 @@ export const network: Texts['network'] = {
   restorePrivate: 'Restaurar datos privados',
   previous: 'Casa anterior',
   previousMore: (computer) => `${computer} conserva las listas y los «Me gusta» que hubiera en su casa anterior.`,
-  uniteMore: 'Todos los ordenadores lo compartirán todo. No se puede deshacer.',
-  sharedNames: (names) =>
-    `Estos nombres existen en las dos casas: ${names.join(', ')}. Quienes se llamen igual compartirán listas, «Me gusta» e historial.`,
   brought: 'Se han copiado las listas y los «Me gusta»',
   handingOver: (songs) => `Copiando ${common.songs(songs)} a los ordenadores que se quedan…`,
   back: 'Volver a la casa anterior',
   apart: (name) => `${name} está en otra casa con el mismo nombre. Cada casa tiene sus propias listas.`,
-  unite: 'Fusionar las casas',
-  united: 'Casas fusionadas',
+  joinHouseOf: (computer) => `Unirse a la casa de ${computer}`,
 };

@@ -12,7 +12,7 @@ import { needsComputer } from '../../components/needs-computer.tsx';
 import { showError } from '../../components/toast.tsx';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { number } from '../../locales/format.ts';
-import { openJoinNearby } from '../../widgets/accounts/network-sheets.tsx';
+import { openJoinNearby } from '../../widgets/accounts/join-sheets.tsx';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';

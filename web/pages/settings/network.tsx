@@ -11,8 +11,9 @@ import { network as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
-import { changed, openJoinByCode, others } from '../../widgets/accounts/network-sheets.tsx';
-import { goBack, openBring, openMakeOpen, openMerge } from '../../widgets/accounts/move-sheets.tsx';
+import { changed, others } from '../../widgets/accounts/network-sheets.tsx';
+import { openJoinAlone, openJoinByCode } from '../../widgets/accounts/join-sheets.tsx';
+import { goBack, openBring, openMakeOpen } from '../../widgets/accounts/move-sheets.tsx';
 import { LocalNetworks } from './network-access.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 
@@ -65,14 +66,10 @@ function PreviousNetwork({ previous }: NetworkJson) {
 
 /** Another house of the same name, which didn't merge with this one by itself. */
 function Apart({ id, name }: { readonly id: string; readonly name: string }) {
-  const { isBusy, attempt, fault } = useAttempt();
   return (
     <div class="setting-note">
       <p>{words.apart(name)}</p>
-      {fault}
-      <Button aria-disabled={isBusy} onClick={() => void attempt(() => openMerge(id))}>
-        {words.unite}
-      </Button>
+      <Button onClick={() => openJoinAlone(id, name)}>{words.joinHouseOf(name)}</Button>
     </div>
   );
 }

@@ -3,7 +3,6 @@ import { useSignal } from '@preact/signals';
 import type { MovePreviewJson, NamesakeJson } from '../../../lib/api/network.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { api } from '../../api/client.ts';
-import { changes } from '../../api/live.ts';
 import { profile, session, setProfile } from '../../api/session.ts';
 import { closeSheet, openSheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
@@ -75,16 +74,19 @@ function Namesake(props: NamesakeJson) {
   );
 }
 
+/** Neither can be a name. */
+const [NOBODY, EVERYONE] = ['', ' '];
+
 function BringSheet({ people, namesakes, namesKnown, othersPrivate, unprotected }: MovePreviewJson) {
-  const only = useSignal('');
-  const isChosen = (name: string): boolean => name === (only.value || name);
-  const { user, open } = session.value ?? {};
   const isOwn = (name: string): boolean => comparable(name) === comparable(profile.value);
+  const only = useSignal(people.find(isOwn) ?? NOBODY);
+  const isChosen = (name: string): boolean => [name, EVERYONE].includes(only.value);
+  const { user, open } = session.value ?? {};
   const bring = async (_: string, form: FormData): Promise<void> => {
     const same = namesakes
       .filter((one) => form.getAll('same').includes(fieldOf(one)))
       .map((one) => ({ name: one.name, as: one.namesake, password: form.get(fieldOf(one))?.toString() }));
-    const body = { bring: true, profile: only.value || undefined, same, ...exposureIn(form) };
+    const body = { bring: true, profile: only.value === EVERYONE ? undefined : only.value, same, ...exposureIn(form) };
     const own = (await api('POST /api/network/join', { body })).namesakes?.find(({ name }) => isOwn(name));
     if (own && !user) setProfile(own.newName);
     changed.value = null;
@@ -103,8 +105,14 @@ function BringSheet({ people, namesakes, namesKnown, othersPrivate, unprotected 
       </p>
       <label class="setting-field">
         {words.whose}
-        <select class="button" onChange={({ currentTarget }) => (only.value = currentTarget.value)}>
-          <option value="">{words.everyone}</option>
+        <select
+          class="button"
+          required
+          value={only.value}
+          onChange={({ currentTarget }) => (only.value = currentTarget.value)}
+        >
+          <option value={NOBODY} hidden />
+          <option value={EVERYONE}>{words.everyone}</option>
           {people
             .filter((name) => !user || isOwn(name))
             .map((name) => (
@@ -118,7 +126,7 @@ function BringSheet({ people, namesakes, namesKnown, othersPrivate, unprotected 
           <Namesake key={fieldOf(one)} {...one} />
         ))}
       {unprotected.some(isChosen) && <p>{words.unprotected(unprotected.filter(isChosen))}</p>}
-      {only.value === '' && <OthersPrivate names={othersPrivate} />}
+      {only.value === EVERYONE && <OthersPrivate names={othersPrivate} />}
     </ChangeSheet>
   );
 }
@@ -127,26 +135,17 @@ export const openMakeOpen = async (): Promise<void> => openSheet(<OpenSheet how=
 
 export const openBring = async (): Promise<void> => openSheet(<BringSheet {...await preview('bring')} />);
 
+/** Asks whose data to bring, unless nobody answered, as after a mistyped code. @returns whether it is asking */
+export async function offerToBring(): Promise<boolean> {
+  const affected = await preview('bring');
+  if (!affected.namesKnown || affected.people.length === 0) return false;
+  openSheet(<BringSheet {...affected} />);
+  return true;
+}
+
 /** Asks first if the way back would expose other people's private data. */
 export async function goBack(): Promise<void> {
   const affected = await preview('back');
   if (affected.othersPrivate.length > 0) openSheet(<OpenSheet how="back" {...affected} />);
   else await change('back', { body: { self: profile.value } });
-}
-
-export async function openMerge(id: string): Promise<void> {
-  const { people, namesKnown } = await api('GET /api/network/preview', { query: { action: 'merge', id } });
-  const merge = async (): Promise<void> => {
-    await api('POST /api/network/join', { body: { code: id } });
-    changes.network.value += 1;
-    closeSheet();
-    showToast(words.united);
-  };
-  openSheet(
-    <ChangeSheet title={words.unite} action={words.unite} onSend={merge}>
-      <p>
-        {words.uniteMore} {!namesKnown && words.namesUnknown} {people.length > 0 && words.sharedNames(people)}
-      </p>
-    </ChangeSheet>,
-  );
 }

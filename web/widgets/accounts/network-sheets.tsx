@@ -1,22 +1,18 @@
 // Dialogs that change the network of this computer. Each says first what it means.
 import { signal } from '@preact/signals';
-import type { ComponentChildren, VNode } from 'preact';
+import type { ComponentChildren } from 'preact';
 import type { NetworkJson } from '../../../lib/api/network.ts';
 import type { InputArguments } from '../../../lib/api/request.ts';
 import { handOver } from '../../../lib/hand-over.ts';
 import { api, apiHere } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { setProfile, openSession, session } from '../../api/session.ts';
-import { computerName, computers, status } from '../../api/status.ts';
+import { computers, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
-import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { enter, loginIn } from './person-sheets.tsx';
-import { goPrivate, network as words, people, settings as page } from '../../locales/later-texts.ts';
-import { access } from '../../locales/texts.ts';
-
-const CODE_CHARACTERS_MAX = 512;
+import { network as words, settings as page } from '../../locales/later-texts.ts';
 
 type How = 'back' | 'close' | 'join' | 'join-nearby' | 'open';
 
@@ -87,81 +83,3 @@ export function ChangeSheet({
     </Sheet>
   );
 }
-
-const JoinSheet = () => (
-  <ChangeSheet
-    title={words.join}
-    action={words.joinIt}
-    onSend={(code) => change('join', { body: { code } }).then(closeSheet)}
-  >
-    <p>
-      {words.joinMore(computerName())} {!session.value?.machine && words.joinLogin(computerName())}
-    </p>
-    <label class="setting-field">
-      {words.joinCode}
-      <span class="field">
-        <input
-          name="code"
-          required
-          autofocus
-          maxLength={CODE_CHARACTERS_MAX}
-          autocomplete="off"
-          autocapitalize="none"
-          spellcheck={false}
-        />
-      </span>
-    </label>
-  </ChangeSheet>
-);
-
-export const openJoinByCode = (): void => openSheet(<JoinSheet />);
-
-type Nearby = NonNullable<NetworkJson['privateNearby']>;
-
-/** Joins a private house on this network with the login of one of its owners. */
-function JoinNearbySheet({ nearby }: { readonly nearby: Nearby }): VNode {
-  const own = status.value?.peer.name ?? location.hostname;
-  const join = async (_: string, form: FormData): Promise<void> => {
-    const { name, password } = loginIn(form);
-    await change('join-nearby', { body: { peer: String(form.get('peer')), name, password } });
-    const toast = await enter(name, password).then(
-      () => goPrivate.added(own),
-      () => goPrivate.addedSyncing(own),
-    );
-    closeSheet();
-    showToast(toast);
-  };
-  const reasons = { FORBIDDEN: goPrivate.notOwner, NOT_FOUND: goPrivate.notFound, UNSUPPORTED: goPrivate.needsCode };
-  return (
-    <ChangeSheet title={goPrivate.addTitle(own)} action={access.add(own)} onSend={join} reasons={reasons}>
-      <p>{goPrivate.addAbout(own)}</p>
-      <label class="setting-field">
-        {goPrivate.computer}
-        <select class="button" name="peer" required>
-          {nearby.length > 1 && <option value="" />}
-          {nearby.map(({ peer, name }) => (
-            <option key={peer} value={peer}>
-              {name}
-            </option>
-          ))}
-        </select>
-      </label>
-      <label class="setting-field">
-        {goPrivate.ownerName}
-        <span class="field">
-          <input name="name" required autofocus autocomplete="username" autocapitalize="none" spellcheck={false} />
-        </span>
-      </label>
-      <label class="setting-field">
-        {people.password}
-        <span class="field">
-          <input name="password" type="password" required autocomplete="current-password" />
-        </span>
-      </label>
-      <Button onClick={openJoinByCode}>{goPrivate.useCode}</Button>
-    </ChangeSheet>
-  );
-}
-
-/** The list is fixed when the dialog opens, so that the chosen computer can't change while someone is typing. */
-export const openJoinNearby = (nearby: Nearby): void => openSheet(<JoinNearbySheet nearby={nearby} />);

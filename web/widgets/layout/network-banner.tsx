@@ -11,7 +11,7 @@ import { isFirstRun } from '../../state/first-run.ts';
 import { joiningComputers } from '../../state/joining.ts';
 import { SettingsLink } from '../settings/settings-link.tsx';
 
-const sheets = lazyModule(() => import('../accounts/network-sheets.tsx'));
+const sheets = lazyModule(() => import('../accounts/join-sheets.tsx'));
 
 const namesOf = (computers: readonly { readonly name: string }[]): string =>
   computers.map(({ name }) => name).join(', ');

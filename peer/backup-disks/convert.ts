@@ -193,7 +193,8 @@ export class Conversion {
     await rmdir(this.#cache).catch(() => undefined);
     const folder = dirname(this.#cache);
     await removeNoteIfAlone(folder);
-    await syncFolder(folder);
+    // The move of the user data also removes this folder once it is empty.
+    await syncFolder(folder).catch(ignoreMissing);
     await rmdir(folder).catch(() => undefined);
     await syncFolder(dirname(folder));
   }

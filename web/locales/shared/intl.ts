@@ -14,9 +14,7 @@ interface LanguageIntl {
 }
 
 export function intlFor(language: string): LanguageIntl {
-  // Tests read the texts without a browser.
-  const { navigator } = globalThis as { navigator?: { readonly languages: readonly string[] } };
-  const locale = navigator?.languages.find((tag) => tag.startsWith(language)) ?? language;
+  const locale = navigator.languages.find((tag) => tag.startsWith(language)) ?? language;
   const numbers = new Intl.NumberFormat(locale);
   const rules = new Intl.PluralRules(language);
   const number = (value: number): string => numbers.format(value);

@@ -1,10 +1,10 @@
 // Making a house private, adding its other computer, and inviting a person from a phone.
 import type { Locator, Page } from 'playwright-core';
-import { goPrivate } from '../../../web/locales/en/invitations.ts';
 import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
+import { labels } from './labels.ts';
 import { logIn } from './login.ts';
 import { PHONE, REFUSED, visit } from './visitor.ts';
 
@@ -46,7 +46,7 @@ appTest('going private ends with an owner, and the laptop joins without the join
   await button(other, 'Add laptop').click();
   watch.expect(REFUSED);
   await logIn(other, 'Ana', 'not her password');
-  await otherDialog.getByText(goPrivate.notOwner).waitFor();
+  await otherDialog.getByText(labels.goPrivate.notOwner).waitFor();
   await logIn(other, 'Ana');
   await other.getByText('laptop has joined your private house').waitFor();
   t.strictSame(await userOf(other), { name: 'Ana', rank: 'owner' });

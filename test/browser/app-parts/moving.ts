@@ -3,13 +3,15 @@ import { buffer } from 'node:stream/consumers';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { network as words } from '../../../web/locales/en/network.ts';
 import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { contentsOf, laptopFromFriend } from '../../fixtures/two-houses.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
+import { labels } from './labels.ts';
 import { REFUSED, visit } from './visitor.ts';
+
+const words = labels.network;
 
 async function household(t: Test, playlist: string): Promise<Peer> {
   const peer = await startPeerOf(t, await home(t));
@@ -87,12 +89,8 @@ appTest('a computer enters another open house alone, and offers to bring its own
   const page = await watch.open();
   await visit(page, laptop.peer.loginLink(), 'Anna');
   await page.goto(`${laptop.peer.httpUrl}/settings/advanced#network`);
-  for (const name of [words.joinHouseOf('desk'), words.joinIt, words.bringIt]) {
-    await page.getByRole('button', { name, exact: true }).waitFor();
-    await page.waitForTimeout(500);
-    await page.screenshot({ path: `/tmp/j-${name.length}${name[0]}.png` });
+  for (const name of [words.joinHouseOf('desk'), words.joinIt, words.bringIt])
     await page.getByRole('button', { name, exact: true }).click();
-  }
   await page.getByText(words.brought).waitFor();
   await settled(desk, laptop);
   t.strictSame((await contentsOf(desk)).playlists, ['desk', 'laptop']);

@@ -16,4 +16,22 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
     patches: [{ file: 'peer/http/auth/join-nearby.js', find: ' || storeOf(network) !== networkHash', replace: '' }],
     trace: { file: 'http/going-private', claim: 'a computer joins the chosen private one' },
   },
+  {
+    name: 'join-record-outlives-password',
+    why: "An owner's earlier password still fetches the join code.",
+    patches: [
+      {
+        file: 'peer/user-data/accounts/join-records.js',
+        find: 'BINDING_BYTES, passwordHash)',
+        replace: 'BINDING_BYTES)',
+      },
+    ],
+    trace: { file: 'http/adding-a-computer', claim: 'a record works on every computer' },
+  },
+  {
+    name: 'brings-songs-of-friend',
+    why: "Copies of a friend's songs come along with one person's playlists.",
+    patches: [{ file: 'peer/core/networks/migration.js', find: 'move.withoutSongs ?', replace: 'false ?' }],
+    trace: { file: 'core/joining-alone', claim: 'only the named person comes along' },
+  },
 ];

@@ -100,7 +100,7 @@ export const EDGE_SUMS_CACHED_BYTES = 1 * MiB;
 export const KEY_BYTES_MAX = 256;
 /** All of one song's tags; longer texts are cut at the scanner. */
 export const VALUE_BYTES_MAX = 8 * KiB;
-/** Computers that a privacy setting can name within VALUE_BYTES_MAX. With more, the last write wins. */
+/** Computers that a privacy setting or a mark can name within VALUE_BYTES_MAX. With more, the last write wins. */
 export const PRIVACY_WRITERS_MAX = 256;
 /** Unreadable folders that a computer names to the others, and the length of each name. Together they fit one value. */
 export const UNREADABLE_FOLDERS_MAX = 16;

@@ -34,11 +34,14 @@ const QUEUE_DETAIL = /^session\/[^/]*\/(autoplay$|[^/]*\/)/;
 /** An import sets thousands of these dates, and they would tell everyone which songs it contained. */
 const DATE_ADDED = /^correction\/[^/]+\/added$/;
 
+/** The time of a like, a rating or a hiding, which has an entry of its own. */
+const MARK_TIME = /^(star|rating|hidden)\/.*\/at$/;
+
 /** Entries of the event log: what a person did, and who coordinates and holds roles since when. Forgetting a
  *  machine is one's own doing too, though it may be said again; a deletion stands there as that of the thing itself. */
 export const isEvent = (key: string): boolean =>
   isUserData(key)
-    ? !QUIET_KINDS.includes(kindOf(key)) && !QUEUE_DETAIL.test(key) && !DATE_ADDED.test(key)
+    ? !QUIET_KINDS.includes(kindOf(key)) && !QUEUE_DETAIL.test(key) && !DATE_ADDED.test(key) && !MARK_TIME.test(key)
     : (OWNED_EVENTS as readonly string[]).includes(kindOf(key));
 
 export interface KeyRange {

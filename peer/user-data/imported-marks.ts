@@ -1,11 +1,10 @@
 // Tells imported likes, ratings and hidden flags from those that the person has set since.
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Change } from '../replication/transaction.ts';
-import { winnersByKey } from './base/backup.ts';
-import { newest, type Stamped } from './base/merge.ts';
+import type { Stamped } from './base/merge.ts';
 import { type Profile, profilePart } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
-import { decodeMark, encodeMark, type Mark, markKey } from './marks.ts';
+import { encodeMark, type Mark, markKey, storedMarks } from './marks.ts';
 import type { MarkEntry } from './imports/entries.ts';
 
 export const MARK_COUNTS = { star: 'likes', rating: 'ratings', hidden: 'hidden' } as const;
@@ -19,10 +18,9 @@ export const markChange = (profile: Profile, { type, what, id, name, value }: Ma
 });
 
 export async function readMarks(writer: Writer, profile: Profile, types = MARK_TYPES): Promise<StoredMarks> {
-  const marks = new Map<string, Stamped<Mark> | undefined>();
+  const marks = new Map<string, Stamped<Mark>>();
   for (const type of types)
-    for await (const [key, winners] of winnersByKey(writer, `${type}/${profilePart(profile)}`))
-      marks.set(key, newest(winners, decodeMark));
+    for (const [key, mark] of await storedMarks(writer, `${type}/${profilePart(profile)}`)) marks.set(key, mark);
   return ({ type, what, id }) => marks.get(markKey(type, { profile, what, id }));
 }
 

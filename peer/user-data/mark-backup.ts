@@ -1,12 +1,11 @@
 // Backs up likes, ratings and hidden things, whose records have the same fields.
 import type { SongId } from '../../lib/ids.ts';
 import type { RestoreCount } from '../../lib/user-data/kinds.ts';
-import { type Backup, type Fields, type MergeTarget, parse, winnersByKey } from './base/backup.ts';
+import { type Backup, type Fields, type MergeTarget, parse } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
-import { newest } from './base/merge.ts';
 import { checkProfile, type Profile } from './base/profile.ts';
 import type { hidden } from './hidden.ts';
-import { decodeMark, encodeMark, markKey, parseMarkKey, type Thing } from './marks.ts';
+import { encodeMark, markKey, parseMarkKey, storedMarks, type Thing } from './marks.ts';
 import { checkRating, type ratings } from './rating.ts';
 import type { stars } from './star.ts';
 
@@ -55,9 +54,9 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
     // The oldest first, because likes with the same date are listed in the order in which they were written.
     async *export({ people, store, library }) {
       const all: { readonly record: MarkRecord; readonly lamport: number }[] = [];
-      for await (const [key, winners] of winnersByKey(store, register)) {
-        const [marked, mark] = [parseMarkKey(register, key), newest(winners, decodeMark)];
-        if (!marked || !mark) continue;
+      for (const [key, mark] of await storedMarks(store, register)) {
+        const marked = parseMarkKey(register, key);
+        if (!marked) continue;
         const {
           number: value,
           rest: [name],

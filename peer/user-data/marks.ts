@@ -1,5 +1,5 @@
-// Marks: a person's likes, ratings and hidden flags on songs, albums and artists. Last write wins, whichever computer
-// wrote it. A tombstone removes the mark.
+// Marks: a person's likes, ratings and hidden flags on songs, albums and artists. The later action wins (see
+// base/later-action.ts). A tombstone removes the mark.
 //
 // A recording may have marks under several of its ids, and the newest one counts. A tombstone ends only the mark under
 // its own id: in older versions, unliking the MP3 of a song after liking its FLAC meant tidying up a duplicate.
@@ -12,11 +12,13 @@ import { PeerError } from '../../lib/errors.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
-import type { WallClock } from '../../lib/time.ts';
+import { compareStamps, type Operation, type Value } from '../../lib/protocol/operation.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import { winnersByKey } from './base/backup.ts';
 import { defineKind, defineRegister, type Facts, type Kind, type Said } from './base/kind.ts';
-import { newest, setWithin } from './base/merge.ts';
+import { actionKeyOf, laterAction, misleadsOlderReleases, rewrite, timedChanges } from './base/later-action.ts';
+import { setWithin, type Stamped, type Winners } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import { allIdsOf } from './base/song-relations.ts';
@@ -39,7 +41,14 @@ export interface Mark {
 }
 
 export type MarkedThing = Required<Thing> & Mark & { readonly lamport: Lamport };
-type AllMarks = Map<Profile, Map<string, MarkedThing>>;
+
+interface AllMarks {
+  readonly things: Map<Profile, Map<string, MarkedThing>>;
+  /** What each computer has written under a mark's key and that of its time, including removals. */
+  readonly winners: Map<string, Winners>;
+  /** The winning actions that older releases don't show, by key. */
+  readonly toRewrite: Map<Profile, Map<string, Operation>>;
+}
 
 export interface MarkKind<Actions> {
   /** First part of the keys. */
@@ -58,6 +67,8 @@ export interface MarkKind<Actions> {
 const check = checker('BAD_OPERATION');
 /** Things marked before the event loop gets its turn. */
 const THINGS_PER_TURN = 1_000;
+/** A mark that is dated further ahead than this came from a wrong clock, and must not block late reports. */
+const AHEAD_MS_MAX: Millis = 300_000;
 const PREFIXES = { song: '', album: 'al-', artist: 'ar-', genre: 'ge-' } as const;
 
 /** A genre can be hidden, but not liked or rated. */
@@ -90,6 +101,21 @@ export function decodeMark(value: Value, checked: (number: unknown) => number = 
   return { number: checked(number), rest };
 }
 
+/** Reads the marks that count from the registers, by key. */
+export async function storedMarks(...range: Parameters<typeof winnersByKey>): Promise<Map<string, Stamped<Mark>>> {
+  const marks = new Map<string, Stamped<Mark>>();
+  let previous: Winners = [];
+  for await (const [stored, winners] of winnersByKey(...range)) {
+    // A time directly follows its mark in the order of keys.
+    const key = actionKeyOf(stored);
+    const winner = laterAction(previous[0]?.key === key ? [...previous, ...winners] : winners, decodeMark);
+    if (winner?.value) marks.set(key, { record: decodeMark(winner.value), lamport: winner.lamport });
+    else marks.delete(key);
+    previous = winners;
+  }
+  return marks;
+}
+
 const nameIn = ({ what }: Thing, [name]: readonly unknown[]): string =>
   what !== 'song' && typeof name === 'string' ? name : '';
 
@@ -115,7 +141,9 @@ export class Marks {
 
   /** Marked things of a person, the latest first. Each is listed once, under its current id and name. */
   of(profile: Profile, only?: Thing['what']): readonly MarkedThing[] {
-    const things = [...(this.#marks().get(profile)?.values() ?? [])].filter(({ what }) => what === (only ?? what));
+    const things = [...(this.#marks().things.get(profile)?.values() ?? [])].filter(
+      ({ what }) => what === (only ?? what),
+    );
     const listed = new Map<string, MarkedThing>();
     for (const thing of things.sort(latestFirst)) {
       const current = this.#asListed(profile, thing);
@@ -130,32 +158,59 @@ export class Marks {
   songIdsOf(profile: Profile): readonly SongId[] {
     const ids = new Set<SongId>();
     const { recordings } = this.#writer;
-    for (const { what, id } of this.#marks().get(profile)?.values() ?? [])
+    for (const { what, id } of this.#marks().things.get(profile)?.values() ?? [])
       if (what === 'song') for (const each of allIdsOf(id as SongId, recordings)) ids.add(each);
     return [...ids];
   }
 
   /** Marks some things.
-   *  @param numberOf gets the wall time, and the number that the thing has already
+   *  @param numberOf gets the time of the action, and the number that the thing has already
+   *  @param reportedAt when it was done, if it is reported late. Things that have changed since are left alone.
    *  @throws PeerError NOT_FOUND for songs that nobody has */
   put(
     who: NamedProfile,
     things: readonly Thing[],
-    numberOf: (now: WallClock, before: number | undefined) => number,
+    numberOf: (at: WallClock, before: number | undefined) => number,
+    reportedAt?: WallClock,
   ): Promise<Acknowledgement> {
-    return this.#write(who, things, ({ what, id, name }, before) => {
+    return this.#write(who, things, reportedAt, ({ what, id, name }, before, at) => {
       if (what === 'song') this.#writer.checkSongs([id as SongId]);
       const rest = before?.rest ?? this.#kind.restOfSongs ?? [];
       return encodeMark({
-        number: numberOf(this.#writer.wall(), before?.number),
+        number: numberOf(at, before?.number),
         rest: what === 'song' ? rest : [name ?? before?.name ?? '', ...rest.slice(1)],
       });
     });
   }
 
   /** Removes marks. A tombstone of this machine also ends a mark that another machine wrote, because it is newer. */
-  remove(who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> {
-    return this.#write(who, things, () => null);
+  remove(who: NamedProfile, things: readonly Thing[], reportedAt?: WallClock): Promise<Acknowledgement> {
+    return this.#write(who, things, reportedAt, () => null);
+  }
+
+  /** Tells older releases where a later action has beaten the latest write. */
+  async concede(): Promise<void> {
+    for (const profile of [...this.#marks().toRewrite.keys()]) {
+      await this.#writer.inTurn(`${this.#kind.kind} ${profile}`, async () => {
+        const due = [...(this.#marks().toRewrite.get(profile) ?? [])];
+        const changes = due.flatMap(([key, winner]) => rewrite(this.#winnersOf(key), winner, this.#writer.self));
+        if (changes.length > 0) await this.#writer.write(changes);
+      });
+    }
+  }
+
+  #winnersOf(key: string): Winners {
+    return this.#marks().winners.get(key) ?? [];
+  }
+
+  #hasChangedSince(at: WallClock, { profile, what, id }: Marked): boolean {
+    const ids = what === 'song' ? this.#writer.recordings.storedIds(id as SongId) : this.#albumOrArtistIds(id);
+    return ids.some((each) => {
+      const winner = laterAction(this.#winnersOf(markKey(this.#kind.kind, { profile, what, id: each })), decodeMark);
+      // A like from an import or an older release has no time, but it has a date.
+      const changedAt = winner?.at ?? (winner?.value ? decodeMark(winner.value).number : 0);
+      return changedAt > at && changedAt <= Math.max(at, this.#writer.wall()) + AHEAD_MS_MAX;
+    });
   }
 
   #asListed(profile: Profile, thing: MarkedThing): MarkedThing {
@@ -178,7 +233,7 @@ export class Marks {
 
   /** The marks under all ids of a thing, starting with the one that counts. */
   #stored(profile: Profile, id: string, storedIds?: readonly SongId[]): readonly MarkedThing[] {
-    const marks = this.#marks().get(profile);
+    const marks = this.#marks().things.get(profile);
     if (marks === undefined) return [];
     const isSong = storedIds !== undefined || isId(id);
     const ids = isSong ? (storedIds ?? this.#writer.recordings.storedIds(id as SongId)) : this.#albumOrArtistIds(id);
@@ -191,47 +246,59 @@ export class Marks {
   #write(
     who: NamedProfile,
     things: readonly Thing[],
-    valueOf: (thing: Thing, before: MarkedThing | undefined) => Value | null,
+    reportedAt: WallClock | undefined,
+    valueOf: (thing: Thing, before: MarkedThing | undefined, at: WallClock) => Value | null,
   ): Promise<Acknowledgement> {
     return this.#writer.inTurn(`${this.#kind.kind} ${who.profile}`, async () => {
       const recordings = await this.#writer.settledRecordings();
       const keyOf = (thing: Thing): string => markKey(this.#kind.kind, { ...who, ...thing });
+      const at = Math.min(reportedAt ?? Infinity, this.#writer.wall());
       const values = new Map<string, Value>();
       // A thing keeps a single mark, so that an older computer, which knows no recordings, can remove it.
       const removed = new Set<string>();
       for (const [i, thing] of things.entries()) {
         if (i % THINGS_PER_TURN === THINGS_PER_TURN - 1) await setImmediate();
         const key = keyOf(thing.what === 'song' ? { ...thing, id: recordings.idToStore(thing.id as SongId) } : thing);
+        if (reportedAt !== undefined && this.#hasChangedSince(reportedAt, { ...who, ...thing })) continue;
         const stored = this.#stored(who.profile, thing.id);
-        const value = valueOf(thing, stored[0]);
+        const value = valueOf(thing, stored[0], at);
         for (const mark of stored) removed.add(keyOf(mark));
         if (value !== null) values.set(key, value);
-        else if (stored.length === 0) removed.add(key);
+        else removed.add(key);
       }
+      const changes = values.size > 0 ? [...this.#writer.introduce(who)] : [];
       // Tombstones go first. Otherwise two computers that each move a mark to another id could erase both.
-      return this.#writer.write([
-        ...(values.size > 0 ? this.#writer.introduce(who) : []),
-        ...[...removed].filter((key) => !values.has(key)).map((key) => ({ key, value: null })),
-        ...[...values].map(([key, value]) => ({ key, value })),
-      ]);
+      const keys = [...[...removed].filter((key) => !values.has(key)), ...values.keys()];
+      for (const [i, key] of keys.entries()) {
+        if (i % THINGS_PER_TURN === THINGS_PER_TURN - 1) await setImmediate();
+        changes.push(...timedChanges({ key, value: values.get(key) ?? null }, at, this.#winnersOf(key)));
+      }
+      return this.#writer.write(changes);
     });
   }
 }
 
-export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Actions> {
+export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Actions & Pick<Marks, 'concede'>> {
   const read = (value: Value): Mark => decodeMark(value, kind.check);
   return defineKind({
     registers: {
       [kind.kind]: defineRegister<AllMarks, Marked>({
         parts: (key) => {
-          const marked = parseMarkKey(kind.kind, key);
+          const marked = parseMarkKey(kind.kind, actionKeyOf(key));
           return marked && { ...marked, ...(marked.what === 'song' && { song: marked.id }) };
         },
         move: unchanged,
-        put: (marks, { profile, what, id }, winners) => {
-          const mark = newest(winners, read);
-          const name = nameIn({ what, id }, mark?.record.rest ?? []);
-          setWithin(marks, profile, id, mark && { what, id, name, ...mark.record, lamport: mark.lamport });
+        put: (marks, { profile, what, id }, changed) => {
+          const { key: changedKey } = changed[0] as Operation;
+          const key = actionKeyOf(changedKey);
+          const kept = marks.winners.get(key)?.filter((operation) => operation.key !== changedKey) ?? [];
+          const winners = kept.concat(changed).sort(compareStamps);
+          marks.winners.set(key, winners);
+          const winner = laterAction(winners, read);
+          const mark = winner?.value ? { ...read(winner.value), lamport: winner.lamport } : undefined;
+          setWithin(marks.things, profile, id, mark && { what, id, name: nameIn({ what, id }, mark.rest), ...mark });
+          const isDue = winner && misleadsOlderReleases(winners, winner, read);
+          setWithin(marks.toRewrite, profile, key, isDue ? winner : undefined);
         },
         facts: (value, thing) => {
           const { number, rest } = read(value);
@@ -249,7 +316,10 @@ export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Ac
         },
       }),
     },
-    empty: (): AllMarks => new Map(),
-    actions: (writer, marks) => kind.actions(new Marks(kind, writer, marks)),
+    empty: (): AllMarks => ({ things: new Map(), winners: new Map(), toRewrite: new Map() }),
+    actions: (writer, all) => {
+      const marks = new Marks(kind, writer, all);
+      return { ...kind.actions(marks), concede: () => marks.concede() };
+    },
   });
 }

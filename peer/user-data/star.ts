@@ -45,14 +45,10 @@ export const stars = defineMarks({
 
     /** Stars some things. A thing that has a star already keeps its date, and the star is written again.
      *  @throws PeerError NOT_FOUND for songs that nobody has */
-    star: (who: NamedProfile, things: readonly Thing[], at = Infinity): Promise<Acknowledgement> =>
-      marks.put(who, things, (now, before) => before ?? Math.min(at, now)),
+    star: (who: NamedProfile, things: readonly Thing[], at?: WallClock): Promise<Acknowledgement> =>
+      marks.put(who, things, (time, before) => before ?? time, at),
 
-    /** @param at stars that were given later stay */
-    unstar: (who: NamedProfile, things: readonly Thing[], at = Infinity): Promise<Acknowledgement> =>
-      marks.remove(
-        who,
-        things.filter(({ id }) => (marks.get(who.profile, id)?.number ?? 0) <= at),
-      ),
+    unstar: (who: NamedProfile, things: readonly Thing[], at?: WallClock): Promise<Acknowledgement> =>
+      marks.remove(who, things, at),
   }),
 });

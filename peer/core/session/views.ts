@@ -96,6 +96,8 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
         privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
       for (const kind of ['privacy', 'playlists'] as const)
         if (kinds.has(kind)) people[kind].concede().catch(trouble('cannot pass on a privacy setting'));
+      for (const kind of ['stars', 'ratings', 'hidden'] as const)
+        if (kinds.has(kind)) people[kind].concede().catch(trouble('cannot pass on a like or rating'));
       if (kinds.has('queues') && !people.queues.isEmpty)
         queueSupport.announce().catch(trouble('cannot announce support for long queues'));
       if ([...kinds].some(isPlaybackState) || kinds.has('privacy') || kinds.has('profiles')) emit('playing');

@@ -79,6 +79,23 @@ t.test('the newest rating counts, is listed once, and one removal clears all of 
   t.same(people.ratings.of(profile), [], 'an older computer sees none either');
 });
 
+t.test('a removal beats an earlier rating that another computer has moved to a better file', async (t) => {
+  const here = world(t);
+  here.olderMarks('rating', MP3, 2);
+  const there = peopleInMemory({
+    self: OLDER,
+    knowsSong: () => true,
+    recordings: () => GROUPED,
+    wall: () => 1,
+    onError: t.threw,
+  });
+  there.receive(here.store.all());
+  await there.people.ratings.rate(anna, song(FLAC), 3);
+  await here.people.ratings.rate(anna, song(FLAC), null);
+  here.receive(there.store.all());
+  t.same((await here.read()).ratings.of(profile), []);
+});
+
 t.test('an older computer that unlikes one of two liked encodings leaves the recording liked', async (t) => {
   const { read, olderMarks } = world(t);
   olderMarks('star', MP3, 1);

@@ -49,7 +49,7 @@ const sendWaiting = oneAtATime(async () => {
     });
     who.outbox.remove(report);
   }
-  // The computer ignores an unlike that is older than the like, and then announces no change.
+  // The computer ignores a report that is older than the last change, and then announces no change.
   if (waiting.some((report) => 'ids' in report)) changes.ownStars.value += 1;
 });
 

@@ -1,0 +1,106 @@
+// Merges a register so that a person's later action wins. An action replaces all those that its computer had seen, so
+// clocks only decide between actions made apart. Writes without a time, such as imports, keep their logical order.
+//
+// `<key>/at` -> [wall ms or null, [[origin 16, logical time of an action seen], …], original or null, …]
+// original   -> [logical time, value or null], or [] if the computer has no action of its own
+//
+// The time has its own register because a removal has no value. It describes only its computer's very next write.
+// Sharing the key's beginning makes older releases guard and move it with the rest of the person's listening.
+import { checker } from '../../../lib/check.ts';
+import { encode } from '../../../lib/codec.ts';
+import { idToBytes, type PeerId } from '../../../lib/ids.ts';
+import { PRIVACY_WRITERS_MAX } from '../../../lib/limits.ts';
+import { compareStamps, type Operation, type Value } from '../../../lib/protocol/operation.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { readable, type Winners } from './merge.ts';
+import { elementsOf } from './privacy-choice.ts';
+
+interface Timing {
+  readonly at?: WallClock | undefined;
+  readonly seen?: readonly Pick<Operation, 'origin' | 'lamport'>[];
+}
+
+type Action = Operation & Timing;
+type Read = (value: Value) => unknown;
+
+const TIME_SUFFIX = '/at';
+const check = checker('BAD_OPERATION');
+const latestFirst = (a: Operation, b: Operation): number => compareStamps(b, a);
+
+/** The key that a time belongs to. Any other key is returned as it is. */
+export const actionKeyOf = (key: string): string =>
+  key.endsWith(TIME_SUFFIX) ? key.slice(0, -TIME_SUFFIX.length) : key;
+
+const writesIn = (winners: Winners): Operation[] =>
+  winners.filter(({ key }) => !key.endsWith(TIME_SUFFIX)).sort(latestFirst);
+
+function decodeAction(write: Operation, time: Value): Action[] {
+  const [at, rows, original] = elementsOf(time);
+  const seen = check.list(rows).map((row) => {
+    const [origin, lamport] = check.list(row, 2);
+    return { origin: check.id<PeerId>(origin), lamport: check.count(lamport) };
+  });
+  const action = { ...write, seen, at: at === null ? undefined : check.count(at) };
+  if (original === null) return [action];
+  const [lamport, value] = check.list(original);
+  if (lamport === undefined) return [];
+  if (value !== null && !(value instanceof Uint8Array)) check.fail('a value');
+  return [{ ...action, lamport: Math.min(check.count(lamport), write.lamport), value: value as Value | null }];
+}
+
+/** Each computer's action, the latest in logical time first. @param winners those of a key and of its time */
+function actionsIn(winners: Winners): Action[] {
+  const actions = writesIn(winners).flatMap((write) => {
+    const time = winners.find(({ origin, lamport }) => origin === write.origin && lamport === write.lamport - 1);
+    return (time?.value && readable(time.value, (value) => decodeAction(write, value))) ?? write;
+  });
+  return actions.sort(latestFirst);
+}
+
+const hasSeen = (action: Action, other: Action): boolean =>
+  action.lamport > other.lamport &&
+  (action.seen ?? []).some(({ origin, lamport }) => origin === other.origin && lamport >= other.lamport);
+
+const isReadable = ({ value }: Operation, read: Read): boolean => value === null || readable(value, read) !== undefined;
+
+/** The action that counts, ignoring values that `read` refuses. */
+export function laterAction(winners: Winners, read: Read): Action | undefined {
+  const all = actionsIn(winners).filter((action) => isReadable(action, read));
+  let [winner] = all;
+  for (const action of all) {
+    if (action.at === undefined) break;
+    if (action.at > (winner?.at ?? 0) && !all.some((other) => hasSeen(other, action))) winner = action;
+  }
+  return winner;
+}
+
+function withTime(change: Change, { at, seen = [] }: Timing, original: readonly unknown[] | null): Change[] {
+  const rows = seen.map(({ origin, lamport }) => [idToBytes(origin), lamport]);
+  return [{ key: change.key + TIME_SUFFIX, value: encode([at ?? null, rows, original]) }, change];
+}
+
+/** The writes for a new action. If there are too many others to list, it goes without a time, and so replaces them. */
+export function timedChanges(change: Change, at: WallClock, winners: Winners): Change[] {
+  const seen = actionsIn(winners);
+  return seen.length > PRIVACY_WRITERS_MAX ? [change] : withTime(change, { at, seen }, null);
+}
+
+const isSame = ({ value: a }: Operation, { value: b }: Operation): boolean =>
+  a && b ? Buffer.compare(a, b) === 0 : a === b;
+
+/** Whether releases up to 0.5, which follow the latest write, show something other than the winner. */
+export function misleadsOlderReleases(winners: Winners, winner: Action, read: Read): boolean {
+  const [latest = winner] = writesIn(winners);
+  // A newer version's value must not be overwritten.
+  return !isSame(latest, winner) && isReadable(latest, read);
+}
+
+/** Writes the winner again for older releases, once. This computer's own action moves into the time's register, so the
+ *  merge stays as it was, and an action that has yet to arrive can still win. */
+export function rewrite(winners: Winners, winner: Action, self: PeerId): Change[] {
+  const written = writesIn(winners).find(({ origin }) => origin === self);
+  const own = actionsIn(winners).find(({ origin }) => origin === self);
+  if (written && written.lamport !== own?.lamport && isSame(written, winner)) return [];
+  return withTime({ key: winner.key, value: winner.value }, own ?? {}, own ? [own.lamport, own.value] : []);
+}

@@ -1,0 +1,165 @@
+// Likes, ratings and hiding on computers that are apart, have wrong clocks, or hear late from a phone.
+import t from 'tap';
+import { encode } from '../../../lib/codec.ts';
+import type { PeerId, SongId } from '../../../lib/ids.ts';
+import { isEvent } from '../../../lib/protocol/kinds.ts';
+import { integerBetween, seededRandom } from '../../../lib/random.ts';
+import { newest } from '../../../peer/user-data/base/merge.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { decodeMark, encodeMark, markKey, storedMarks } from '../../../peer/user-data/marks.ts';
+import type { Rating } from '../../../peer/user-data/rating.ts';
+import { peopleInMemory } from '../../fixtures/people.ts';
+
+const anna = profileNamed('Anna');
+const song = { what: 'song', id: '1'.repeat(32) as SongId } as const;
+const other = { what: 'song', id: '2'.repeat(32) as SongId } as const;
+const RATING = markKey('rating', { ...anna, ...song });
+const YEAR_MS = 365 * 86_400_000;
+
+let now = 1e12;
+const tick = (): number => (now += 1_000);
+
+function computer(digit: string, clockErrorMs = 0) {
+  const self = digit.repeat(32) as PeerId;
+  const made = peopleInMemory({ self, knowsSong: () => true, wall: () => tick() + clockErrorMs, onError: t.threw });
+  const { stars, ratings, hidden } = made.people;
+  return {
+    ...made,
+    self,
+    stars,
+    ratings,
+    hidden,
+    rate: (rating: Rating | null) => ratings.rate(anna, song, rating),
+    rateUntimed: (number: number) => made.says(self, RATING, encodeMark({ number, rest: [] })),
+    rating: () => ratings.ratingOf(anna.profile, song.id),
+    olderRating: () => newest(made.store.winners(RATING), decodeMark)?.record.number,
+    async likes(): Promise<SongId[]> {
+      await made.people.settled();
+      return stars.of(anna.profile).map((star) => star.song);
+    },
+    getBusy(): void {
+      for (let i = 0; i < 50; i++) made.says(self, 'here', null);
+    },
+  };
+}
+
+async function meet(...computers: ReturnType<typeof computer>[]): Promise<void> {
+  const all = computers.flatMap(({ store }) => store.all());
+  for (const { receive, people } of computers) {
+    receive(all);
+    await people.settled();
+  }
+}
+
+t.test('the later of two actions made apart wins, also after a restart and for backups', async (t) => {
+  const [busy, quiet] = [computer('a'), computer('b')];
+  busy.getBusy();
+  await busy.rate(2);
+  await busy.stars.star(anna, [song, other]);
+  await busy.hidden.unhide(anna, [song]);
+  await quiet.rate(5);
+  await quiet.stars.unstar(anna, [song]);
+  await quiet.hidden.hide(anna, [song]);
+  await meet(busy, quiet);
+  quiet.people.load();
+  for (const one of [busy, quiet])
+    t.strictSame([await one.likes(), one.rating(), one.hidden.songsOf(anna.profile)], [[other.id], 5, [song.id]]);
+  t.equal((await storedMarks(busy.store, 'rating')).get(RATING)?.record.number, 5);
+  t.strictSame([...(await storedMarks(busy.store, 'star')).keys()], [markKey('star', { ...anna, ...other })]);
+  t.strictSame(
+    quiet.written[1]?.filter(({ key }) => isEvent(key)).map(({ value }) => value),
+    [null],
+  );
+});
+
+t.test('a wrong clock locks nothing, and has no effect once its mark is replaced', async (t) => {
+  const [ahead, behind, busy, quiet] = [computer('a', YEAR_MS), computer('b', -YEAR_MS), computer('c'), computer('d')];
+  await ahead.rate(1);
+  await meet(ahead, behind);
+  await behind.rate(2);
+  await meet(ahead, behind, busy, quiet);
+  t.equal(ahead.rating(), 2);
+  for (const rating of [3, 4, 3] as const) await busy.rate(rating);
+  await quiet.rate(5);
+  await meet(ahead, busy, quiet);
+  t.equal(ahead.rating(), 5);
+});
+
+t.test('a late report counts only for the songs that have not changed since', async (t) => {
+  const home = computer('a');
+  const onTheTrain = tick();
+  await home.stars.unstar(anna, [song]);
+  await home.stars.star(anna, [song, other], onTheTrain);
+  t.strictSame(await home.likes(), [other.id]);
+  const atTheStation = tick();
+  await home.stars.star(anna, [other]);
+  await home.stars.unstar(anna, [other], atTheStation);
+  t.strictSame(await home.likes(), [other.id], 'liking again is an action too');
+  await home.stars.unstar(anna, [other], tick());
+  t.strictSame(await home.likes(), []);
+});
+
+t.test('a late report loses to a later action that its computer had not heard of', async (t) => {
+  const [home, laptop, onTheTrain] = [computer('a'), computer('b'), tick()];
+  await home.stars.unstar(anna, [song]);
+  await laptop.stars.star(anna, [song], onTheTrain);
+  await meet(home, laptop);
+  t.strictSame(await laptop.likes(), []);
+});
+
+t.test('a mark from the future blocks no late report', async (t) => {
+  const [ahead, home] = [computer('a', YEAR_MS), computer('b')];
+  await ahead.stars.star(anna, [song]);
+  await meet(ahead, home);
+  await home.stars.unstar(anna, [song], tick());
+  t.strictSame(await home.likes(), []);
+});
+
+t.test('a write without a readable time keeps its logical order', async (t) => {
+  const [ahead, home] = [computer('a', YEAR_MS), computer('b')];
+  await ahead.rate(1);
+  await home.rate(2);
+  await meet(ahead, home);
+  home.rateUntimed(3);
+  await meet(ahead, home);
+  t.equal(ahead.rating(), 3, "its computer's earlier time doesn't apply to it");
+  home.says(home.self, `${RATING}/at`, encode(['soon']));
+  home.rateUntimed(4);
+  await meet(ahead, home);
+  t.equal(ahead.rating(), 4);
+});
+
+t.test('the winner is rewritten once, which does not beat a change that is on its way', async (t) => {
+  const [busy, quiet, older] = [computer('a'), computer('b'), computer('c')];
+  busy.getBusy();
+  await busy.rate(2);
+  await quiet.rate(5);
+  await meet(busy, quiet, older);
+  older.rateUntimed(3);
+  busy.getBusy();
+  await Promise.all([busy.ratings.concede(), busy.ratings.concede()]);
+  t.strictSame([busy.olderRating(), busy.written.length], [5, 2]);
+  await meet(busy, older);
+  await busy.ratings.concede();
+  t.strictSame([busy.rating(), busy.olderRating()], [3, 3]);
+});
+
+t.test('after any order of actions, meetings and rewrites, every release shows the last action', async (t) => {
+  for (let seed = 0; seed < 50; seed++) {
+    const random = seededRandom(seed);
+    const all = ['a', 'b', 'c', 'd'].map((digit) => computer(digit));
+    const any = () => all[integerBetween(random, 0, 3)]!;
+    let last: Rating | undefined;
+    for (let step = 0; step < 12; step++) {
+      any().getBusy();
+      last = ([undefined, 1, 2, 3] as const)[integerBetween(random, 0, 3)];
+      await any().rate(last ?? null);
+      await meet(any(), any());
+      await any().ratings.concede();
+    }
+    await meet(...all);
+    for (const one of all) await one.ratings.concede();
+    await meet(...all);
+    t.strictSame([...new Set(all.flatMap((one) => [one.rating(), one.olderRating()]))], [last], `seed ${seed}`);
+  }
+});

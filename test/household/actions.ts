@@ -20,10 +20,12 @@ import { BACKUP_ACTIONS } from './people/actions/backups.ts';
 import { HIDDEN_ACTIONS } from './people/actions/hidden.ts';
 import { HOUSEHOLD_ACTIONS } from './people/actions/households.ts';
 import { IMPORT_ACTIONS } from './people/actions/imports.ts';
+import { MARK_ACTIONS } from './people/actions/marks.ts';
 import { MOVE_ACTIONS } from './people/actions/moves.ts';
 import { OWN_DATA_ACTIONS } from './people/actions/own-data.ts';
 import { PARTIAL_RESTORE_ACTIONS } from './people/actions/partial-restore.ts';
 import { PHONE_ACTIONS } from './people/actions/phones.ts';
+import { VISIT_ACTIONS } from './people/actions/visits.ts';
 
 export type Actions = Readonly<Record<string, Action>>;
 
@@ -99,10 +101,23 @@ export const PRIVACY_ACTIONS: Actions = {
   ...PHONE_ACTIONS,
 };
 
+export const TRAVEL_ACTIONS: Actions = {
+  restart,
+  switchOff,
+  switchOn,
+  rename: HOUSEHOLD_ACTIONS.rename,
+  ...BACKUP_ACTIONS,
+  ...IMPORT_ACTIONS,
+  ...MARK_ACTIONS,
+  ...PHONE_ACTIONS,
+  ...VISIT_ACTIONS,
+};
+
 export const ACTIONS: Actions = {
   ...BACKUP_DISK_ACTIONS,
   ...DISK_ACTIONS,
   ...SONG_ACTIONS,
   ...OUTAGE_ACTIONS,
   ...PRIVACY_ACTIONS,
+  ...TRAVEL_ACTIONS,
 };

@@ -1,5 +1,5 @@
-// The kinds of story. Those about songs, disks and backups have one listener, and those about people and privacy have
-// music that never changes, which keeps each kind quick and lets its actions meet often.
+// The kinds of story. Those about songs, disks and backups have one listener, and those about people, privacy and travel
+// have music that hardly changes, which keeps each kind quick and lets its actions meet often.
 import {
   type Actions,
   BACKUP_DISK_ACTIONS,
@@ -7,6 +7,7 @@ import {
   PEOPLE_ACTIONS,
   PRIVACY_ACTIONS,
   SONG_ACTIONS,
+  TRAVEL_ACTIONS,
 } from './actions.ts';
 import type { Breach } from './rules.ts';
 
@@ -25,6 +26,7 @@ const OPEN = ['addHousehold'];
 const PRIVATE = ['addHousehold', 'closeNetwork', 'addAccounts'];
 const PRIVATE_WITH_LAPTOP = ['addHousehold', 'addFamilyComputer', 'closeNetwork', 'addAccounts'];
 const SECRETS = ['saveBackup', 'hidePlaylist', 'hidePlaylist', 'switchListening'];
+const MARKS = ['markWithWrongClock', 'markApart', 'reportLate'];
 
 const ALBUMS = ['addAlbum', 'addAlbum'];
 const USER_DATA = ['like', 'createPlaylist', 'addStation'];
@@ -32,7 +34,7 @@ const FIRST_DISK = ['addComputer', ...ALBUMS, ...USER_DATA, 'addDiskWithData'];
 const TWO_DISKS = [...FIRST_DISK, 'unplugBackupDisk', 'addBackupDisk', 'addAlbum'];
 
 /** Seeds take these in turn. */
-const TOPICS = ['disks', 'people', 'songs', 'people', 'backups', 'people', 'songs', 'privacy'] as const;
+const TOPICS = ['disks', 'travel', 'songs', 'people', 'backups', 'people', 'songs', 'privacy'] as const;
 type Topic = (typeof TOPICS)[number];
 
 export const PLOTS: Readonly<Record<Topic, Plot>> = {
@@ -141,8 +143,16 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     beginnings: [[...PRIVATE_WITH_LAPTOP, 'saveBackup', 'hidePlaylistApart', 'hideListeningApart', 'restorePart']],
     randomSteps: 18,
     hurryChance: 0,
-    ending: ['switchOn', 'goBack', 'loadBackup', 'restartAll'],
+    ending: ['switchOn', 'goBack', 'loadBackup', ...MARKS, 'restartAll'],
     rules: ['privacy'],
+  },
+  travel: {
+    actions: TRAVEL_ACTIONS,
+    beginnings: [[...OPEN, ...OPEN, 'visitFriend', ...MARKS]],
+    randomSteps: 14,
+    hurryChance: 0,
+    ending: ['switchOn', 'restartAll', 'closeNetwork', 'addAccounts', 'switchListening', 'markApart', 'moveOut'],
+    rules: ['loss', 'privacy'],
   },
   people: {
     actions: PEOPLE_ACTIONS,
@@ -167,6 +177,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'returnWithPhone',
       'hideMusic',
       'unhideMusic',
+      ...MARKS,
     ],
     rules: ['privacy'],
   },

@@ -8,18 +8,19 @@ interface Turn {
   act(): Promise<unknown>;
 }
 
+export async function switchOff({ house, model }: World, computer: string): Promise<void> {
+  await house.stop(computer);
+  model.computer(computer).state = 'off';
+}
+
 /** Afterwards, all the computers that were on are on again. */
 export async function takeTurns(world: World, first: Turn, second: Turn): Promise<void> {
-  const { house, model } = world;
-  const switchOff = async (computer: string): Promise<void> => {
-    await house.stop(computer);
-    model.computer(computer).state = 'off';
-  };
+  const { model } = world;
   const others = model.onlineOthersOf(first.computer).map(({ name }) => name);
-  for (const name of others) await switchOff(name);
+  for (const name of others) await switchOff(world, name);
   await first.act();
   await synced(world);
-  await switchOff(first.computer);
+  await switchOff(world, first.computer);
   await switchOn(world, second.computer);
   await synced(world);
   await second.act();

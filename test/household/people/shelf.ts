@@ -9,13 +9,13 @@ export const SONGS = 'Alder Beech Elm Fir Hazel Larch Maple Oak Pine Rowan Spruc
 export const ARTIST = 'The Foresters';
 const SOUND_BYTES = 2_000;
 
-export function writeShelf(music: string): void {
+export function writeShelf(music: string, titles: readonly string[] = SONGS): void {
   mkdirSync(music, { recursive: true });
-  for (const title of SONGS) {
+  for (const title of titles) {
     const tags = { title, artist: ARTIST, album: title, genre: title };
     writeFileSync(join(music, `${title}.wav`), wav(tags, title, SOUND_BYTES));
   }
 }
 
 export const songIdOf = async ({ house }: World, computer: string, title: string): Promise<SongId> =>
-  (await house.client(computer).search('', SONGS.length)).songs.find((song) => song.title === title)?.id as SongId;
+  (await house.client(computer).search('', 1_000)).songs.find((song) => song.title === title)?.id as SongId;

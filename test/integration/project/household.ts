@@ -76,6 +76,7 @@ for (const [seed, last, house] of [
   [28, 'fillBackupDisk', 'two backup disks and a mass deletion'],
   [8, 'waitForSpares', 'two computers on one NAS folder'],
   [7, 'restorePart', 'privacy changes made apart'],
+  [1, 'reportLate', 'a visit to a friend, wrong clocks and late marks'],
 ] as const) {
   t.test(`the rules hold at the start of a story with ${house}`, async (t) => {
     const story = storyOf(seed);

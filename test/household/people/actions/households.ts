@@ -49,7 +49,7 @@ export async function arrived(world: World, computer: string): Promise<void> {
   await synced(world);
 }
 
-async function install(world: World, computer: string, network: number): Promise<void> {
+export async function install(world: World, computer: string, network: number): Promise<void> {
   const { house, model } = world;
   model.addComputer(computer, network);
   writeShelf(house.homeOf(computer).music);

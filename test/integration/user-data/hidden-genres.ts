@@ -160,7 +160,8 @@ t.test(`${FOURTH} relays them without showing or misreading them`, { skip: relea
   t.strictSame(await mixedFor(laptop.api, 'Anna'), ['Standards']);
   const file = join(dirname(laptop.music), 'backup.gz');
   await laptop.run('backup', file);
-  await eventually(async () => (await old.get('log?last=50&kinds=hidden')).events.length, 2);
+  // The release lists each mark's time as an event too.
+  await eventually(async () => (await old.get('log?last=50&kinds=hidden')).events.length, 4);
   await laptop.peer.stop();
   t.strictSame(await old.get('hidden?profile=Anna'), { hidden: [], songs: [] });
   t.strictSame(await old.get('stars/ids?profile=Anna'), { songs: [], albums: [], artists: [] });

@@ -88,7 +88,7 @@ export const MARK_ACTIONS = {
   markWithWrongClock: action({
     weight: 5,
     followUps: ['markApart', 'reportLate', 'restart'],
-    choices: (model) => withEach(onTwoComputers(model), 'days', () => [1, 400]),
+    choices: (model) => withEach(onTwoComputers(model), 'days', () => [2, 400]),
     tell: (choice) =>
       `${opinion(choice)}, after doing the opposite on ${choice.other}. The first clock is ${choice.days} days behind, and the second as far ahead.`,
     async run(world, choice) {

@@ -1,4 +1,5 @@
 // Prints links that log a browser in to this computer.
+import { renderUnicodeCompact } from 'uqr';
 import { hostName } from '../../discovery/instance.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
@@ -14,8 +15,9 @@ export async function printLanLink(client: Client): Promise<void> {
   if (!lan || lan.url === client.url) return;
   // The router may give the numeric address to another computer, which the browser would then send this login to.
   const named = `http://${hostName((await client.status()).peer.id as PeerId)}:${new URL(lan.url).port}`;
+  const link = await loginLink(client, named);
   process.stderr.write(
-    `\nFrom another device, use this link:\n${await loginLink(client, named)}\n` +
+    `\nFrom another device, use this link or scan the code:\n${link}\n\n${renderUnicodeCompact(link)}\n` +
       `\nIf that doesn't open, use this one. Log out when you're done, unless this computer's address is fixed:\n${await loginLink(client, lan.url)}\n`,
   );
 }

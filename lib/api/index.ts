@@ -24,6 +24,7 @@ import { ratingRoutes } from './ratings.ts';
 import { recommendationRoutes } from './recommendations.ts';
 import { backupRoutes } from './backups.ts';
 import { recoveryRoutes } from './recovery.ts';
+import { replacementRoutes } from './replacement.ts';
 import { scrobblingRoutes } from './scrobbling.ts';
 import { searchRoutes } from './search.ts';
 import { sessionRoutes } from './session.ts';
@@ -62,6 +63,7 @@ export const routes = {
   ...ratingRoutes,
   ...recommendationRoutes,
   ...recoveryRoutes,
+  ...replacementRoutes,
   ...backupRoutes,
   ...backupDiskRoutes,
   ...rendererRoutes,

@@ -77,6 +77,11 @@ export const sessionRoutes = {
     ),
     response: OkSchema,
   },
+  'POST /api/logout/others': {
+    summary: "End this computer's login in all other browsers. Accounts stay logged in, and the token keeps working.",
+    audience: 'machine',
+    response: OkSchema,
+  },
   'GET /api/session': {
     summary: "Show this client's permissions",
     audience: 'anybody',
@@ -86,6 +91,11 @@ export const sessionRoutes = {
     summary: 'Create a link that logs in one browser',
     audience: 'owner',
     response: LoginLinkSchema,
+  },
+  'POST /api/login-link/computer': {
+    summary: "Create a link that gives one browser this computer's login, and the account of the person who is asking",
+    audience: 'machine',
+    response: extend(LoginLinkSchema, { host: { ...text, description: "This computer's own .local name" } }),
   },
   'POST /api/login-link/own': {
     summary: 'Create a link that logs one browser in to this computer as the person who is asking',

@@ -277,6 +277,7 @@ const StatusSchema = object(
     ),
   },
   {
+    mayReplace: { ...id, description: 'The computer that GET /api/replacement is about' },
     offline: array(
       object({
         id,

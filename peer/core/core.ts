@@ -74,6 +74,7 @@ import type { LeftBehind } from './networks/left-behind.ts';
 import { StorageSettings } from './this-computer/storage-settings.ts';
 import { ComputerSettings } from './this-computer/computer-settings.ts';
 import { MusicFolders } from './this-computer/music-folders.ts';
+import { Replacement } from './this-computer/replacement.ts';
 import { verificationStatus } from './verification-status.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 
@@ -135,6 +136,7 @@ export class Core {
   readonly internet: Internet;
   readonly stations: StationRelay;
   readonly restore: Restore;
+  readonly replacement: Replacement;
   readonly putBack: PutBack = new PutBack(this);
   readonly verification: Verification;
   readonly backups: Backups;
@@ -221,6 +223,8 @@ export class Core {
       rescan: () => music.rescan(),
     });
     shutdown.add(() => this.restore.cancel());
+    this.replacement = new Replacement({ ...machine, core: this, music });
+    shutdown.add(() => this.replacement.stop());
     const uploads = new Uploads(music.caches.data);
     this.verification = new Verification({
       clock,
@@ -423,6 +427,10 @@ export class Core {
   /** Token of this machine, 32 random bytes in hex. Whoever has the token can manage this machine. */
   get token(): string {
     return this.#options.machine.settings.token;
+  }
+
+  get loginSettings(): Pick<Machine['settings'], 'loginSalt' | 'renewLoginSalt'> {
+    return this.#options.machine.settings;
   }
 
   /** Playback statistics since the start. */

@@ -200,6 +200,13 @@ export class Restore {
     return this.#job.progress;
   }
 
+  /** Waits for the end of the latest restore. */
+  async finished(): Promise<RestoreJson | undefined> {
+    const job = this.#job;
+    await job?.finished;
+    return job?.progress;
+  }
+
   async cancel(): Promise<RestoreJson | null> {
     await this.#job?.cancel();
     return this.latest;

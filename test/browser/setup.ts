@@ -8,3 +8,5 @@ import './app-parts/recovery.ts';
 import './app-parts/empty-trash.ts';
 import './app-parts/put-back.ts';
 import './app-parts/backup-disk.ts';
+import './app-parts/allow-phone.ts';
+import './app-parts/replacement.ts';

@@ -44,6 +44,7 @@ export const {
   playlists,
   privacy,
   recovery,
+  replacement,
   scrobbling,
   settings,
   smart,

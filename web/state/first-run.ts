@@ -1,5 +1,6 @@
 // Decides whether the home page shows the welcome page.
 import { computed, effect, signal } from '@preact/signals';
+import { ALLOWED_PHONE } from '../../lib/text/http-address.ts';
 import { isNewBrowser, session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { store, stored } from '../api/stored.ts';
@@ -13,6 +14,9 @@ function setStage(next: 'started' | 'done'): void {
   stage.value = next;
   store(STORED, next);
 }
+
+// The browser that showed the code has been through the setup already.
+if (location.hash === ALLOWED_PHONE) setStage('done');
 
 const isEmpty = computed(() => status.value?.catalog.songs === 0 && status.value.catalog.indexingPercent == null);
 

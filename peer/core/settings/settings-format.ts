@@ -2,6 +2,7 @@
 import { isAbsolute } from 'node:path';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
+import type { PeerId } from '../../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { parseNetworkName } from '../../../lib/crypto/network-key.ts';
 import type { DiskSettings } from '../../backup-disks/known-disks.ts';
@@ -48,6 +49,13 @@ export interface CopySettings extends DiskSettings {
   readonly verify?: boolean | undefined;
 }
 
+export interface ReplacementSettings {
+  /** The offline computers that setup no longer asks about. */
+  readonly answered?: readonly PeerId[];
+  /** The computer that this one is replacing, and the folder for its music. */
+  readonly started?: { readonly peer: PeerId; readonly to: string } | undefined;
+}
+
 export interface Stored {
   readonly network?: StoredNetwork;
   /** Where this machine was before. */
@@ -68,6 +76,9 @@ export interface Stored {
   readonly copies?: CopySettings;
   /** The LANs on which an open network is, or is not, open. Absent until the computer has been on one. */
   readonly lans?: readonly StoredLan[];
+  /** Signed into this computer's login cookies, so that changing it ends them all. */
+  readonly loginSalt?: string;
+  readonly replacement?: ReplacementSettings;
 }
 
 type Test = (value: unknown) => boolean;
@@ -99,6 +110,10 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['port', (value) => isCount(Number(value)) && Number(value) <= 65_535, 'a number from 0 to 65535'],
   ['tagEncoding', isText, 'a string such as "windows-1251"'],
   ['lans', listOf(isLan), 'a list such as [{ "subnet": "192.168.1.0/24", "trust": "confirmed" }]'],
+  ['loginSalt', isText, 'a string'],
+  ['replacement', isObject, 'an object'],
+  ['replacement.answered', listOf(isText), 'a list of computer IDs'],
+  ['replacement.started', (value) => isObject(value) && isPath(value['to']), 'an object with a full path in "to"'],
   ['copies', isObject, 'an object'],
   ['copies.folder', isPath, 'a full path such as "/mnt/backup"'],
   ['copies.withDataIn', isPath, 'a full path such as "/mnt/backup"'],

@@ -13,7 +13,7 @@ import type { Move } from '../../../storage/cache/network-cache.ts';
 import { readPlainText } from '../../../storage/scanner/tags/plain-text.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { Exposed, NetworkMove } from './pending-migrations.ts';
-import { type CopySettings, parseSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
+import { type CopySettings, parseSettings, type ReplacementSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
 
 const IDENTITY = 'identity.pem';
 const TOKEN = 'token';
@@ -129,6 +129,22 @@ export class Settings {
   /** Takes effect even if the disk is full. Never rejects. */
   recordLans(lans: readonly StoredLan[]): Promise<void> {
     return this.#record({ lans });
+  }
+
+  get replacement(): ReplacementSettings {
+    return this.#stored.replacement ?? {};
+  }
+
+  saveReplacement(changed: ReplacementSettings): Promise<void> {
+    return this.#save(() => ({ replacement: { ...this.replacement, ...changed } }));
+  }
+
+  get loginSalt(): string {
+    return this.#stored.loginSalt ?? '';
+  }
+
+  renewLoginSalt(): Promise<void> {
+    return this.#save({ loginSalt: randomBytes(16).toString('hex') });
   }
 
   get tagEncoding(): CodePage | undefined {

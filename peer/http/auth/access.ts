@@ -34,7 +34,12 @@ export type Visitor =
   | { readonly kind: 'guest'; readonly name: string; readonly login: string }
   | { readonly kind: 'stranger' };
 
-const MACHINE = '';
+/** What a login link gives a browser: this computer's login, a person's, or the former bound to the latter. */
+interface Link {
+  readonly login?: string | undefined;
+  readonly withComputer: boolean;
+  readonly page?: string;
+}
 
 export const GUESTS_LISTEN = 'guests can listen but cannot make changes';
 
@@ -53,16 +58,16 @@ export class Access {
   readonly #clock: Clock;
   readonly #persons: PersonLogins;
   readonly #origins: Origins;
-  /** Unused links: whose login each hands on, or MACHINE. */
-  readonly #links: LRUCache<string, string>;
+  /** Unused links. */
+  readonly #links: LRUCache<string, Link>;
   readonly #changes = new LRUCache<string, { tokens: number; at: Millis }>({ max: HTTP_ADDRESSES_MAX });
 
-  constructor({ token, clock, persons, origins }: ComputerLoginOptions) {
+  constructor({ token, settings, clock, persons, origins }: ComputerLoginOptions) {
     this.#token = token;
     this.#clock = clock;
     this.#persons = persons;
     this.#origins = origins;
-    this.computer = new ComputerLogin({ token, clock, persons, origins });
+    this.computer = new ComputerLogin({ token, settings, clock, persons, origins });
     this.#links = new LRUCache({ max: LOGIN_LINKS_MAX, ttl: LOGIN_LINK_LIFE_MS, perf: clock, ttlResolution: 0 });
   }
 
@@ -150,30 +155,39 @@ export class Access {
 
   /** The path of a link that logs one browser in, once. A person hands on the own login, which ends with the account.
    *  The machine's login has no end of that kind. */
-  createLoginLink(login = MACHINE): { readonly url: string; readonly expiresMs: Millis } {
+  createLoginLink(link: Link = { withComputer: true }): { readonly url: string; readonly expiresMs: Millis } {
     const key = hex(randomBytes(24));
-    this.#links.set(key, login);
+    this.#links.set(key, link);
     return { url: `/login?token=${key}`, expiresMs: LOGIN_LINK_LIFE_MS };
   }
 
   /** Whether a login link would give a browser this computer's login. */
   isComputerLink(key: string): boolean {
-    return this.#links.peek(key) === MACHINE;
+    return this.#links.peek(key)?.withComputer === true;
+  }
+
+  /** Takes this computer's login from all other browsers, and from unused links. @returns this browser's cookies */
+  async logOutOthers(request: FastifyRequest): Promise<string[]> {
+    const cookies = await this.computer.endOthers(request);
+    for (const key of [...this.#links.keys()]) if (this.isComputerLink(key)) this.#links.delete(key);
+    return cookies;
   }
 
   /** Logs a browser in; the link does not work again. @returns its cookies, and the page to open. Throws FORBIDDEN. */
   async login(request: FastifyRequest, key: string): Promise<{ readonly cookies: string[]; readonly page: string }> {
-    const login = this.#links.get(key);
-    if (login === undefined) throw new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${command()} login\` for a new one`);
+    const link = this.#links.get(key);
+    if (link === undefined) throw new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${command()} login\` for a new one`);
     this.#links.delete(key);
-    if (login !== MACHINE) {
+    const { login, withComputer, page = '/' } = link;
+    if (login !== undefined) {
       const account = await this.#persons.accountOf(login);
-      return { cookies: [this.#persons.cookieOf(login), this.computer.passTo(request, account)], page: '/' };
+      const computer = withComputer && account ? this.computer.startFor(account) : this.computer.passTo(request, account);
+      return { cookies: [this.#persons.cookieOf(login), computer], page };
     }
     const isNew = !(await this.computer.isValid(request));
     const { cookies, account } = await this.computer.start(request);
     // Whoever opens the link may not have noticed that a child or a guest is logged in.
-    return { cookies, page: isNew && account && account.rank !== 'owner' ? '/settings#logins' : '/' };
+    return { cookies, page: isNew && account && account.rank !== 'owner' ? '/settings#logins' : page };
   }
 
   #bearer(request: FastifyRequest): string | undefined {

@@ -7,6 +7,7 @@ import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { HTTP_SESSION_LIFE_MS } from '../../../lib/limits.ts';
 import type { Clock, WallClock } from '../../../lib/time.ts';
+import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import { readCookie, setCookieHeader } from './cookies.ts';
 import type { PersonLogins } from './login.ts';
@@ -20,6 +21,7 @@ interface Grant {
 
 export interface ComputerLoginOptions {
   readonly token: string;
+  readonly settings: Core['loginSettings'];
   readonly clock: Clock;
   readonly persons: PersonLogins;
   readonly origins: Origins;
@@ -58,10 +60,21 @@ export class ComputerLogin {
 
   /** Logs a browser in, and keeps its account. */
   async start(request: FastifyRequest): Promise<{ readonly cookies: string[]; readonly account: Account | undefined }> {
-    const { clock, persons } = this.#options;
     const account = await this.#accountIn(request);
-    const cookie = this.#write({ expiresAt: Math.floor(clock.wall() + HTTP_SESSION_LIFE_MS), boundTo: account?.id });
-    return { account, cookies: account ? [cookie] : [cookie, persons.forget()] };
+    const cookie = this.startFor(account);
+    return { account, cookies: account ? [cookie] : [cookie, this.#options.persons.forget()] };
+  }
+
+  startFor(account: Account | undefined): string {
+    const expiresAt = Math.floor(this.#options.clock.wall() + HTTP_SESSION_LIFE_MS);
+    return this.#write({ expiresAt, boundTo: account?.id });
+  }
+
+  /** Ends the login of every browser but this one. */
+  async endOthers(request: FastifyRequest): Promise<string[]> {
+    const grant = this.#read(request);
+    await this.#options.settings.renewLoginSalt();
+    return grant ? [this.#write(grant)] : [];
   }
 
   /** Whether the browser keeps the login when this account logs in. */
@@ -123,7 +136,7 @@ export class ComputerLogin {
 
   #encode({ expiresAt, boundTo }: Grant): string {
     const suffix = boundTo === undefined ? '' : `.${boundTo}`;
-    return `${expiresAt}.${this.#sign(`session ${expiresAt}${suffix}`)}${suffix}`;
+    return `${expiresAt}.${this.#sign(`session${this.#options.settings.loginSalt} ${expiresAt}${suffix}`)}${suffix}`;
   }
 
   /** Signing with the token lets logins survive a restart, without revealing the token. */

@@ -28,6 +28,7 @@ import { ratingHandlers } from './ratings.ts';
 import { recommendationHandlers } from './recommendations.ts';
 import { backupHandlers } from './backups.ts';
 import { recoveryHandlers } from './recovery.ts';
+import { replacementHandlers } from './replacement.ts';
 import { rendererHandlers } from './renderers.ts';
 import { scrobblingHandlers } from './scrobbling.ts';
 import { searchHandlers } from './search.ts';
@@ -67,6 +68,7 @@ export const handlers: Handlers<Api> = {
   ...ratingHandlers,
   ...recommendationHandlers,
   ...recoveryHandlers,
+  ...replacementHandlers,
   ...backupHandlers,
   ...backupDiskHandlers,
   ...rendererHandlers,

@@ -6,7 +6,7 @@ import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 import { command, DEFAULT_COMMAND } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { EXPIRED_LINK } from '../../../lib/text/http-address.ts';
+import { ALLOWED_PHONE, EXPIRED_LINK } from '../../../lib/text/http-address.ts';
 import { hostnameOf } from '../auth/origins.ts';
 import { networkTagsOf } from '../network-tags.ts';
 
@@ -53,6 +53,13 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     return { ok: true };
   },
 
+  'POST /api/logout/others': async ({ core, access, request, reply }) => {
+    reply.header('set-cookie', await access.logOutOthers(request));
+    // This event makes open pages and streams check their logins.
+    reply.raw.once('close', () => core.emit('network'));
+    return { ok: true };
+  },
+
   'GET /api/session': async ({ core, access, outsiders, request, reply }) => {
     const visitor = await access.visitorOf(request);
     const account = visitor.kind === 'person' ? visitor.account : undefined;
@@ -78,13 +85,23 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
 
   'POST /api/login-link': async ({ access, request }) => {
     const visitor = await access.visitorOf(request);
-    return access.createLoginLink(visitor.kind === 'person' ? visitor.login : undefined);
+    return access.createLoginLink(
+      visitor.kind === 'person' ? { login: visitor.login, withComputer: false } : undefined,
+    );
+  },
+
+  'POST /api/login-link/computer': async ({ core, access, request }) => {
+    const visitor = await access.visitorOf(request);
+    // Without the account, the link would give more than this browser has: a view of everyone's private data.
+    const login = visitor.kind === 'person' ? visitor.login : undefined;
+    const link = access.createLoginLink({ login, withComputer: true, page: `/house${ALLOWED_PHONE}` });
+    return { ...link, host: hostName(core.id) };
   },
 
   'POST /api/login-link/own': async ({ access, request }) => {
     const visitor = await access.visitorOf(request);
     if (visitor.kind !== 'person')
       throw new PeerError('BAD_USAGE', 'log in with your name and password to get this link');
-    return access.createLoginLink(visitor.login);
+    return access.createLoginLink({ login: visitor.login, withComputer: false });
   },
 };

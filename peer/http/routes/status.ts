@@ -19,7 +19,8 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
 
   'GET /api/status': async ({ core, access, request }) => {
     await (await core.session()).reachability.refresh();
-    const status = await core.status();
+    const mayReplace = await core.replacement.subject();
+    const status = { ...(await core.status()), ...(mayReplace && { mayReplace }) };
     if (!status.copies || (await access.managesComputer(request))) return status;
     return { ...status, copies: withoutFolderNames(status.copies) };
   },

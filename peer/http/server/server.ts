@@ -67,7 +67,7 @@ export async function openHttp({
     servesPageAt: async (address) => (await core.session()).neighbours.webPages.has(address),
     names,
   });
-  const access = new Access({ token: core.token, clock, persons, origins });
+  const access = new Access({ token: core.token, settings: core.loginSettings, clock, persons, origins });
   const running = new OpenResponses(core, clock);
   const outsiders = new Outsiders(core, running);
   const events = new EventStreams(core);
@@ -188,6 +188,8 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
       // Music and events end with the login. A change gets its answer even if it ends the login, as a new password
       // does.
       if (visitor.kind === 'person' && method === 'GET') running.add(reply.raw, await persons.runningOf(visitor.login));
+      if (visitor.kind === 'machine' && method === 'GET' && access.computer.isSent(request))
+        running.add(reply.raw, { endsAt: 0, counts: () => access.managesComputer(request) });
       if (method === 'POST' && !route.uncounted) access.countChange(request);
     },
     handler: async (request, reply) => {

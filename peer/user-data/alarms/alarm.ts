@@ -67,6 +67,17 @@ const alarmChange = (alarm: Alarm): Change => ({
 export const withPlaylistId = (music: string, newId: (id: PlaylistId) => PlaylistId | undefined): string =>
   music.replace(/(?<=^playlist:).+/, (id) => newId(id as PlaylistId) ?? id);
 
+interface SpeakerMove {
+  readonly from: DeviceId;
+  readonly to: DeviceId;
+  readonly name: string;
+}
+
+function withSpeaker(alarm: Alarm, { from, to, name }: SpeakerMove): Alarm {
+  const moved = alarm.device === from ? { ...alarm, device: to, deviceName: name } : { ...alarm, fallback: to };
+  return moved.device === moved.fallback ? { ...moved, fallback: null } : moved;
+}
+
 const empty = () => ({
   alarms: new Map<string, Alarm>(),
   rings: new Map<string, Ring & AlarmKey>(),
@@ -119,6 +130,12 @@ export const alarms = defineKind({
           if (of(profile).length >= ALARMS_MAX && !of(profile).some(({ id }) => id === alarm.id))
             throw new PeerError('TOO_LARGE', `you can have up to ${ALARMS_MAX} alarms; remove one first`);
           return writer.write([...writer.introduce(who), alarmChange({ ...alarm, profile, setAtMs: writer.wall() })]);
+        }),
+      /** Unlike `save`, this keeps the schedule, so an alarm that has had its one ring stays off. */
+      moveSpeaker: (move: SpeakerMove, mayChange: (alarm: Alarm) => boolean): Promise<Acknowledgement> =>
+        writer.inTurn('alarms', () => {
+          const affected = all().filter(({ device, fallback }) => device === move.from || fallback === move.from);
+          return writer.write(affected.filter(mayChange).map((alarm) => alarmChange(withSpeaker(alarm, move))));
         }),
       remove: (key: AlarmKey) => writer.inTurn('alarms', () => writer.write([{ key: alarmKey(key), value: null }])),
       /** @param change sees the current ring, and returns undefined to leave it alone */

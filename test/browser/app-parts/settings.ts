@@ -1,17 +1,8 @@
 // The settings: finishing a house that was left without an owner, music apps, and the language.
-import type { Page } from 'playwright-core';
-import { encode } from 'uqr';
 import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { appTest } from './app-test.ts';
+import { modulesOf, modulesOn } from './qr-codes.ts';
 import { REFUSED, visit } from './visitor.ts';
-
-/** Dark modules of the QR code on the page, as 'column row'. */
-const modulesOn = async (page: Page): Promise<string[]> => {
-  const drawn = await page.locator('.qr-code path').last().getAttribute('d');
-  return [...(drawn ?? '').matchAll(/M(\d+ \d+)/g)].map(([, place]) => place as string);
-};
-const modulesOf = (text: string): string[] =>
-  encode(text, { border: 4 }).data.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? [`${x} ${y}`] : [])));
 
 appTest('someone becomes the owner of a private house that has none, and lets a music app in', async (t, watch) => {
   const page = await watch.open();

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import { renderUnicodeCompact } from 'uqr';
 import { Client } from '../../../bin/client.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { parseSoundCards } from '../../../peer/core/this-computer/sound-cards.ts';
@@ -89,6 +90,8 @@ t.test('a real process follows the speaker setting, and ends with stop', async (
     const { stdout, stderr } = await run('login');
     const [named = '', numeric = ''] = stderr.match(/http:\S+/g) ?? [];
     t.match(named, /^http:\/\/sp-\w+\.local:/, "the computer's own name comes first");
+    t.ok(stderr.includes(renderUnicodeCompact(named)), 'and is also a QR code');
+    t.match(stdout, /^http\S+\n$/);
     t.match(numeric, /^http:\/\/localhost:/);
     for (const link of [/http\S+/.exec(stdout)?.[0] ?? '', numeric])
       t.equal((await fetch(link, { redirect: 'manual' })).status, 303);

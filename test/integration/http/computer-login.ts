@@ -152,3 +152,42 @@ t.test('a cookie from release 0.3 still works, and logging in does not extend it
   await clock.skip(60_000);
   t.equal(await loginsOf(browser), 'Anna');
 });
+
+const codeOf = async (browser: Browser): Promise<string> =>
+  (await browser.ask('/api/login-link/computer', {})).json.url;
+
+async function scanned(peer: Peer, code: string): Promise<Browser> {
+  const phone = new Browser(peer.httpUrl);
+  await phone.send(code);
+  return phone;
+}
+
+t.test('a code gives one phone the logins of the browser that shows it, and no more', async (t) => {
+  const peer = await closedPeer(t, FAMILY);
+  t.equal(await loginsOf(await scanned(peer, await codeOf(await linked(peer)))), 'computer');
+  const ben = await linked(peer, 'Ben');
+  const [code, unused] = [await codeOf(ben), await codeOf(ben)];
+  const phone = await scanned(peer, code);
+  t.equal(await loginsOf(phone), 'Ben and computer');
+  t.equal(await loginsOf(await scanned(peer, code)), 'none');
+  await ben.ask('/api/logout', {});
+  t.equal(await loginsOf(phone), 'none');
+  t.equal(await loginsOf(await scanned(peer, unused)), 'none');
+});
+
+t.test('logging out other browsers ends their logins, streams and codes, also after a restart', async (t) => {
+  const where = await home(t);
+  const peer = await closedPeer(t, FAMILY, where);
+  const browsers = [await linked(peer, 'Anna'), await linked(peer), await linked(peer, 'Ben')] as const;
+  const unused = await codeOf(browsers[1]);
+  const ended = t.rejects((await browsers[1].send('/api/events')).text());
+  await browsers[0].ask('/api/logout/others', {});
+  await ended;
+  const expected = ['Anna and computer', 'none', 'Ben'];
+  t.strictSame(await Promise.all(browsers.map(loginsOf)), expected);
+  t.equal(await loginsOf(await scanned(peer, unused)), 'none');
+  t.equal((await asMachine(peer, '/api/folders')).status, 200);
+  await peer.stop();
+  const { httpUrl } = await startPeerOf(t, where);
+  t.strictSame(await Promise.all(browsers.map((browser) => loginsOf(browser.at(httpUrl)))), expected);
+});

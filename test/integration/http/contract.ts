@@ -19,6 +19,8 @@ import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { demoPower } from '../../fixtures/demo-power.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { lostHouse } from '../../fixtures/lost-house.ts';
 import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { computer } from '../../fixtures/computer.ts';
@@ -338,6 +340,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/leave', { body: { leaving: false } });
   await api('POST /api/network/set', { body: { copies: 2 } });
   await api('POST /api/login-link');
+  await api('POST /api/login-link/computer');
+  await api('POST /api/logout/others');
   await api('POST /api/demo/power', { body: { computer: SIMULATED, isOn: true } });
   await api('GET /api/house/:id/off', { params: { id: peer.core.id } });
 
@@ -357,7 +361,14 @@ t.test('every JSON route answers, as its schema says', async (t) => {
     () => peer.core.status(),
     ({ members }) => members.length > 0,
   );
+  await settled(peer, visitor);
   await visitor.stop();
+  const gone = { peer: visitor.core.id };
+  await eventually(async () => (await peer.core.session()).members.isOnline(gone.peer), false);
+  await api('POST /api/replacement/decline', { body: gone });
+  await api('POST /api/replacement', { body: { ...gone, to: (await home(t)).music } });
+  await eventually(async () => (await api('GET /api/replacement'))?.state, 'checked');
+  await api('POST /api/replacement/finish', { body: { ...gone, missing: 0 } });
   await api('POST /api/forget', { body: { peer: visitor.core.id } });
 
   // Scrobbling.

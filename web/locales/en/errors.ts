@@ -44,6 +44,7 @@ const badBackup = {
 
 const byRoute = {
   'POST /api/demo/power': { BUSY: 'Some songs have no copy yet. Try again in a moment.' },
+  'POST /api/replacement/finish': { FORBIDDEN: 'Log in as an owner, then try again.' },
   'POST /api/login': { FORBIDDEN: 'Incorrect name or password.' },
   'POST /api/party/enter': {
     FORBIDDEN: 'This invitation has expired. Ask someone at the party for a new one.',

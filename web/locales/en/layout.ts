@@ -48,7 +48,7 @@ export const frame = {
 
 export const expiredLink = {
   title: 'That link has expired or was already used.',
-  more: 'To get a new one, run this on the computer:',
+  more: 'To get a new one, select Settings > Advanced > Allow a phone on the computer, or run this there:',
 };
 
 export const movedBanner = {

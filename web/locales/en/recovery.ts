@@ -79,3 +79,30 @@ export const recovery = {
   unverified: (files: number): string => `Files that couldn’t be checked for damage: ${number(files)}.`,
   others: (files: number): string => `And ${number(files)} more.`,
 };
+
+export const replacement = {
+  question: (old: string): string => `Does this replace ${old}?`,
+  lastSeen: (day: string): string => `Last seen: ${day}.`,
+  about: (old: string, own: string): string =>
+    `If ${old} is gone for good, ${own} can restore its music and take over its alarms.`,
+  no: 'No',
+  yes: 'Yes, it’s gone for good',
+  folderMore: 'Files keep their original names, and nothing is overwritten. The folder is shared with your house.',
+  ownAlarms: 'Only your own alarms move. Other people need to choose a new speaker for theirs.',
+  title: (old: string): string => `Replacing ${old}`,
+  stopped: 'The replacement was interrupted.',
+  verifying: (songs: number): string => `Verifying… ${common.songs(songs)} so far.`,
+  verified: (songs: number): string => `Verified ${common.songs(songs)}.`,
+  pending: (songs: number): string =>
+    `${common.songs(songs)} can still be restored. Turn on your other computers, then continue.`,
+  needsSpeaker: (own: string): string => `Turn on ${own}’s speaker so that the alarms can ring`,
+  again: 'Continue',
+  keep: (old: string): string => `Keep ${old}`,
+  forget: (old: string): string => `Forget ${old}`,
+  nothingMissing: 'None of its songs are missing.',
+  acceptMissing: (songs: number): string =>
+    `No computer has a copy of ${common.songs(songs)}, which will leave your library. If you have a backup disk, restore from it first.`,
+  resets: (own: string, old: string): string =>
+    `Anyone who uses ${own} can then reset the passwords that ${old} could.`,
+  done: (own: string, old: string): string => `${own} has replaced ${old}.`,
+};

@@ -43,6 +43,7 @@ const badBackup = {
 
 export const routeErrors: Texts['routeErrors'] = {
   'POST /api/demo/power': { BUSY: 'Algunas canciones aún no tienen copia. Inténtalo de nuevo en un momento.' },
+  'POST /api/replacement/finish': { FORBIDDEN: 'Inicia sesión como propietario y vuelve a intentarlo.' },
   'POST /api/login': { FORBIDDEN: 'El nombre o la contraseña son incorrectos.' },
   'POST /api/party/enter': {
     FORBIDDEN: 'Esta invitación ha caducado. Pide una nueva a alguien de la fiesta.',

@@ -47,7 +47,7 @@ export const frame: Texts['frame'] = {
 
 export const expiredLink: Texts['expiredLink'] = {
   title: 'Ese enlace ha caducado o ya se ha usado.',
-  more: 'Para obtener otro, ejecuta esto en el ordenador:',
+  more: 'Para obtener otro, elige Ajustes > Avanzado > Autorizar un móvil en el ordenador, o ejecuta allí esto:',
 };
 
 export const movedBanner: Texts['movedBanner'] = {

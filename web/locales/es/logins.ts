@@ -7,12 +7,26 @@ export const logins: Texts['logins'] = {
   neededByOwner: (computer) =>
     `La necesitas para elegir carpetas en ${computer}, reparar archivos y usar copias de seguridad.`,
   askOwner: 'Un propietario puede ayudarte.',
-  steps: (computer) => `Ejecuta esto en ${computer} y abre el enlace de acceso que aparece:`,
+  whereToScan: (computer) =>
+    `En el navegador donde configuraste ${computer}, elige Ajustes > Avanzado > Autorizar un móvil y escanea el código con este dispositivo.`,
+  steps: (computer) => `¿No tienes ese navegador? Ejecuta esto en ${computer} y abre el enlace de acceso que aparece:`,
   stepsWithMenu: (computer) =>
-    `Abre spotify-peer desde el menú de aplicaciones de ${computer}, o ejecuta allí esto y abre el enlace de acceso que aparece:`,
+    `¿No tienes ese navegador? Abre spotify-peer desde el menú de aplicaciones de ${computer}, o ejecuta allí esto y abre el enlace de acceso que aparece:`,
   allows: (computer) =>
     `Este dispositivo la tiene, así que puede administrar ${computer} y exportar los datos de todos.`,
   onlyWith: (name) => `Solo funciona mientras ${name} tenga la sesión iniciada.`,
+  allowPhone: 'Autorizar un móvil',
+  scan: (computer) =>
+    `Quien escanee este código podrá administrar ${computer} y exportar los datos de todos. Sirve una vez y caduca en 15 minutos.`,
+  alsoAs: (name) => `También inicia la sesión de ${name} en el móvil.`,
+  qrCode: 'Código QR del enlace de acceso',
+  otherCode: 'Probar otra dirección',
+  numeric: (computer) =>
+    `Si ${computer} no tiene siempre esta dirección, elige «Quitar de este dispositivo» en el móvil al terminar.`,
+  logOutOthers: 'Cerrar otras sesiones',
+  othersLoseIt: (computer) => `Los demás navegadores pierden la sesión de ${computer} y los códigos sin usar caducan.`,
+  accountsStay: 'Cada persona conserva su propia sesión hasta que cambie su contraseña.',
+  othersLoggedOut: 'Ahora solo este navegador tiene la sesión.',
   remove: 'Quitar de este dispositivo',
   logIn: 'Iniciar sesión con tu nombre',
   logInMore:

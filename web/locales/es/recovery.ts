@@ -81,3 +81,27 @@ export const recovery: Texts['recovery'] = {
   unverified: (files) => `Archivos que no se han podido verificar: ${number(files)}.`,
   others: (files) => `Y ${number(files)} más.`,
 };
+
+export const replacement: Texts['replacement'] = {
+  question: (old) => `¿Quieres sustituir a ${old}?`,
+  lastSeen: (day) => `Última conexión: ${day}.`,
+  about: (old, own) => `Si ${old} no va a volver, ${own} puede restaurar su música y encargarse de sus alarmas.`,
+  no: 'No',
+  yes: 'Sí, no va a volver',
+  folderMore: 'Los archivos conservan su nombre y no se sobrescribe nada. La carpeta se comparte con tu casa.',
+  ownAlarms: 'Solo se trasladan tus alarmas. Los demás tienen que elegir otro altavoz para las suyas.',
+  title: (old) => `Sustituyendo a ${old}`,
+  stopped: 'La sustitución se ha interrumpido.',
+  verifying: (songs) => `Verificando… ${common.songs(songs)} hasta ahora.`,
+  verified: (songs) => `Canciones verificadas: ${number(songs)}.`,
+  pending: (songs) => `Aún puedes restaurar ${common.songs(songs)}. Enciende tus otros ordenadores y continúa.`,
+  needsSpeaker: (own) => `Activa el altavoz de ${own} para que suenen las alarmas`,
+  again: 'Continuar',
+  keep: (old) => `Conservar ${old}`,
+  forget: (old) => `Olvidar ${old}`,
+  nothingMissing: 'No falta ninguna de sus canciones.',
+  acceptMissing: (songs) =>
+    `Tu biblioteca perderá ${common.songs(songs)} sin copia en ningún ordenador. Si tienes un disco de copia de seguridad, restáuralo antes.`,
+  resets: (own, old) => `Quien use ${own} podrá restablecer las mismas contraseñas que ${old}.`,
+  done: (own, old) => `${own} ha sustituido a ${old}.`,
+};

@@ -2,17 +2,31 @@
 import type { VNode } from 'preact';
 import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
-import { session } from '../../api/session.ts';
+import { openSession, session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Section } from '../../components/forms/section.tsx';
-import { showError } from '../../components/toast.tsx';
+import { showError, showToast } from '../../components/toast.tsx';
 import { logins as words } from '../../locales/later-texts.ts';
 import { useUsers } from '../../state/users.ts';
+import { allowPhone } from '../../widgets/accounts/allow-phone.tsx';
 import { openLogin } from '../../widgets/accounts/login-sheet.tsx';
 
 const removeComputerLogin = (): void =>
   void apiHere('POST /api/logout', { query: { only: 'computer' } }).then(() => location.reload(), showError);
+
+const logOutOthers = (): void =>
+  askToConfirm({
+    title: words.logOutOthers,
+    text: `${words.othersLoseIt(computerName())} ${session.value?.open ? '' : words.accountsStay}`,
+    action: words.logOutOthers,
+    act: async () => {
+      await apiHere('POST /api/logout/others');
+      await openSession();
+      showToast(words.othersLoggedOut);
+    },
+  });
 
 function HowToGetIt(): VNode {
   const { open, owner, appMenu } = session.value ?? {};
@@ -20,9 +34,10 @@ function HowToGetIt(): VNode {
   return (
     <>
       <p class="soft">
-        {owner ? words.neededByOwner(name) : words.needed(name)} {!open && !owner && words.askOwner}{' '}
-        {(appMenu ? words.stepsWithMenu : words.steps)(name)}
+        {owner ? words.neededByOwner(name) : words.needed(name)} {!open && !owner && words.askOwner}
       </p>
+      <p>{words.whereToScan(name)}</p>
+      <p class="soft">{(appMenu ? words.stepsWithMenu : words.steps)(name)}</p>
       <code>{command()} login</code>
     </>
   );
@@ -37,8 +52,10 @@ function WhatItAllows(): VNode {
         {words.allows(computerName())} {user && words.onlyWith(user.name)}
       </p>
       <div class="line wrap">
+        <Button onClick={() => void allowPhone().catch(showError)}>{words.allowPhone}</Button>
         {!user && accounts.length > 0 && <Button onClick={openLogin}>{words.logIn}</Button>}
         <Button onClick={removeComputerLogin}>{words.remove}</Button>
+        <Button onClick={logOutOthers}>{words.logOutOthers}</Button>
       </div>
     </>
   );

@@ -1,8 +1,12 @@
 // The notices above every page.
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { ErrorBoundary, lazy } from 'preact-iso';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded, offline } from '../../api/offline.ts';
+import { session } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { frame as words } from '../../locales/texts.ts';
 import { ExpiredLink } from './expired-link.tsx';
 import { IndexingBanner } from './indexing-banner.tsx';
@@ -11,6 +15,9 @@ import { NetworkBanner } from './network-banner.tsx';
 import { OtherLibrary } from './other-library.tsx';
 import { StorageBanner } from './storage-banner.tsx';
 import { UnrestrictedBanner } from './unrestricted-banner.tsx';
+
+const loadReplacement = lazyModule(() => import('../setup/replacement.tsx'));
+const Replacement = lazy(() => loadReplacement().then((module) => module.Replacement));
 
 /** Being offline is nothing to worry about for someone who has brought music along. */
 function OfflineBanner(): VNode | null {
@@ -39,6 +46,7 @@ export const Banners = (): VNode =>
       <UnrestrictedBanner />
       <StorageBanner />
       <IndexingBanner />
+      <ErrorBoundary>{session.value?.machine && status.value?.mayReplace && <Replacement />}</ErrorBoundary>
     </>
   ) : (
     <>

@@ -23,17 +23,22 @@ type Selection = Omit<BodyOf<'POST /api/restore'>, 'to'>;
 
 const latest = signal<RestoreJson | null>(null);
 
-function RestoreSheet({ name, selection }: { readonly name: string; readonly selection: Selection }): VNode {
+interface FolderQuestion {
+  readonly name: string;
+  readonly hint: string;
+  /** Default: the first music folder. */
+  readonly folder?: string | null;
+  readonly start: (to: string) => Promise<unknown>;
+}
+
+function RestoreSheet({ name, hint, folder, start }: FolderQuestion): VNode {
   const folders = useQuery('GET /api/folders', {}, []).value.value ?? [];
   const typed = useSignal<string | undefined>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
-  const to = typed.value ?? folders[0]?.path ?? '';
+  const to = typed.value ?? folder ?? folders[0]?.path ?? '~/Music';
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
-    if (
-      !(await attempt(async () => (latest.value = await apiHere('POST /api/restore', { body: { ...selection, to } }))))
-    )
-      return;
+    if (!(await attempt(() => start(to)))) return;
     closeSheet();
     document.getElementById('main')?.scrollIntoView();
   };
@@ -56,7 +61,7 @@ function RestoreSheet({ name, selection }: { readonly name: string; readonly sel
             <option key={path} value={path} />
           ))}
         </datalist>
-        <p class="soft small">{words.folderMore}</p>
+        <p class="soft small">{hint}</p>
         {fault}
         <Button type="submit" class="main" aria-disabled={isBusy}>
           {words.restore}
@@ -66,8 +71,14 @@ function RestoreSheet({ name, selection }: { readonly name: string; readonly sel
   );
 }
 
+export const askForFolder = (question: FolderQuestion): void => openSheet(<RestoreSheet {...question} />);
+
 export const askWhereToRestore = (name: string, selection: Selection): void =>
-  openSheet(<RestoreSheet name={name} selection={selection} />);
+  askForFolder({
+    name,
+    hint: words.folderMore,
+    start: async (to) => (latest.value = await apiHere('POST /api/restore', { body: { ...selection, to } })),
+  });
 
 function Problems({
   reason,
@@ -96,15 +107,16 @@ function Problems({
   );
 }
 
-export function RestoreProgress(): VNode | null {
+/** @param isExpected whether the computer is about to start a restore by itself */
+export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean }): VNode | null {
   const restore = latest.value;
   const isRunning = restore?.state === 'running';
   useEffect(() => {
     // The computer may be restarting, and the next poll tells.
     const poll = (): void => void apiHere('GET /api/restore').then((now) => (latest.value = now), console.warn);
     poll();
-    return isRunning ? pollWhileVisible(poll, POLL_MS) : undefined;
-  }, [isRunning]);
+    return isRunning || isExpected ? pollWhileVisible(poll, POLL_MS) : undefined;
+  }, [isRunning, isExpected]);
   if (restore === null) return null;
   const { state, error, to, shared, songs, bytes, doneBytes, missing, unverified = 0, problems } = restore;
   const done = restore.restored + restore.existing;

@@ -40,6 +40,7 @@ import { createBatteryCheck } from './recommendations/battery.ts';
 import { type OutputLoader, type SpeakerHost, startOutputs } from './speakers/outputs.ts';
 import { createQueueControl } from './speakers/queue-control.ts';
 import { SpeakerLog } from './speakers/speaker-log.ts';
+import { Ffmpeg } from './streaming/ffmpeg/ffmpeg.ts';
 import { OwnNames } from './transport/own-names.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
 
@@ -62,6 +63,7 @@ export class Peer {
   readonly #leftBehind: LeftBehind;
   readonly #current: CurrentNetwork;
   readonly #interfaces: InterfaceWatcher;
+  readonly #ffmpeg = new Ffmpeg();
   /** The latest session that has started. It may have ended since. */
   #latest: Session | undefined;
   #http: HttpServer | undefined;
@@ -178,6 +180,7 @@ export class Peer {
     resources.add(() => this.#ownNames.stop());
     resources.add(() => this.#interfaces.stop());
     resources.add(async () => (await this.#current.settle())?.stop());
+    resources.add(() => this.#ffmpeg.close());
     resources.add(() => this.#music.stop());
     this.#ownNames.start();
     await this.core.lans.start();
@@ -345,6 +348,7 @@ export class Peer {
       known,
       lans: this.core.lans,
       awake: this.core.awake,
+      ffmpeg: this.#ffmpeg,
       allowedRoles: this.#mayHold,
       programs,
       loudnessTuning: this.#options.loudness,
@@ -358,6 +362,10 @@ export class Peer {
         this.core.emit(what, changes);
       },
       wereIn: (id, machines) => former.wereIn(id, { open: settings.openNetworks(network.name).map(storeOf), machines }),
+      onAdopted: () => {
+        const what = 'cannot load the house that this computer has joined';
+        this.#current.restart().catch((error: unknown) => log('trouble', { what, why: messageOf(error) }));
+      },
       onClone: () => {
         const what = 'this computer has the same identity as another one and could not create a new one';
         this.#current.renewIdentity().catch((error: unknown) => log('trouble', { what, why: messageOf(error) }));

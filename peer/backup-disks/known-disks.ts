@@ -57,7 +57,7 @@ export class KnownDisks {
   readonly #registers = new Map<string, HouseDisk>();
   readonly #saves = new SerialQueue();
 
-  /** @param onChange is called when another computer's register has changed, or all are gone */
+  /** @param onChange is called when another computer's register has changed */
   constructor(options: KnownDisksOptions, onChange: () => void) {
     this.#options = options;
     options.replica.listen({
@@ -65,12 +65,6 @@ export class KnownDisks {
       changed: (_, winners) => {
         this.#take(winners);
         if (winners.some(({ origin }) => origin !== options.self)) onChange();
-      },
-    });
-    options.replica.listen({
-      dropped: () => {
-        this.#registers.clear();
-        onChange();
       },
     });
   }

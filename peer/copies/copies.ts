@@ -280,7 +280,7 @@ export class Copies {
       delayMs: machine.graceMs ?? GRACE_MS,
       onError: this.#missingTrouble,
     });
-    replica.listen({ changed: (_, winners) => this.#refresh(winners), dropped: () => this.dropped() });
+    replica.listen({ changed: (_, winners) => this.#refresh(winners) });
     replica.listen({ prefix: COPIES_SETTING, changed: () => this.#readSetting() });
     members.on('online', (peer) => this.#came(peer));
     members.on('offline', (peer) => this.#went(peer));
@@ -428,13 +428,6 @@ export class Copies {
     this.#copying.forgetRefusals();
     this.#options.onRoomChange();
     this.#changed();
-  }
-
-  /** Everything that is replicated is another network's. */
-  dropped(): void {
-    this.keeping.load();
-    this.#readSetting();
-    this.#options.favourites.invalidate();
   }
 
   #came(peer: PeerId): void {

@@ -52,6 +52,7 @@ import { NetworkApi } from './networks/commands.ts';
 import type { CurrentNetwork } from './networks/current.ts';
 import { exposureOf } from './networks/exposure.ts';
 import type { NetworkMigration } from './networks/migration.ts';
+import { resumableAudio } from './resumable-audio.ts';
 import type { Session } from './session/session.ts';
 import { statusOf } from './status.ts';
 import type { ComputerJson } from '../../lib/api/machines.ts';
@@ -403,7 +404,6 @@ export class Core {
         // Elections and handovers reach the log after the members have changed.
         if (winners.some(({ key }) => isEvent(key) && !isUserData(key))) this.emit('members');
       },
-      dropped: () => this.eventLog.over(),
     });
   }
 
@@ -567,10 +567,8 @@ export class Core {
    *  @param options.original true: the exact bytes of a file (`file`, else the first one in SongJson.files). False: the form to
    *  play, which is an MP3 without the pictures in front of its sound.
    *  @param options.from first wanted byte. The file is the same one that the bytes before it came from. */
-  async audio(id: SongId, options: AudioOptions): Promise<AudioSource | null> {
-    const askedAt = this.#options.clock.now();
-    const { streaming } = await this.session();
-    return streaming.audio(id, { ...options, askedAt });
+  audio(id: SongId, options: AudioOptions): Promise<AudioSource | null> {
+    return resumableAudio(this, id, options);
   }
 
   // --- what people made

@@ -124,10 +124,7 @@ export class LoudnessMeter {
         idle: new IdleDetector({ ...tuning, isPlaying: () => false, load: () => 0 }),
       },
     );
-    replica.listen({
-      changed: (_, winners) => this.#refresh(winners),
-      dropped: () => void (this.#canMeasure && this.#begin().catch(onError)),
-    });
+    replica.listen({ changed: (_, winners) => this.#refresh(winners) });
     let reached = '';
     members.on('links', () => {
       if (!this.#canMeasure) return;

@@ -71,10 +71,6 @@ export class CooccurrenceModel {
     if (changed.some(mayChangeModel)) this.#changes += 1;
   }
 
-  dropped(): void {
-    this.#changes += 1;
-  }
-
   /** The model of everything that people did before this call. */
   async current(): Promise<Cooccurrence> {
     const { people } = this.#options;

@@ -56,12 +56,6 @@ export class SavedSounds {
     return this.#options.sounds.refresh(changed);
   }
 
-  /** Every register is gone. A load that is under way may still add some of the old ones. */
-  dropped(): void {
-    this.#hasWithdrawn ||= this.#loading !== undefined && !this.#isLoaded;
-    this.#options.sounds.clear();
-  }
-
   async close(): Promise<void> {
     await this.#loading?.catch(() => undefined);
     await this.#saveIfBehind();

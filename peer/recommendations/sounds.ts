@@ -62,11 +62,6 @@ export class Sounds {
     return this.size > before;
   }
 
-  clear(): void {
-    this.#rows.clear();
-    this.#songs.length = 0;
-  }
-
   /** All described encodings and their numbers, in the same order. */
   get all(): { readonly songs: readonly SongId[]; readonly numbers: Int16Array } {
     return { songs: this.#songs, numbers: this.#numbers.subarray(0, this.size * SOUND_NUMBERS) };

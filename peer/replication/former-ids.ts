@@ -39,10 +39,6 @@ export class FormerIds {
     this.#published = undefined;
   }
 
-  dropped(): void {
-    this.#published = undefined;
-  }
-
   async #read(): Promise<readonly NetworkId[]> {
     const ids = new Set<NetworkId>();
     for await (const operations of this.#store.registers(FORMER_ID_PREFIX)) {

@@ -24,7 +24,7 @@ import type { Change, Delta, RegisterChange } from './transaction.ts';
 import { Transfers } from './transfers.ts';
 
 /** What the replica does not carry out itself. */
-export type NetworkEffect = { readonly kind: 'progress' } | Exclude<ReplicationEffect, { readonly kind: 'arm' | 'read' | 'gather' | 'commit' | 'done' | 'refused' | 'acknowledged' | 'changed' | 'dropped' }>;
+export type NetworkEffect = { readonly kind: 'progress' } | Exclude<ReplicationEffect, { readonly kind: 'arm' | 'read' | 'gather' | 'commit' | 'done' | 'refused' | 'acknowledged' | 'changed' }>;
 
 /** What of the machine's input comes from the network; the time is added here. */
 export type NetworkInput = Untimed<Extract<ReplicationInput, { readonly kind: 'started' | 'beat' | 'operations' | 'asked' | 'answered' | 'linked' | 'gone' | 'behind' | 'pulled' | 'cloned' }>>;
@@ -34,9 +34,7 @@ export interface ReplicaListener {
   /** Limits `changed` to the keys that start with this. */
   readonly prefix?: string;
   /** Registers got other winners, on disk. @param winners the `after` of each change */
-  changed?(changes: readonly RegisterChange[], winners: readonly Operation[]): void;
-  /** Everything is gone: another network has begun. */
-  dropped?(): void;
+  changed(changes: readonly RegisterChange[], winners: readonly Operation[]): void;
 }
 
 export interface ReplicaOptions {
@@ -336,9 +334,6 @@ export class Replica {
       case 'changed':
         this.#notify(effect.changes);
         return;
-      case 'dropped':
-        for (const listener of this.#listeners) listener.dropped?.();
-        return;
       default:
         this.#carryOut(effect);
     }
@@ -349,8 +344,8 @@ export class Replica {
     for (const listener of this.#listeners) {
       const { prefix } = listener;
       const matching = prefix === undefined ? undefined : changes.filter(({ after }) => after.key.startsWith(prefix));
-      if (!matching) listener.changed?.(changes, winners);
-      else if (matching.length > 0) listener.changed?.(matching, matching.map(({ after }) => after));
+      if (!matching) listener.changed(changes, winners);
+      else if (matching.length > 0) listener.changed(matching, matching.map(({ after }) => after));
     }
   }
 

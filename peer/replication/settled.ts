@@ -56,11 +56,6 @@ export class Settled {
     this.#members.delete(peer);
   }
 
-  /** Nothing that was held here is any more. */
-  dropped(): void {
-    for (const peer of this.#members.keys()) this.came(peer);
-  }
-
   beat(peer: PeerId, beat: SettledBeat): void {
     if (!this.#members.has(peer)) this.came(peer);
     const member = this.#members.get(peer) as Progress;

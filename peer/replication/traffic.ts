@@ -70,7 +70,7 @@ export class Traffic {
     });
   }
 
-  carryOut(effect: NetworkEffect): void {
+  carryOut(effect: Exclude<NetworkEffect, { kind: 'dropped' }>): void {
     const { replica, neighbours, reconcile, onNetwork, onClone, trouble } = this.#options;
     switch (effect.kind) {
       case 'multicast':

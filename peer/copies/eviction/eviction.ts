@@ -37,12 +37,19 @@ export interface EvictionOptions {
 export class Eviction {
   readonly #options: EvictionOptions;
   readonly #standings = new Map<Holders, Standing>();
+  #isStopped = false;
 
   constructor(options: EvictionOptions) {
     this.#options = options;
   }
 
-  readonly judge: EvictionClassifier = (payload, incoming) => this.verdictOn(payload, incoming).worth;
+  readonly judge: EvictionClassifier = (payload, incoming) =>
+    this.#isStopped ? 'last' : this.verdictOn(payload, incoming).worth;
+
+  /** Keeps every copy from now on. */
+  stop(): void {
+    this.#isStopped = true;
+  }
 
   /** @param incoming the song that needs the space, if there is one */
   verdictOn(payload: PayloadId, incoming?: PayloadId): Verdict {
@@ -70,6 +77,7 @@ export class Eviction {
 
   /** Deletes a copy because a person emptied the trash. */
   async discard(payload: PayloadId): Promise<void> {
+    if (this.#isStopped) return;
     const library = this.#options.catalog.current;
     const mayBeInLibrary = library?.holders.audiosOf(payload).some((audio) => library.entry(audio)?.exists) ?? true;
     if (verdictOn({ kind: 'emptied', mayBeInLibrary }).worth !== 'last') await this.#options.cache.delete(payload);

@@ -76,7 +76,6 @@ export class UnreadableFiles {
         if (winners.some(({ origin, key, value }) => origin === replica.self && !this.#isAnnounced(key, value)))
           this.#announceAgain();
       },
-      dropped: () => this.#announceAgain(),
     });
     shutdown.addFirst(originals.onChange(() => this.changed()));
   }

@@ -70,12 +70,6 @@ export class Places extends EventEmitter<{ change: [] }> {
     this.present = { layoutOf, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
     this.recent = { layoutOf, includes: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
     replica.listen({ prefix: LAYOUT_KEY, changed: (_, winners) => this.#take(winners) });
-    replica.listen({
-      dropped: () => {
-        this.#published.clear();
-        void this.refresh();
-      },
-    });
     const stopListening = catalog.onChange(() => {
       if (this.#hasSongs || catalog.counts.songs === 0) return;
       this.#hasSongs = true;

@@ -70,7 +70,7 @@ export class OutdatedCopies {
       stopWaiting();
       this.#enqueue(() => this.#load());
     });
-    replica.listen({ changed: (changes) => this.#refresh(changes), dropped: () => this.#clear() });
+    replica.listen({ changed: (changes) => this.#refresh(changes) });
     members.on('offline', (peer) => this.#reviewOwner(peer));
     cache.listen({
       edges: (payload) => {
@@ -104,12 +104,6 @@ export class OutdatedCopies {
     }
     await this.#saved.update({ remove });
     this.#review([...this.#withdrawn.keys()]);
-  }
-
-  #clear(): void {
-    const remove = [...this.#withdrawn.values()];
-    this.#withdrawn.clear();
-    this.#enqueue(() => this.#saved.update({ remove }));
   }
 
   #awaitsDisk({ key, value }: WithdrawnDescription): boolean {

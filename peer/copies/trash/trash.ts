@@ -122,7 +122,7 @@ function wasLeftOut(holdings: readonly Holding[]): boolean {
 
 export class Trash {
   readonly #options: TrashOptions;
-  #emptyings: Emptyings;
+  readonly #emptyings: Emptyings;
   /** The list is made at most once a minute while nothing changes, because every status request asks for it. */
   #listed: { readonly minute: number; readonly songs: readonly DeletedSong[] } | undefined;
   /** Songs whose deletion records or emptyings have changed since they were reviewed. */
@@ -259,15 +259,6 @@ export class Trash {
   load(): void {
     this.#isAllStale = true;
     this.#schedule();
-  }
-
-  /** Everything that is replicated is another network's. */
-  dropped(): void {
-    this.#emptyings = new Emptyings(this.#options);
-    this.#withdrawn.clear();
-    this.#wiped.clear();
-    this.#leftOut.clear();
-    this.load();
   }
 
   /** Call this after the catalog was told about the changes. */

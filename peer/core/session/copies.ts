@@ -73,7 +73,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     },
     onError: trouble('cannot empty the trash'),
   });
-  replica.listen({ changed: (changes) => trash.refresh(changes), dropped: () => trash.dropped() });
+  replica.listen({ changed: (changes) => trash.refresh(changes) });
   shutdown.addFirst(catalog.onChange(() => trash.catalogChanged()));
   shutdown.add(() => trash.settled());
   const outdatedCopies = new OutdatedCopies({

@@ -22,6 +22,7 @@ import type { LoudnessTuning } from '../../loudness/loudness-meter.ts';
 import type { Programs } from '../../services/programs.ts';
 import type { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { SentBytes } from '../../sharing/sent-bytes.ts';
+import type { Ffmpeg } from '../../streaming/ffmpeg/ffmpeg.ts';
 import type { PlaybackGuard } from '../../streaming/playback-guard.ts';
 import type { Known } from '../../transport/known-peers.ts';
 import type { OwnNames } from '../../transport/own-names.ts';
@@ -52,6 +53,7 @@ export interface MachineMusic extends CopiesMachine {
 
 export interface SessionOptions {
   readonly awake: StayAwake;
+  readonly ffmpeg: Ffmpeg;
   readonly settings: Settings;
   readonly name: string;
   readonly programVersion: string;
@@ -83,5 +85,7 @@ export interface SessionOptions {
   readonly wereIn: (network: NetworkId, machines: Iterable<PeerId>) => Promise<boolean>;
   /** Called when another computer has the same identity, so that this one needs a new one. */
   readonly onClone: () => void;
+  /** Called when adopting another network id has discarded the registers, so that the session has to restart. */
+  readonly onAdopted: () => void;
   readonly emit: (what: ApiEventKind, changes?: readonly UserDataChange[]) => void;
 }

@@ -13,6 +13,5 @@ export function fromKnownComputers(
       complete(changes.filter(({ after }) => known.has(after.origin)));
       for (const [origin, vector] of replica.origins) if (vector.size > 0) known.add(origin);
     },
-    dropped: () => known.clear(),
   };
 }

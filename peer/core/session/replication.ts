@@ -45,7 +45,7 @@ export function openSync(context: SessionContext & MemberParts, ownRegisters: Ow
     root: () => replica.root,
     time: () => replica.committedTime,
   });
-  replica.listen({ changed: () => settled.moved(), dropped: () => settled.dropped() });
+  replica.listen({ changed: () => settled.moved() });
   members.on('beat', (peer, beat, isOurs) => {
     // No events will arrive from another network, or from a process that has left.
     if (isOurs && neighbours.presence.lives(peer)) settled.beat(peer, beat);

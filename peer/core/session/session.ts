@@ -58,6 +58,12 @@ export async function startSession(options: SessionOptions, subscribe: (session:
   let session: Session | undefined;
   try {
     const context = await openStores(options, shutdown, (effect) => {
+      if (effect.kind === 'dropped') {
+        // Every part still describes the former network, so no copy may be deleted on its word.
+        session?.copies.eviction.stop();
+        if (!shutdown.hasBegun) options.onAdopted();
+        return;
+      }
       // The last batches are still being written during the shutdown, but are no longer announced.
       if (!shutdown.hasBegun) session?.traffic.carryOut(effect);
     });
@@ -111,7 +117,6 @@ function openParts(context: SessionContext): Session {
     const announcing = settings.copies.verify === false ? verificationOff.announce() : verificationOff.withdraw();
     return announcing.catch(trouble('cannot announce whether files are verified'));
   };
-  replica.listen({ dropped: () => void announceVerification() });
 
   const session: Session = {
     ...memberParts,

@@ -22,6 +22,7 @@ import { audioOf, type AudioRequest, fetchSong, probeSong } from '../../streamin
 import { ChosenEncodings, type StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { ChosenFiles } from '../../streaming/chosen-files.ts';
 import { CueTracks, needsFfmpeg } from '../../streaming/cue/cue-tracks.ts';
+import type { Ffmpeg } from '../../streaming/ffmpeg/ffmpeg.ts';
 import type { PlaybackGuard } from '../../streaming/playback-guard.ts';
 import { Prefetch } from '../../streaming/prefetch.ts';
 import { type RendererFormat, rendererFormatOf, type RendererRequest } from '../../streaming/renderer-format.ts';
@@ -31,6 +32,7 @@ export interface StreamingOptions {
   readonly self: PeerId;
   readonly clock: Clock;
   readonly awake: StayAwake;
+  readonly ffmpeg: Ffmpeg;
   readonly machine: { readonly guard: PlaybackGuard; readonly stats: ExchangeStats };
   readonly cache: NetworkCache;
   readonly catalog: Catalog;
@@ -54,7 +56,7 @@ export class Streaming {
     const { clock, cache, catalog, people, sharing, shutdown, trouble } = options;
     const { sources, payloads, files } = sharing;
     const { chunks } = cache;
-    this.transcoder = new Transcoder(cache.transcoded);
+    this.transcoder = new Transcoder(cache.transcoded, options.ffmpeg);
     this.#chosen = new ChosenFiles({ sources, files });
     this.#cueTracks = new CueTracks(files);
     this.#encodings = new ChosenEncodings({

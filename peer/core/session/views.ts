@@ -130,11 +130,6 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       playlistDeletions.refresh(changes);
       recordDeletions(changes, { ...context, catalog }).catch(trouble('cannot record deleted songs'));
     },
-    dropped: () => {
-      catalog.dropped();
-      playlistDeletions.dropped();
-      people.load();
-    },
   });
   replica.listen(
     fromKnownComputers(

@@ -240,12 +240,15 @@ export class OwnMusic implements MachineMusic {
       ).catalog.loaded;
       const isWhole = await this.#scanner.start();
       if (!isWhole) return; // this machine stops
-      const { ownRegisters, catalog } = await session();
-      await ownRegisters.reconcile();
-      await catalog.settled();
+      let current: Session;
+      do {
+        current = await session();
+        await current.ownRegisters.reconcile();
+        await current.catalog.settled();
+      } while (current !== (await session()));
       this.#scanned = true;
       this.sample.start();
-      log('scanned', { songs: catalog.counts.ownSongs, problems: this.#scanner.progress.problems });
+      log('scanned', { songs: current.catalog.counts.ownSongs, problems: this.#scanner.progress.problems });
       onChange('catalog');
     } catch (error) {
       this.#cannotRead(error);

@@ -4,6 +4,7 @@ import fastify, { type FastifyInstance, type FastifyReply } from 'fastify';
 import { routes } from '../../../lib/api/index.ts';
 import type { RouteName } from '../../../lib/api/request.ts';
 import { type InputPart, type Route, splitRoute } from '../../../lib/api/route.ts';
+import { codeOf } from '../../../lib/errors.ts';
 import type { HttpAddress } from '../../../lib/text/http-address.ts';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../../lib/limits.ts';
 import { type Clock, systemClock } from '../../../lib/time.ts';
@@ -200,7 +201,14 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
       if (who) await access.checkProfile(request, who);
       if (route.audio === undefined) reply.header('cache-control', 'no-store');
       const keptLogin = maySwitchNetwork ? await access.computer.keepAcrossSwitch(request) : undefined;
-      const response = await handle({ ...context, params, query, body, who, request, reply });
+      const respond = async (): Promise<unknown> => handle({ ...context, params, query, body, who, request, reply });
+      const response = await respond().catch(async (error: unknown) => {
+        if (method !== 'GET' || reply.sent || codeOf(error) !== 'CLOSED') throw error;
+        // The session ended during a read, so the next one answers. It may belong to another house.
+        await core.session();
+        await access.check(request, { audience: route.audience, open: core.open });
+        return respond();
+      });
       if (keptLogin) reply.header('set-cookie', await keptLogin());
       return reply.sent ? reply : response;
     },

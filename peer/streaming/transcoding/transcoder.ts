@@ -54,6 +54,7 @@ export class Transcoder {
   readonly #kept: TranscodedSongs;
   readonly #ffmpeg: Ffmpeg;
   readonly #jobs = new Map<string, TranscodeJob>();
+  #isClosed = false;
 
   constructor(kept: TranscodedSongs, ffmpeg = new Ffmpeg()) {
     this.#kept = kept;
@@ -91,7 +92,10 @@ export class Transcoder {
         yield part;
       }
       if (signal.aborted) return;
-      const outcome = await job.outcome;
+      const outcome = await job.outcome.catch((error: unknown) => {
+        if (this.#isClosed) return 'noRoom';
+        throw error;
+      });
       if (outcome !== 'noRoom' && given === job.bytes) return;
       const file = outcome === 'kept' ? this.file(original.song, target) : undefined;
       if (file) return yield* file.read(given, file.bytes, signal);
@@ -129,7 +133,7 @@ export class Transcoder {
     demands: Iterable<Demand>,
     signal: AbortSignal,
   ): AsyncGenerator<Uint8Array, Millis> {
-    await ready?.(signal);
+    if (!this.#isClosed) await ready?.(signal);
     const options = ffmpegArguments({ input: url(), ...from });
     return yield* this.#ffmpeg.run(options, { demands, kbps: from.output.kbps, signal });
   }
@@ -151,9 +155,9 @@ export class Transcoder {
     const name = nameOf(song, target);
     const expectedBytes = estimatedBytes(target, durationMs);
     const open = (): TranscodeJob | undefined => (this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined);
-    const file = open() ? null : await this.#create(name, expectedBytes);
+    const file = open() || this.#isClosed ? null : await this.#create(name, expectedBytes);
     const other = open();
-    if (other || file === null) {
+    if (other || file === null || this.#isClosed) {
       await file?.close();
       return other;
     }
@@ -168,11 +172,10 @@ export class Transcoder {
     return job;
   }
 
-  /** Ends every ffmpeg. */
+  /** Stops writing to the cache. Streams continue without it, because their ffmpeg outlives the session. */
   async close(): Promise<void> {
-    const jobs = [...this.#jobs.values()];
-    await this.#ffmpeg.close();
-    await Promise.all(jobs.map((job) => job.close()));
+    this.#isClosed = true;
+    await Promise.all([...this.#jobs.values()].map((job) => job.close()));
   }
 }
 

@@ -40,11 +40,6 @@ export class DeletionWatcher {
     }
   }
 
-  /** The whole table was dropped, so everything arrives again. */
-  dropped(): void {
-    this.#knownSince.clear();
-  }
-
   settled(): Promise<void> {
     return this.#checks.settled();
   }

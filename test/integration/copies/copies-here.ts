@@ -446,7 +446,7 @@ t.test('an Ogg file, whose payload does not tell its song, is kept like others, 
   await it.describes(ANN, restarted);
   await fillCache(it.cache, restarted.song);
   await isCopied(it, restarted);
-  it.copies.dropped();
+  it.copies.keeping.load();
   for (const { description } of [known, unknown, restarted]) t.equal(await worthOf(it, description), 'ordinary');
   it.here.delete(ANN);
   it.events.emit('offline', ANN);

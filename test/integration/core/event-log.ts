@@ -268,8 +268,6 @@ t.test('a member that has come has passed nothing until it beats, and one that i
   t.equal(settled.time, 0, 'who restarts begins anew');
   settled.beat(BEN, beat(85));
   t.equal(settled.time, 85);
-  settled.dropped();
-  t.equal(settled.time, 0, 'when all that was held is dropped, everybody begins anew');
   settled.gone(BEN);
   settled.beat(BEN, beat(90, 0, ELSEWHERE));
   t.equal(settled.time, 0, 'who beats is here');

@@ -16,7 +16,7 @@ async function retagging(t: Test) {
   const { database, store, replica } = await openReplica(t, OperationStore);
   const clock = new ManualClock();
   const sizes: number[] = [];
-  replica.listen({ changed: (changes) => void sizes.push(changes.length), dropped() {} });
+  replica.listen({ changed: (changes) => void sizes.push(changes.length) });
   const registers = new OwnRegisters({
     replica,
     store,

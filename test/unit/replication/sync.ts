@@ -333,7 +333,7 @@ t.test('a large delta that a full disk stops in the middle goes on at the next s
   const again = await Replica.open(replicaOptions(ben.self, new OperationStore(ben.database, 'home')));
   t.equal(again.salvaged, null, 'nothing is lost');
   again.feed({ kind: 'started' });
-  const done = new Promise<void>((resolve) => again.listen({ changed: () => again.vector(ann.self).size > 0 && resolve(), dropped: () => undefined }));
+  const done = new Promise<void>((resolve) => again.listen({ changed: () => again.vector(ann.self).size > 0 && resolve() }));
   await done;
   t.same([again.vector(ann.self), again.vector(ben.self).size], [ann.replica.vector(ann.self), 1]);
   await again.close();

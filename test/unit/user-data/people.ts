@@ -69,7 +69,7 @@ async function openReplicated(t: Test) {
     onError: (error) => t.fail(String(error)),
     onChange: () => undefined,
   });
-  replica.listen({ changed: (changes) => people.refresh(changes.map(({ after }) => after)), dropped: () => people.load() });
+  replica.listen({ changed: (changes) => people.refresh(changes.map(({ after }) => after)) });
   people.load();
   return { store, replica, people };
 }

@@ -54,7 +54,7 @@ async function computer(t: Test, folder = t.testdir()) {
     },
   };
   let running: Catalog | undefined;
-  replica.listen({ changed: (changes) => running?.refresh(changes.map(({ after }) => after)), dropped: () => {} });
+  replica.listen({ changed: (changes) => running?.refresh(changes.map(({ after }) => after)) });
   const open = (snapshot?: { vectors?: () => any; isDatabaseRepaired?: boolean }): Catalog => {
     const options = snapshot && { snapshot: { path, vectors: () => replica.origins, ...snapshot } };
     const catalog = new Catalog({

@@ -1,7 +1,7 @@
 // The catalog over real registers: who is forgotten and who is back, what is counted, what a few digits find, what is kept.
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { type EpochId, type NetworkId, type PayloadId, type PeerId, randomEpochId, type SongId } from '../../../../lib/ids.ts';
+import { type EpochId, type PayloadId, type PeerId, randomEpochId, type SongId } from '../../../../lib/ids.ts';
 import type { Operation, Value } from '../../../../lib/protocol/operation.ts';
 import { copyKey, encodeCopy, encodeHolding, type FileDescription, holdingKey } from '../../../../lib/music/song.ts';
 import { encodeMarks, markOf, unreadableKey } from '../../../../lib/protocol/unreadable.ts';
@@ -66,7 +66,6 @@ async function world(t: Test): Promise<World> {
       store.isWriting = false;
       catalog.refresh(changes.map(({ after }) => after));
     },
-    dropped: () => catalog.dropped(),
   });
   t.teardown(() => catalog.settled());
   catalog.load();
@@ -116,26 +115,6 @@ t.test("a file that its computer can't read has no owner there, and stays in the
   t.strictSame(await ownersIn(rebuilt), [[BEN], []]);
   for (const { song } of [early, late]) await says(ANN, unreadableKey(song), null);
   t.strictSame(await ownersIn(catalog), [[ANN, BEN], [ANN]]);
-});
-
-// --- networks
-
-t.test('who becomes part of another network shows no song of the one before, and songs of the new one', async (t) => {
-  const { replica, catalog, holds, shown } = await world(t);
-  await holds(ANN, describeFile({ title: 'before' }));
-  t.same(await shown(), ['before']);
-  const network = 'f'.repeat(32) as NetworkId;
-  const dropped = new Promise<void>((resolve) => replica.listen({ changed: () => undefined, dropped: resolve }));
-  replica.feed({
-    kind: 'beat',
-    from: BEN,
-    beat: { kind: 'beat', port: 1, periodMs: 1_000, lamport: 1, root: new Uint8Array(8), head: null, heard: [], asks: false, network, user: true },
-  });
-  await dropped;
-  t.equal(replica.network, network);
-  t.same([await shown(), catalog.counts.songs, replica.origins.size], [[], 0, 0]);
-  await holds(BEN, describeFile({ title: 'after' }));
-  t.same(await shown(), ['after']);
 });
 
 // --- forgetting

@@ -19,7 +19,7 @@ async function newcomer(t: Test, count: number) {
   const { self, store, replica } = await openReplica(t, OperationStore);
   const catalog = new Catalog({ store, self, onError: (error) => t.fail(String(error)) });
   const arrived: Parameters<Catalog['refresh']>[0][] = [];
-  replica.listen({ changed: (changes) => void arrived.push(changes.map(({ after }) => after)), dropped() {} });
+  replica.listen({ changed: (changes) => void arrived.push(changes.map(({ after }) => after)) });
   t.teardown(() => catalog.settled());
   catalog.load();
   await catalog.loaded;

@@ -67,7 +67,7 @@ t.test("every kind of a computer's own registers survives or returns", async (t)
   const kinds = ['holding/computer/name', 'copy/', 'profile/', LEAVING_KEY];
   await eventually(() => missing(laptop, kinds), []);
   const before = await ownKeys(laptop);
-  console.log('# '+before.join(' '));
+  console.log('# ' + before.join(' '));
 
   const old = await adopt(laptop);
   t.not(await laptop.core.session(), old);

@@ -23,19 +23,49 @@ interface Exchange {
   readonly response: Buffer;
 }
 
-const exchange = (call: Exchange['call'], request: Exchange['request'], result: unknown, response: Buffer): Exchange => ({ call, request, result, response });
+const exchange = (
+  call: Exchange['call'],
+  request: Exchange['request'],
+  result: unknown,
+  response: Buffer,
+): Exchange => ({ call, request, result, response });
 const packed = deflateRawSync;
 
 const FOR_ANYONE = [
   exchange(['list'], ['upload-list', []], { uploads: [] }, packed('{"uploads":[]}')),
-  exchange(['offer', 'Anna', [{ path: 'a.mp3', bytes: 3, modifiedMs: 4 }], true], ['upload-offer', ['Anna', packed('[["a.mp3",3,4]]'), true]], null, packed('null')),
-  exchange(['act', { id: 'u1', caller: null }, 'finish'], ['upload', ['u1', null, 'finish']], { id: 'u1' }, packed('{"id":"u1"}')),
-  exchange(['append', REF, { index: 1, offset: 20, bytes: BYTES }], ['upload-bytes', ['u1', 'anna', 1, 20, BYTES]], 23, Buffer.from('23')),
-  exchange(['hasCompanion', SONG, FILE, false], ['verify-companion', [Buffer.alloc(16, 0xcc), Buffer.alloc(16, 0xbb), false]], true, packed('true')),
+  exchange(
+    ['offer', 'Anna', [{ path: 'a.mp3', bytes: 3, modifiedMs: 4 }], true],
+    ['upload-offer', ['Anna', packed('[["a.mp3",3,4]]'), true]],
+    null,
+    packed('null'),
+  ),
+  exchange(
+    ['act', { id: 'u1', caller: null }, 'finish'],
+    ['upload', ['u1', null, 'finish']],
+    { id: 'u1' },
+    packed('{"id":"u1"}'),
+  ),
+  exchange(
+    ['append', REF, { index: 1, offset: 20, bytes: BYTES }],
+    ['upload-bytes', ['u1', 'anna', 1, 20, BYTES]],
+    23,
+    Buffer.from('23'),
+  ),
+  exchange(
+    ['hasCompanion', SONG, FILE, false],
+    ['verify-companion', [Buffer.alloc(16, 0xcc), Buffer.alloc(16, 0xbb), false]],
+    true,
+    packed('true'),
+  ),
   exchange(['changed'], ['upload-changed', []], null, packed('null')),
 ];
 const FOR_THE_HOUSE = [
-  exchange(['undo', 'u1', { isOwner: true, profile: 'anna', undoKey: 'k' }], ['upload-undo', ['u1', true, 'anna', 'k']], done(2, 1), packed('[2,1,null,""]')),
+  exchange(
+    ['undo', 'u1', { isOwner: true, profile: 'anna', undoKey: 'k' }],
+    ['upload-undo', ['u1', true, 'anna', 'k']],
+    done(2, 1),
+    packed('[2,1,null,""]'),
+  ),
   exchange(['kept'], ['upload-kept', []], [KEPT], packed(JSON.stringify([KEPT]))),
   exchange(['discard', [SONG]], ['upload-discard', [packed(`["${SONG}"]`)]], undefined, packed('null')),
   exchange(['knownSongs', 'Anna', 5], ['upload-known', ['Anna', 5]], [FILE], packed(`["${FILE}"]`)),

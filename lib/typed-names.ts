@@ -29,6 +29,14 @@ export function typedName(text: string, { what, charactersMax }: NameOptions): s
 /** The form that is compared. Takes a name as `typedName` or `folded` returns it. */
 export const comparable = (name: string): string => name.toLowerCase().normalize('NFC');
 
+/** Characters that look like a space without being white space: Hangul fillers and the empty Braille pattern. */
+const BLANK = /[\u115f\u1160\u2800\u3164\uffa0]/gu;
+const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/gu;
+
+/** The form in which two names look the same. It is never stored, because emoji and Persian need their joiners. */
+export const visibleForm = (name: string): string =>
+  comparable(folded(name.replace(BLANK, ' ').replace(INVISIBLE, '')));
+
 /** The profile that all browsers share until they choose a name. */
 export const UNNAMED_PROFILE = 'Guest';
 /** The name under which a party's queue and plays are stored. */

@@ -119,6 +119,11 @@ export async function rename(from: string, to: string, options: UserOptions): Pr
 }
 
 export async function remove(name: string, options: UserOptions): Promise<void> {
+  const machine = await Client.local(dataFolder(options));
+  if ((await machine.api('GET /api/session')).open) {
+    const unlisted = await machine.api('POST /api/profiles/remove', { body: { name } });
+    return tellWritten(options, unlisted, printable(`Removed ${name}. The name comes back if someone uses it again.`));
+  }
   const written = await asked(options, (client) => client.api('POST /api/users/remove', { body: { user: name } }));
   tellWritten(
     options,

@@ -86,6 +86,13 @@ export const userRoutes = {
     body: input({ from: personName, to: personName }),
     response: object({ id: text, name: text, acknowledged }),
   },
+  'POST /api/profiles/remove': {
+    summary:
+      "Take a name without playlists or likes off an open network's list until it is used again. Nothing is deleted.",
+    audience: 'member',
+    body: input({ name: personName }),
+    response: WrittenSchema,
+  },
   'GET /api/users': {
     summary: 'List the accounts of a private network. An open network has none.',
     audience: 'listener',

@@ -1,6 +1,5 @@
 // Audio that keeps playing when the session restarts. A source reads through the connections of its own session, so
 // the rest of the song has to come from the next one.
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
@@ -30,7 +29,7 @@ export async function resumableAudio(host: Host, id: SongId, options: AudioOptio
       if (next === session || next.network !== session.network) break;
       const rest = await resumableAudio(host, id, { ...options, etag, from, signal });
       if (rest?.etag === etag) return rest;
-      await sleep(LOOKING.everyMs);
+      await new Promise<void>((resolve) => host.clock.after(LOOKING.everyMs, resolve));
     }
     return undefined;
   };

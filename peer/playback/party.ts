@@ -15,7 +15,7 @@ import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { HouseQueue, Remote } from './remote.ts';
-import { comparable, folded } from '../../lib/typed-names.ts';
+import { comparable, folded, visibleForm } from '../../lib/typed-names.ts';
 
 export interface PartyOptions {
   /** Waits until everything that was written so far is shown. */
@@ -202,7 +202,8 @@ export class Party {
     return people(async ({ party, profiles }) => {
       const who = profiles.named(typed);
       const guests = party.guests();
-      const isTaken = guests.some(({ name }) => comparable(name) === who.profile);
+      profiles.checkDistinct(who.profile);
+      const isTaken = guests.some(({ name }) => visibleForm(name) === visibleForm(who.profile));
       if (isTaken || profiles.isUsed(typed))
         throw new PeerError('EXISTS', `the name ${folded(typed)} is already taken; choose another`);
       if (guests.length >= GUESTS_MAX)

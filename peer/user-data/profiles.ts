@@ -1,7 +1,9 @@
 // The list of all profiles and their names, as a kind of user data. base/aliases.ts describes renames.
 //
-// `profile/<profile>` -> [first name as typed, …]
+// `profile/<profile>` -> [first name as typed, true if it was taken off the list of people, …]
+import { encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import { comparable, folded, UNNAMED_PROFILE } from '../../lib/typed-names.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { aliasChange, type AliasKey, Claims, decodeAlias, parseAliasKey } from './base/aliases.ts';
@@ -9,12 +11,14 @@ import type { StoredNames } from './base/directory.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setOrDelete } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
+import { elementsOf } from './base/privacy-choice.ts';
 import {
   decodeProfile,
   type NamedProfile,
   PARTY,
   parseProfileKey,
   type Profile,
+  profileKey,
   profileNamed,
 } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
@@ -37,6 +41,7 @@ function rename(writer: Writer, who: NamedProfile, typed: string): Promise<Ackno
     const { directory } = writer;
     if ((directory.holderOf(alias) ?? who.profile) !== who.profile)
       throw new PeerError('EXISTS', `the name ${name} is or was someone else's; choose another`);
+    directory.checkDistinct(alias, who.profile);
     const claims = directory.claimsOf(who.profile);
     const earlier = claims.find((claim) => claim.alias === alias);
     if (earlier === undefined && claims.length >= PROFILE_NAMES_MAX)
@@ -44,6 +49,17 @@ function rename(writer: Writer, who: NamedProfile, typed: string): Promise<Ackno
     const claimedAt = earlier?.claimedAt ?? writer.lamport();
     return writer.write([...writer.introduce(who), aliasChange(who.profile, { name, claimedAt })]);
   });
+}
+
+const isUnlisting = (value: Value): boolean => elementsOf(value)[1] === true;
+
+/** Takes a name off the list until it is used again. Nothing is deleted, because anyone in an open house may do this.
+ *  @throws PeerError BAD_USAGE, NOT_FOUND */
+async function unlist(writer: Writer, { profile, name }: NamedProfile): Promise<Acknowledgement> {
+  if (SHARED.includes(profile)) throw new PeerError('BAD_USAGE', `${name} is shared by everyone and cannot be removed`);
+  const firstName = writer.directory.firstNameOf(profile);
+  if (firstName === undefined) throw new PeerError('NOT_FOUND', `there is no person named ${name}`);
+  return writer.write([{ key: profileKey(profile), value: encode([firstName, true]) }]);
 }
 
 export const profiles = defineKind({
@@ -54,13 +70,19 @@ export const profiles = defineKind({
         return profile && { profile };
       },
       move: unchanged,
-      put: ({ firstNames }, { profile }, winners) =>
-        setOrDelete(firstNames, profile, newest(winners, (value) => decodeProfile(profile, value))?.record),
-      facts: (value, { profile }) => ({ profileName: decodeProfile(profile, value) }),
+      put: ({ firstNames, unlisted }, { profile }, winners) => {
+        setOrDelete(firstNames, profile, newest(winners, (value) => decodeProfile(profile, value))?.record);
+        if (newest(winners, isUnlisting)?.record) unlisted.add(profile);
+        else unlisted.delete(profile);
+      },
+      facts: (value, { profile }) => ({
+        profileName: decodeProfile(profile, value),
+        ...(isUnlisting(value) && { unlisted: true }),
+      }),
       sentence: {
         needs: ['profile'],
-        words: ({ profile, profileName = profile }, { deleted }) =>
-          `${deleted ? 'removed' : 'added'} the name ${profileName}`,
+        words: ({ profile, profileName = profile }, { deleted, event }) =>
+          `${deleted || event['unlisted'] ? 'removed' : 'added'} the name ${profileName}`,
       },
     }),
     alias: defineRegister<StoredNames, AliasKey>({
@@ -74,7 +96,7 @@ export const profiles = defineKind({
       },
     }),
   },
-  empty: (): StoredNames => ({ firstNames: new Map(), claims: new Claims() }),
+  empty: (): StoredNames => ({ firstNames: new Map(), claims: new Claims(), unlisted: new Set() }),
   actions: (writer, stored) => {
     const { directory } = writer;
     const idOf = (name: string): Profile => {
@@ -113,6 +135,13 @@ export const profiles = defineKind({
       currentName: (name: string): string => directory.laterNamesOf(idOf(name)).at(-1) ?? name,
 
       wantedBy: (profile: Profile): string | undefined => directory.wantedBy(profile),
+
+      /** @throws PeerError BAD_USAGE, EXISTS for a new name that looks like another */
+      checkDistinct: (name: Profile): void => directory.checkDistinct(name),
+
+      isUnlisted: (profile: Profile): boolean => directory.isUnlisted(profile),
+
+      unlist: (who: NamedProfile): Promise<Acknowledgement> => unlist(writer, who),
 
       rename: async (who: NamedProfile, name: string): Promise<Acknowledgement> => rename(writer, who, name),
     };

@@ -28,6 +28,7 @@ export interface PeopleOptions extends Pick<
   | 'self'
   | 'network'
   | 'hasOlderPeers'
+  | 'isOnline'
   | 'write'
   | 'knowsSong'
   | 'formerAlbums'

@@ -68,6 +68,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   const people: People = openPeople({
     self,
     network: context.network,
+    isOnline: members.isOnline,
     hasOlderPeers: async () => (await queueSupport.lacking(members.online())).length > 0,
     store,
     summaries: new Summaries({ store, vectors: () => replica.origins }),

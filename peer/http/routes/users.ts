@@ -6,7 +6,7 @@
 import type { UserJson, userRoutes } from '../../../lib/api/users.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { shortId } from '../../../lib/ids.ts';
-import { comparable } from '../../../lib/typed-names.ts';
+import { comparable, visibleForm } from '../../../lib/typed-names.ts';
 import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
@@ -112,10 +112,20 @@ async function requireRenameSupport(core: Core): Promise<void> {
   );
 }
 
+const hasCollection = ({ playlists, stars }: People, { profile }: NamedProfile): boolean =>
+  playlists.all(profile).length + stars.count(profile) > 0;
+
+/** A private house lists everyone, because a new account gets the data that is stored under its name. */
+const listed = (core: Core, people: People): NamedProfile[] =>
+  people.profiles
+    .all()
+    .filter((who) => !core.open || !people.profiles.isUnlisted(who.profile) || hasCollection(people, who));
+
 export const userHandlers: Handlers<typeof userRoutes> = {
   'GET /api/profiles': ({ core }) =>
-    core.people(({ accounts, profiles }) =>
-      profiles.all().map(({ profile, name }) => {
+    core.people((people) =>
+      listed(core, people).map(({ profile, name }) => {
+        const { accounts, profiles } = people;
         const isFormer = accounts.hadAccount({ profile }) && accounts.named(name) === undefined;
         const formerNames = profiles.namesOf(profile).filter((one) => comparable(one) !== comparable(name));
         const wanted = profiles.wantedBy(profile);
@@ -134,7 +144,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     return core.people(async (people) => {
       const { profiles, party } = people;
       const who = renamable(core, visitor, people, from);
-      if (party.guests().some(({ name }) => profiles.idOf(name) === profiles.idOf(to)))
+      if (party.guests().some(({ name }) => visibleForm(profiles.idOf(name)) === visibleForm(profiles.idOf(to))))
         throw new PeerError('EXISTS', 'a guest at the party has this name; choose another');
       await requireRenameSupport(core);
       const acknowledged = await profiles.rename(who, to);
@@ -144,6 +154,20 @@ export const userHandlers: Handlers<typeof userRoutes> = {
       return { id: who.profile, name: profiles.nameOf(who.profile), acknowledged };
     });
   },
+
+  'POST /api/profiles/remove': ({ body, core }) =>
+    written(
+      core.people((people) => {
+        if (!core.open) throw new PeerError('BAD_USAGE', "this house is private; remove the person's account instead");
+        const who = people.profiles.named(body.name);
+        if (hasCollection(people, who))
+          throw new PeerError(
+            'EXISTS',
+            `${who.name} has playlists or likes and cannot be removed; rename them instead`,
+          );
+        return people.profiles.unlist(who);
+      }),
+    ),
 
   'GET /api/users': async ({ core, access, request }) => {
     if (core.open) return [];

@@ -13,12 +13,13 @@ import type { WallClock } from '../../../lib/time.ts';
 import { comparable, typedName } from '../../../lib/typed-names.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
+import { aliasChange } from '../base/aliases.ts';
 import { defineKind, defineRegister, type Register } from '../base/kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin } from '../base/merge.ts';
 import { unchanged } from '../base/move.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
-import { accountNames, firstAccountName } from './account-names.ts';
+import { accountNames, firstAccountName, numbered } from './account-names.ts';
 import {
   type AccountId,
   accountKey,
@@ -93,11 +94,18 @@ export interface NewAccount {
   readonly rank: Rank;
   readonly password: string;
   readonly endsAt?: WallClock | undefined;
+  /** Whether an unreachable computer may be creating a namesake. The account then gets a profile of its own, and only
+   *  claims the name, so that the two never share any data. */
+  readonly mayHaveNamesake?: boolean;
+}
+
+export interface StoredInvitation extends InvitationRecord {
+  readonly madeOn: PeerId;
 }
 
 export interface InvitationStore {
   readonly writer: Writer;
-  readonly stored: () => ReadonlyMap<InvitationId, InvitationRecord>;
+  readonly stored: () => ReadonlyMap<InvitationId, StoredInvitation>;
 }
 
 const DAY_MS = 86_400_000;
@@ -115,9 +123,9 @@ interface Shown {
   readonly apps: Map<AccountId, Map<AppId, AppRecord>>;
   readonly days: Map<AccountId, Map<AppId, number>>;
   readonly logouts: Map<AccountId, Map<LoginId, true>>;
-  readonly invitations: Map<InvitationId, InvitationRecord>;
   /** Every computer's record, because the latest may be for an earlier password. */
   readonly joinRecords: Map<AccountId, readonly JoinRecord[]>;
+  readonly invitations: Map<InvitationId, StoredInvitation>;
   /** Logical time of each removal. */
   readonly removed: Map<AccountId, Lamport>;
 }
@@ -248,7 +256,7 @@ export class Accounts {
   /** @param admit may refuse the account just before it is written, and returns changes to write with it
    *  @throws PeerError BAD_USAGE, EXISTS */
   async add(
-    { name: typed, rank, password, endsAt = 0 }: NewAccount,
+    { name: typed, rank, password, endsAt = 0, mayHaveNamesake }: NewAccount,
     admit?: (id: AccountId) => Promise<readonly Change[]>,
   ): Promise<Account> {
     const wanted = profileNamed(typed);
@@ -258,14 +266,18 @@ export class Accounts {
     await this.#writer.inTurn('accounts', async () => {
       const more = (await admit?.(id)) ?? [];
       this.checkFree(typed);
-      const name = this.#nameToStore(wanted);
-      if (!this.#knows(await this.#writer.takeName(name, id), { new: id })) throw nameTaken(wanted.name);
+      const requested = this.#nameToStore(wanted);
+      const name = mayHaveNamesake ? numbered(requested, Number.parseInt(id.slice(0, 6), 16)) : requested;
+      if (!this.#knows(await this.#writer.takeName(requested, id), { new: id })) throw nameTaken(wanted.name);
       // Another computer's account may have arrived while the role was being asked.
       await this.#writer.settled();
       this.checkFree(typed);
       const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt };
       return this.#writer.write([
         ...this.#writer.introduce(profileNamed(name)),
+        ...(mayHaveNamesake
+          ? [aliasChange(profileNamed(name).profile, { name: requested, claimedAt: record.born })]
+          : []),
         ...this.#endedOf(name).map((ended) => this.#removal(ended, name)),
         { key: accountKey(id), value: encodeAccount(record) },
         { key: passwordKey(id), value: encodePassword({ hash, name }) },
@@ -280,6 +292,7 @@ export class Accounts {
   /** @throws PeerError BAD_USAGE, EXISTS if a new account can't have this name */
   checkFree(typed: string): void {
     const wanted = profileNamed(typed);
+    this.#writer.directory.checkDistinct(wanted.profile);
     if (this.named(this.#nameToStore(wanted))) throw nameTaken(wanted.name);
   }
 
@@ -472,7 +485,8 @@ export const accounts = defineKind({
           );
         else if (part === INVITATION_PART) {
           const record = isDeleted(winners) ? undefined : newest(winners, decodeInvitation)?.record;
-          setOrDelete(invitations, account as string as InvitationId, record);
+          const madeOn = (winners[0] as Operation).origin;
+          setOrDelete(invitations, account as string as InvitationId, record && { ...record, madeOn });
         } else setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record);
       },
     }),

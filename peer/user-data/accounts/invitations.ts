@@ -8,7 +8,7 @@ import { INVITATION_LIFE_MS, INVITATIONS_MAX } from '../../../lib/limits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { encodeResetsOn, type Rank, resetKey } from './account-records.ts';
-import type { Account, Accounts, InvitationStore } from './account.ts';
+import type { Account, Accounts, InvitationStore, StoredInvitation } from './account.ts';
 import {
   encodeInvitation,
   INVITATION_HASH_BYTES,
@@ -17,7 +17,7 @@ import {
   type InvitationRecord,
 } from './invitation-records.ts';
 
-export interface Invitation extends InvitationRecord {
+export interface Invitation extends StoredInvitation {
   readonly id: InvitationId;
   /** The account of the owner who created it. */
   readonly owner: Account;
@@ -91,7 +91,7 @@ export class Invitations {
       };
       await writer.write([...replaced.map(deletion), { key: invitationKey(id), value: encodeInvitation(record) }]);
       await writer.settled();
-      return { invitation: { ...record, id, owner }, secret };
+      return { invitation: { ...record, id, owner, madeOn: writer.self }, secret };
     });
   }
 
@@ -119,9 +119,16 @@ export class Invitations {
   /** Creates the account. @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND, ROLE_UNAVAILABLE */
   async accept(secret: string, password: string): Promise<Account> {
     const { writer, accounts } = this.#options;
-    const { id, name, rank, days, owner } = this.find(secret);
+    const { id, name, rank, days, owner, profile, madeOn } = this.find(secret);
+    // Only one side of a split network has the computer that made the invitation, and only that side gets its profile.
+    const mayHaveNamesake = !writer.isOnline(madeOn);
+    if (mayHaveNamesake && writer.directory.holderOf(profile) !== undefined)
+      throw new PeerError(
+        'ROLE_UNAVAILABLE',
+        'the computer that made this invitation is offline; turn it on, or ask an owner for a new invitation',
+      );
     const endsAt = days === 0 ? 0 : Math.floor(writer.wall() + days * DAY_MS);
-    return accounts.add({ name, rank, password, endsAt }, async (account) => {
+    return accounts.add({ name, rank, password, endsAt, mayHaveNamesake }, async (account) => {
       if ((await writer.takeName(`invitation ${id}`, account, { isStrict: true })) !== account) throw notValid();
       await writer.settled();
       this.find(secret);

@@ -4,6 +4,8 @@
 // - A person's first name always means that person.
 // - Any other name means whoever claimed it first.
 // - A person is called by the latest of their names that means them.
+import { PeerError } from '../../../lib/errors.ts';
+import { comparable, PARTY_PROFILE, UNNAMED_PROFILE, visibleForm } from '../../../lib/typed-names.ts';
 import type { Claim, Claims } from './aliases.ts';
 import { type NamedProfile, type Profile, profileNamed } from './profile.ts';
 
@@ -11,6 +13,8 @@ export interface StoredNames {
   /** The name with which each profile was created, as it was typed. */
   readonly firstNames: Map<Profile, string>;
   readonly claims: Claims;
+  /** Profiles that were taken off the list of people. They keep their names and data. */
+  readonly unlisted: Set<Profile>;
 }
 
 export class Directory {
@@ -25,6 +29,28 @@ export class Directory {
 
   isRegistered(profile: Profile): boolean {
     return this.#stored().firstNames.has(profile);
+  }
+
+  isUnlisted(profile: Profile): boolean {
+    return this.#stored().unlisted.has(profile);
+  }
+
+  /** Refuses a new name that only invisible characters tell from someone else's.
+   *  @param taker the person who is renaming, and may correct their own name
+   *  @throws PeerError BAD_USAGE, EXISTS */
+  checkDistinct(name: Profile, taker?: Profile): void {
+    if (this.holderOf(name) !== undefined) return;
+    const visible = visibleForm(name) as Profile;
+    if (visible === '') throw new PeerError('BAD_USAGE', "a person's name needs a visible character");
+    const others = [...this.#stored().firstNames.keys(), this.holderOf(visible)].flatMap((profile) =>
+      profile === undefined || profile === taker
+        ? []
+        : [this.firstNameOf(profile) ?? profile, ...this.laterNamesOf(profile)],
+    );
+    const isShared = [UNNAMED_PROFILE, PARTY_PROFILE].some((one) => comparable(one) === name);
+    const twin = [...others, UNNAMED_PROFILE, PARTY_PROFILE].find((one) => visibleForm(one) === visible);
+    if (twin !== undefined && !isShared)
+      throw new PeerError('EXISTS', `this name differs from ${twin} only by invisible characters; choose another`);
   }
 
   /** The only name that older releases know, and the only one that a person can never lose. */

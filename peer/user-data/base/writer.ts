@@ -33,6 +33,8 @@ export interface WriterOptions {
   readonly network?: Network;
   /** Whether any computer of the network reads only the released format of queues. Default: yes. */
   readonly hasOlderPeers?: () => Promise<boolean>;
+  /** Whether another computer is online. Default: none is. */
+  readonly isOnline?: (peer: PeerId) => boolean;
   /** Writes all changes as one batch. The batch is on this machine's disk when this resolves. */
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
   /** Registers whose keys begin with `prefix`. */
@@ -80,6 +82,10 @@ export class Writer {
   get privateNetwork(): Network | undefined {
     const { network } = this.#options;
     return network?.open ? undefined : network;
+  }
+
+  isOnline(peer: PeerId): boolean {
+    return peer === this.self || this.#options.isOnline?.(peer) === true;
   }
 
   async hasOlderPeers(): Promise<boolean> {
@@ -179,9 +185,13 @@ export class Writer {
     return this.#options.isListeningPrivate(profile);
   }
 
-  /** The change that creates a profile, if nobody has used it yet. The party is nobody. */
+  /** The change that creates a profile if nobody has used it yet, or lists it again. The party is nobody.
+   *  @throws PeerError BAD_USAGE, EXISTS for a new name that looks like another */
   introduce({ profile, name }: NamedProfile): readonly Change[] {
+    if (this.directory.isUnlisted(profile))
+      return [{ key: profileKey(profile), value: encodeProfile(this.directory.firstNameOf(profile) ?? profile) }];
     if (profile === PARTY.profile || this.directory.isRegistered(profile)) return [];
+    this.directory.checkDistinct(profile);
     // A rename can arrive before the profile that it belongs to.
     return [{ key: profileKey(profile), value: encodeProfile(comparable(name) === profile ? name : profile) }];
   }

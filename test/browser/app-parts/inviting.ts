@@ -158,3 +158,23 @@ appTest('an owner invites a person in four taps on a phone, and the link works o
   await button(page, 'More options: Cleo').waitFor({ state: 'detached' });
   t.strictSame((await asMachine(peer, '/api/invitations')).json, []);
 });
+
+appTest('a phone removes a mistyped name in an open house, but not a person with playlists', async (t, watch) => {
+  const { common, people } = labels;
+  const peer = await startPeerOf(t, await home(t));
+  await asMachine(peer, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
+  await peer.core.people(({ privacy, profiles }) => privacy.set(profiles.named('Aan'), 'listening', false));
+  const page = await watch.open(SMALL_PHONE);
+  await visit(page, peer.httpUrl, 'Ana');
+  await page.goto(`${peer.httpUrl}/settings/house`);
+  const remove = async (name: string): Promise<void> => {
+    await button(page, `${common.more}: ${name}`).click();
+    await page.getByRole('menuitem', { name: people.remove(name) }).click();
+  };
+  watch.expect(/409/);
+  await remove('Ana');
+  await page.getByText(people.cannotRemove('Ana')).waitFor();
+  await remove('Aan');
+  await button(page, `${common.more}: Aan`).waitFor({ state: 'detached' });
+  t.strictSame((await asMachine(peer, '/api/profiles')).json, [{ id: 'ana', name: 'Ana' }]);
+});

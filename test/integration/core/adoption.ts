@@ -11,6 +11,7 @@ import { TRUE } from '../../../peer/replication/replication.ts';
 import type { AudioSource } from '../../../peer/streaming/audio-source.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
+import { withFfmpeg } from '../../fixtures/images.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
@@ -45,12 +46,11 @@ async function house(t: Test, { bytes = 70_000, ...options }: Partial<PeerOption
   return { study, laptop, kelp, song: await idOf(laptop, 'Kelp') };
 }
 
-/** Elections and handovers are the history of the former network. */
 async function ownKeys(peer: Peer): Promise<string[]> {
   const keys: string[] = [];
   for await (const operations of (await peer.core.session()).store.registers(''))
     for (const { origin, key, value } of operations) if (origin === peer.core.id && value) keys.push(key);
-  return keys.filter((key) => !/^(election|handover)\//.test(key));
+  return keys;
 }
 
 async function missing(peer: Peer, prefixes: readonly string[]): Promise<string[]> {
@@ -59,19 +59,27 @@ async function missing(peer: Peer, prefixes: readonly string[]): Promise<string[
 }
 
 t.test("every kind of a computer's own registers survives or returns", async (t) => {
-  const { laptop, song } = await house(t);
+  const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => false };
+  const { laptop, song } = await house(t, { loudness });
   await original(laptop, song);
   await asMachine(laptop, '/api/plays', { profile: 'Anna', song, listenedMs: 1_000 });
-  //MORE
+  await asMachine(laptop, '/api/storage', { verify: false });
+  await asMachine(laptop, '/api/storage/disks', { folder: (await home(t)).music });
   await (await laptop.core.session()).ownRegisters.setLeaving(true);
-  const kinds = ['holding/computer/name', 'copy/', 'profile/', LEAVING_KEY];
+  const holdings = [
+    'computer/name',
+    'computer/disks',
+    'disk/',
+    'feature/verification-off',
+    await idOf(laptop, 'Nettle'),
+  ];
+  if (!withFfmpeg.skip) holdings.push('feature/loudness');
+  const kinds = [...holdings.map((name) => `holding/${name}`), 'copy/', 'play/', 'profile/', LEAVING_KEY];
   await eventually(() => missing(laptop, kinds), []);
-  const before = await ownKeys(laptop);
-  console.log('# ' + before.join(' '));
 
   const old = await adopt(laptop);
   t.not(await laptop.core.session(), old);
-  await eventually(() => missing(laptop, [...before, 'holding/former/']), []);
+  await eventually(() => missing(laptop, [...kinds, 'holding/former/']), []);
   t.ok((await laptop.core.session()).ownRegisters.leaving);
 });
 
@@ -141,10 +149,8 @@ t.test("a stream of another computer's song continues at the same byte", async (
   t.ok(Buffer.concat(parts).equals(await readFile(kelp)));
 });
 
-t.test('a transcoded stream continues', async (t) => {
-  const { study, song } = await house(t, { bytes: 20_000_000, cacheBytes: 0 });
-  const formats = await (await study.core.session()).streaming.transcoder.formats();
-  if (!formats.has('mp3')) return void t.pass('ffmpeg is missing', { skip: true });
+t.test('a transcoded stream continues', withFfmpeg, async (t) => {
+  const { study, song } = await house(t, { bytes: 1_500_000, cacheBytes: 0 });
   const play = (): Promise<Response> => fetch(`${study.httpUrl}/api/songs/${song}/audio?transcode=mp3`);
   const interrupted = await play();
   t.equal(interrupted.status, 200);

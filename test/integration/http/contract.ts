@@ -188,6 +188,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/stars/ids', { query: { profile } });
   await api('POST /api/ratings', { body: { profile, song, rating: 4 } });
   await api('POST /api/plays', { body: { profile, song, listenedMs: 1_000 } });
+  await api('POST /api/plays', { body: { profile: 'Typo', song, listenedMs: 1_000 } });
+  await api('POST /api/profiles/remove', { body: { name: 'Typo' } });
   await api('POST /api/skips', { body: { profile, song: other, listenedMs: 10 } });
   await api('GET /api/bookmarks', { query: { profile } });
   await api('GET /api/history/recent', { query: { profile } });

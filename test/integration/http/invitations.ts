@@ -7,6 +7,7 @@ import { type Asked, Browser } from '../../fixtures/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { addPeople, asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
+import { eventually } from '../../fixtures/listener.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -150,6 +151,41 @@ t.test('an invitation works once among all computers, also while its own is off'
   t.strictSame(await namesAt(there, '/api/users'), ['Anna', 'Ben', 'Cleo']);
   const reset = await asMachine(there, '/api/users/password', { user: 'Cleo', password: PASSWORD });
   t.equal(reset.status, 403, 'opening the link on a computer gives it no right to reset the password');
+});
+
+t.test('two people who used one invitation on separated computers keep their own private data', async (t) => {
+  const homes = [await home(t), await home(t)] as const;
+  const maker = await closedPeer(t, { Anna: 'owner' }, homes[0]);
+  await asMachine(maker, '/api/playlists', { profile: 'Ben', name: 'His' });
+  const anna = await browserOf(maker, 'Anna');
+  const [bens, secret] = [await invite(anna, 'Ben'), await invite(anna, 'Ivy')];
+  const other = await startPeerOf(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
+  await arrives(other, secret);
+  const logIn = async (peer: Peer, password: string): Promise<Browser> => {
+    const browser = new Browser(peer.httpUrl);
+    t.equal(await browser.logIn('Ivy', password), 200);
+    return browser;
+  };
+  /** Each Ivy names her private playlist after her password. */
+  const use = async (peer: Peer, name: string): Promise<void> => {
+    t.equal((await accept(peer, secret, name)).json.user.name, 'Ivy');
+    await (await logIn(peer, name)).ask('/api/playlists', { profile: 'Ivy', name, visibility: 'private' });
+    await peer.stop();
+  };
+  await maker.stop();
+  await eventually(async () => (await other.core.session()).members.isOnline(maker.core.id), false);
+  t.match((await accept(other, bens)).json.error, { message: /is offline/ }, 'a name that has data must wait');
+  await use(other, 'the first Ivy');
+  await use(await startPeerOf(t, homes[0]), 'the second Ivy');
+
+  for (const peer of await Promise.all(homes.map((where) => startPeerOf(t, where)))) {
+    await eventually(() => peer.core.people(({ playlists }) => playlists.all().length), 3);
+    t.equal(await check(peer, bens), 200);
+    for (const own of ['the first Ivy', 'the second Ivy']) {
+      const { json } = await (await logIn(peer, own)).ask('/api/playlists');
+      t.strictSame(json.map(({ name }: { name: string }) => name).sort(), ['His', own]);
+    }
+  }
 });
 
 t.test('an invitation survives a restart, and stays out of an open house and of a new key', async (t) => {

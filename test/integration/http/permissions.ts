@@ -134,6 +134,7 @@ const API: Readonly<Record<string, Row>> = {
   // People. The handlers restrict these further; see web-logins.ts.
   'GET /api/profiles': ['guest'],
   'POST /api/profiles/rename': ['member', DRY],
+  'POST /api/profiles/remove': ['member', DRY],
   'GET /api/users': ['guest'],
   'POST /api/users/add': ['member', DRY],
   'GET /api/invitations': ['owner'],

@@ -101,6 +101,14 @@ t.test('records stay compatible with versions that have no filler', async (t) =>
   t.match(await house.party.now(), { link: { party: 'id', key: 'key' }, startedBy: undefined });
 });
 
+t.test("a guest cannot imitate someone's name with invisible characters", async (t) => {
+  const { party } = houseInMemory(t);
+  await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });
+  const key = (await party.now()).link?.key ?? '';
+  await party.enter('Mia', key);
+  for (const name of ['Mia\u200b', 'Guest\u200b']) await t.rejects(party.enter(name, key), { code: 'EXISTS' });
+});
+
 t.test('a party remembers who started it, even after its link changes', async (t) => {
   const { party } = houseInMemory(t);
   await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });

@@ -38,6 +38,7 @@ export const people = {
   removeAsk: (name: string): string => `Remove ${name}?`,
   removeMore: (name: string): string =>
     `${name} will be logged out everywhere, and their music apps will stop working. Their playlists and likes are kept, and come back if you invite the same name again.`,
+  cannotRemove: (name: string): string => `${name} has playlists or likes and can’t be removed. Rename them instead.`,
   removed: (name: string): string => `Removed ${name}`,
   blockExplicit: 'Turn off explicit songs',
   allowExplicit: 'Allow explicit songs',

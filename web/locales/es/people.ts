@@ -39,6 +39,8 @@ export const people: Texts['people'] = {
   removeAsk: (name) => `¿Eliminar a ${name}?`,
   removeMore: (name) =>
     `Se cerrará la sesión de ${name} en todas partes y sus apps de música dejarán de funcionar. Sus listas y sus «Me gusta» se conservan, y los recuperará si vuelves a invitar a alguien con ese nombre.`,
+  cannotRemove: (name) =>
+    `No se puede eliminar a ${name} porque tiene listas o «Me gusta». Puedes cambiarle el nombre.`,
   removed: (name) => `Se ha eliminado a ${name}`,
   blockExplicit: 'Desactivar canciones explícitas',
   allowExplicit: 'Permitir canciones explícitas',

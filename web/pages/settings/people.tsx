@@ -2,6 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { InvitationJson } from '../../../lib/api/invitations.ts';
 import type { UserJson } from '../../../lib/api/users.ts';
+import { codeOf } from '../../../lib/errors.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { api } from '../../api/client.ts';
 import { NOBODY, profiles, session } from '../../api/session.ts';
@@ -17,6 +18,7 @@ import { showToast } from '../../components/toast.tsx';
 import { date } from '../../locales/format.ts';
 import { goPrivate, invitations, people as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { refreshProfiles } from '../../state/profiles.ts';
 import { useUsers } from '../../state/users.ts';
 import { openAddress, openInvite } from '../../widgets/accounts/invite-sheet.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
@@ -30,7 +32,7 @@ import { rankOf } from './me.tsx';
 interface RowProps {
   readonly name: string;
   readonly menu: readonly MenuItem[];
-  readonly children: ComponentChildren;
+  readonly children?: ComponentChildren;
 }
 
 const Row = ({ name, menu, children }: RowProps): VNode => (
@@ -38,7 +40,7 @@ const Row = ({ name, menu, children }: RowProps): VNode => (
     <Person name={name} isBig />
     <span class="setting-text">
       <b dir="auto">{name}</b>
-      <span class="soft small">{children}</span>
+      {children && <span class="soft small">{children}</span>}
     </span>
     {menu.length > 0 && (
       <IconButton
@@ -134,11 +136,33 @@ const MakePrivateButton = ({ text }: { readonly text: string }): VNode => (
   </Button>
 );
 
+async function removeName(name: string): Promise<void> {
+  try {
+    await api('POST /api/profiles/remove', { body: { name } });
+  } catch (error) {
+    if (codeOf(error) !== 'EXISTS') throw error;
+    return showToast(words.cannotRemove(name));
+  }
+  await refreshProfiles();
+  showToast(words.removed(name));
+}
+
+const nameMenu = (name: string): MenuItem[] => [
+  { icon: 'pen', text: words.rename, act: () => openRename({ from: name }) },
+  { icon: 'close', text: words.remove(name), act: () => removeName(name) },
+];
+
 function OpenHouse(): VNode {
   const names = namesBesides([]);
   return (
     <>
-      {names.length > 0 && <p dir="auto">{names.join(', ')}</p>}
+      {names.length > 0 && (
+        <ul>
+          {names.map((name) => (
+            <Row key={name} name={name} menu={nameMenu(name)} />
+          ))}
+        </ul>
+      )}
       <div class="line wrap">
         <InviteButton onClick={openAddress} />
         {session.value?.owner && <MakePrivateButton text={goPrivate.makePrivate} />}

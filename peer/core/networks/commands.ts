@@ -193,6 +193,9 @@ export class NetworkApi {
         throw new PeerError('BAD_USAGE', `nothing was copied, because ${wanted.name} can only be one person here`);
       if (pair) same.push(pair);
     }
+    // In an open house a name is a person, so someone who is named enters as their namesake.
+    const [named] = request.alone && target.network.open && move.only && !request.same ? arrivals : [];
+    if (named?.namesake && !named.isKnown) same.push({ from: named.from.profile, to: named.namesake.profile });
     const separate = arrivals.filter((one) => !same.some((pair) => pair.from === one.from.profile));
     const namesakes = namesakesAmong(separate, target.people);
     await this.#options.current.takeAlong([{ ...move, same }]);

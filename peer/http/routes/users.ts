@@ -115,16 +115,18 @@ async function requireRenameSupport(core: Core): Promise<void> {
 const hasCollection = ({ playlists, stars }: People, { profile }: NamedProfile): boolean =>
   playlists.all(profile).length + stars.count(profile) > 0;
 
-/** A private house lists everyone, because a new account gets the data that is stored under its name. */
-const listed = (core: Core, people: People): NamedProfile[] =>
+const listed = (people: People): NamedProfile[] =>
   people.profiles
     .all()
-    .filter((who) => !core.open || !people.profiles.isUnlisted(who.profile) || hasCollection(people, who));
+    .filter(
+      (who) =>
+        !people.profiles.isUnlisted(who.profile) || people.accounts.hadAccount(who) || hasCollection(people, who),
+    );
 
 export const userHandlers: Handlers<typeof userRoutes> = {
   'GET /api/profiles': ({ core }) =>
     core.people((people) =>
-      listed(core, people).map(({ profile, name }) => {
+      listed(people).map(({ profile, name }) => {
         const { accounts, profiles } = people;
         const isFormer = accounts.hadAccount({ profile }) && accounts.named(name) === undefined;
         const formerNames = profiles.namesOf(profile).filter((one) => comparable(one) !== comparable(name));

@@ -3,6 +3,8 @@ import type { Browser } from 'playwright-core';
 import tap, { type Test } from 'tap';
 import { timeLimit } from '../../fixtures/effort.ts';
 import { openBrowser, shell, withChromium } from '../engine-parts/browser.ts';
+// The labels load asynchronously. Unless every part waits for them, tap may end before the later parts add their tests.
+import './labels.ts';
 import { Watch } from './visitor.ts';
 
 const LOOPBACK = /^(127\.0\.0\.1|\w+\.localhost):\d+$/;

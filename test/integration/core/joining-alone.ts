@@ -37,6 +37,7 @@ t.test('a computer enters with its music alone, and can go back and forth', asyn
 t.test('only the named person comes along, and a forgotten computer gets nothing on a visit', async (t) => {
   const { desk, friend, id, laptop } = await laptopFromFriend(t);
   await protectedSongs(laptop, 2);
+  await desk.api.post('stars', { profile: 'Anna', starred: true, songs: [(await desk.api.get('songs')).songs[0].id] });
   await friend.peer.stop();
   await laptop.api.post('forget', { peer: friend.peer.core.id });
   const join = (code: string, name: string) =>

@@ -63,3 +63,12 @@ t.test('an open house removes a mistyped name without losing any data', async (t
   await peer.core.people(({ privacy }) => privacy.set(profileNamed('anan'), 'listening', false));
   t.strictSame(await namesOn(peer), ['Anan', 'Anna', 'Ben'], 'using the name brings it back');
 });
+
+t.test('a removed name stays off the list when the house goes private', async (t) => {
+  const peer = await startPeerOf(t, await home(t));
+  const { replica } = await peer.core.session();
+  await replica.write([{ key: profileKey(profileNamed('Anan').profile), value: encodeProfile('Anan') }]);
+  t.match(await asMachine(peer, '/api/profiles/remove', { name: 'Anan' }), { status: 200 });
+  await asMachine(peer, '/api/network/close', { owner: { name: 'Anna', password: PASSWORD } });
+  t.strictSame(await namesOn(peer), ['Anna']);
+});

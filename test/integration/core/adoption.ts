@@ -1,16 +1,21 @@
 // Adopting another network id discards the registers and restarts the session. Nothing of the computer's own is lost.
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { Task } from '../../../lib/async/task.ts';
 import { type NetworkId, type PayloadId, type PeerId, randomEpochId, randomId, type SongId } from '../../../lib/ids.ts';
+import { encodeHere, forgetKey, HERE_KEY } from '../../../lib/protocol/forget.ts';
 import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Session } from '../../../peer/core/session/session.ts';
 import type { Peer } from '../../../peer/peer.ts';
+import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { TRUE } from '../../../peer/replication/replication.ts';
 import type { AudioSource } from '../../../peer/streaming/audio-source.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
+import { computer } from '../../fixtures/computer.ts';
+import { writeSong } from '../../fixtures/damage.ts';
 import { withFfmpeg } from '../../fixtures/images.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
@@ -82,6 +87,45 @@ t.test("every kind of a computer's own registers survives or returns", async (t)
   await eventually(() => missing(laptop, [...kinds, 'holding/former/']), []);
   t.ok((await laptop.core.session()).ownRegisters.leaving);
 });
+
+t.test(
+  'analyses, mixes and unreadable folders return, and a forgotten computer stays forgotten',
+  withFfmpeg,
+  async (t) => {
+    const [where, disk] = [await home(t), await home(t)];
+    // An analysis would wait for a minute, and then for the other tests to finish.
+    t.capture(Task.prototype, 'debounce', function (this: Task) {
+      this.request(100);
+    });
+    t.capture(IdleDetector.prototype, 'here', async () => undefined);
+    for (let i = 0; i < 12; i++)
+      await writeFile(
+        join(where.music, `${i}.wav`),
+        wav({ title: `Song ${i}`, artist: `Band ${i}`, album: `Album ${i}`, genre: 'Folk' }, `${i}`, 700_000),
+      );
+    await writeSong(disk, 'Rain');
+    const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => false };
+    const { peer, api } = await computer(t, 'laptop', where, { folders: [where.music, disk.music], loudness });
+    await rename(disk.music, `${disk.music}-away`);
+    await peer.core.folders.rescan();
+    await (
+      await peer.core.session()
+    ).replica.write([
+      { key: forgetKey(randomId()), value: TRUE },
+      { key: HERE_KEY, value: encodeHere(1) },
+    ]);
+    for (const { id } of await songsOf(peer))
+      await api.post('plays', { profile: 'Anna', song: id, listenedMs: 12_000 });
+    const kinds = ['holding/sound/', 'holding/loudness/', 'holding/mix/', 'holding/unreadable/', 'forget/', HERE_KEY];
+    const stillMissing = async (): Promise<string[]> => {
+      await api.get('mixes?profile=Anna');
+      return missing(peer, kinds);
+    };
+    await eventually(stillMissing, []);
+    await adopt(peer);
+    t.same(...(await eventually(stillMissing, [])));
+  },
+);
 
 t.test('the old session evicts nothing more', async (t) => {
   const peer = await startPeerOf(t, await home(t));

@@ -2,7 +2,7 @@
 // clocks only decide between actions made apart. Writes without a time, such as imports, keep their logical order.
 //
 // `<key>/at` -> [wall ms or null, [[origin 16, logical time of an action seen], …], original or null, …]
-// original   -> [logical time, value or null], or [] if the computer has no action of its own
+// original   -> [logical time, value or null]: the computer's own action, if the write only repeats the winner
 //
 // The time has its own register because a removal has no value. It describes only its computer's very next write.
 // Sharing the key's beginning makes older releases guard and move it with the rest of the person's listening.
@@ -35,23 +35,22 @@ export const actionKeyOf = (key: string): string =>
 const writesIn = (winners: Winners): Operation[] =>
   winners.filter(({ key }) => !key.endsWith(TIME_SUFFIX)).sort(latestFirst);
 
-function decodeAction(write: Operation, time: Value): Action[] {
+function decodeAction(write: Operation, time: Value): Action {
   const [at, rows, original] = elementsOf(time);
   const seen = check.list(rows).map((row) => {
     const [origin, lamport] = check.list(row, 2);
     return { origin: check.id<PeerId>(origin), lamport: check.count(lamport) };
   });
   const action = { ...write, seen, at: at === null ? undefined : check.count(at) };
-  if (original === null) return [action];
-  const [lamport, value] = check.list(original);
-  if (lamport === undefined) return [];
+  if (original === null) return action;
+  const [lamport, value] = check.list(original, 2);
   if (value !== null && !(value instanceof Uint8Array)) check.fail('a value');
-  return [{ ...action, lamport: Math.min(check.count(lamport), write.lamport), value: value as Value | null }];
+  return { ...action, lamport: Math.min(check.count(lamport), write.lamport), value: value as Value | null };
 }
 
 /** Each computer's action, the latest in logical time first. @param winners those of a key and of its time */
 function actionsIn(winners: Winners): Action[] {
-  const actions = writesIn(winners).flatMap((write) => {
+  const actions = writesIn(winners).map((write) => {
     const time = winners.find(({ origin, lamport }) => origin === write.origin && lamport === write.lamport - 1);
     return (time?.value && readable(time.value, (value) => decodeAction(write, value))) ?? write;
   });
@@ -101,6 +100,8 @@ export function misleadsOlderReleases(winners: Winners, winner: Action, read: Re
 export function rewrite(winners: Winners, winner: Action, self: PeerId): Change[] {
   const written = writesIn(winners).find(({ origin }) => origin === self);
   const own = actionsIn(winners).find(({ origin }) => origin === self);
-  if (written && written.lamport !== own?.lamport && isSame(written, winner)) return [];
-  return withTime({ key: winner.key, value: winner.value }, own ?? {}, own ? [own.lamport, own.value] : []);
+  // After a change of key, this computer's own action may have yet to return, and a write would erase it.
+  if (!written || !own) return [];
+  if (written.lamport !== own.lamport && isSame(written, winner)) return [];
+  return withTime({ key: winner.key, value: winner.value }, own, [own.lamport, own.value]);
 }

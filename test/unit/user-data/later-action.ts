@@ -144,6 +144,20 @@ t.test('the winner is rewritten once, which does not beat a change that is on it
   t.strictSame([busy.rating(), busy.olderRating()], [3, 3]);
 });
 
+t.test('a computer whose own action has yet to return does not write over it', async (t) => {
+  const [busy, quiet, afterNewKey] = [computer('a'), computer('b'), computer('b')];
+  busy.getBusy();
+  await busy.rate(2);
+  await quiet.rate(5);
+  await meet(busy, quiet);
+  await busy.ratings.concede();
+  afterNewKey.receive(busy.store.all().filter(({ origin }) => origin === busy.self));
+  await afterNewKey.people.settled();
+  await afterNewKey.ratings.concede();
+  await meet(busy, afterNewKey);
+  t.strictSame([afterNewKey.written, busy.rating()], [[], 5]);
+});
+
 t.test('after any order of actions, meetings and rewrites, every release shows the last action', async (t) => {
   for (let seed = 0; seed < 50; seed++) {
     const random = seededRandom(seed);

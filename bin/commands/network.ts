@@ -89,6 +89,8 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   const client = await Client.local(dataFolder(options));
   await confirmMerge(client, asked, options);
   const before = await client.api('GET /api/network');
+  // Open houses share a key, so the former one's computers look like members until their first heartbeats arrive.
+  const former = options.alone ? (await client.status()).members.flatMap(({ id, state, apart }) => (state === 'alive' && apart == null ? id : [])) : [];
   if (asked) await handOverLastCopies(client);
   const network = bring ? await bringData(client, asked || undefined, options) : await client.api('POST /api/network/join', { body: { code: asked, alone: options.alone } });
   await followMovedProfile(client, options);
@@ -105,7 +107,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
     return;
   }
   process.stdout.write(`Joined the ${network.open ? 'open' : 'private'} house ${network.name}\n`);
-  const met = await meet(client);
+  const met = await meet(client, network.open ? former : []);
   process.stdout.write(
     met.length > 0
       ? `Connected to ${met.join(', ')}\n`
@@ -150,14 +152,14 @@ const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   return `Left behind in the previous house: ${userDataCountsText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\nFor one person's only, add: --profile NAME\n`;
 };
 
-const machinesHere = async (client: Client): Promise<string[]> =>
-  (await client.status()).members.filter(({ state, apart }) => state === 'alive' && apart == null).map(({ name, id }) => printable(name || shortId(id)));
+const machinesHere = async (client: Client, except: readonly string[] = []): Promise<string[]> =>
+  (await client.status()).members.filter(({ id, state, apart }) => state === 'alive' && apart == null && !except.includes(id)).map(({ name, id }) => printable(name || shortId(id)));
 
 /** @returns the names of those who are there, as soon as anybody is and has told which network this is, or nobody after a while */
-async function meet(client: Client): Promise<string[]> {
+async function meet(client: Client, except: readonly string[]): Promise<string[]> {
   for (const end = performance.now() + MEET_MS; ; ) {
     const { network } = await client.status();
-    const here = await machinesHere(client);
+    const here = await machinesHere(client, except);
     if ((here.length > 0 && network.id !== '') || performance.now() > end) return here;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }

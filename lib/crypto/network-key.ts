@@ -12,7 +12,7 @@ export interface Network {
   readonly name: string;
   readonly key: Uint8Array;
   readonly open: boolean;
-  /** Where this computer keeps an open network that it entered from another with the same name, and so the same key. */
+  /** The local store of an open network that was entered from another with the same name, and so the same key. */
   readonly store?: string | undefined;
 }
 

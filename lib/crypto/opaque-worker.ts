@@ -6,7 +6,7 @@ import { client, ready, server } from '@serenity-kit/opaque';
 const keyStretching = { 'argon2id-custom': { memory: 32 * 1_024, iterations: 1, parallelism: 1 } };
 
 const steps = {
-  /** One computer plays both sides, because it has just been given the password. */
+  /** Registration runs both sides here, because this computer has just been given the password. */
   register({ password, userIdentifier }: { readonly password: string; readonly userIdentifier: string }) {
     const serverSetup = server.createSetup();
     const started = client.startRegistration({ password });

@@ -44,7 +44,7 @@ export type MarkedThing = Required<Thing> & Mark & { readonly lamport: Lamport }
 
 interface AllMarks {
   readonly things: Map<Profile, Map<string, MarkedThing>>;
-  /** What each computer has written under a mark's key and that of its time, including removals. */
+  /** Each computer's writes under a mark's key and that of its time, including removals. */
   readonly winners: Map<string, Winners>;
   /** The winning actions that older releases don't show, by key. */
   readonly toRewrite: Map<Profile, Map<string, Operation>>;

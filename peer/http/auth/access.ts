@@ -34,7 +34,7 @@ export type Visitor =
   | { readonly kind: 'guest'; readonly name: string; readonly login: string }
   | { readonly kind: 'stranger' };
 
-/** What a login link gives a browser: this computer's login, a person's, or the former bound to the latter. */
+/** A login link's rights: this computer's login, a person's, or the former bound to the latter. */
 interface Link {
   readonly login?: string | undefined;
   readonly withComputer: boolean;

@@ -23,7 +23,7 @@ export interface PeerRequest {
 
 export type RequestTable = Readonly<Record<string, PeerRequest>>;
 
-/** One function for each request of a table. The client and the server have the same shape. */
+/** The functions for a table's requests. The client and the server have the same shape. */
 export type Calls<Table extends RequestTable> = {
   readonly [Name in keyof Table]: (
     params: ReturnType<Table[Name]['params']['decode']>,

@@ -1,4 +1,4 @@
-// One computer moves between two open houses of the same name, which stay separate.
+// Moving a computer between two open houses of the same name, which stay separate.
 import t from 'tap';
 import { computer, protectedSongs } from '../../fixtures/computer.ts';
 import { settled } from '../../fixtures/settled.ts';

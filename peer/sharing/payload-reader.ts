@@ -164,7 +164,7 @@ export class PayloadReader {
     payload,
     payloadBytes,
     isCopy = false,
-    evict = isCopy ? 'trash' : 'wanted',
+    evict = isCopy ? 'trash' : undefined,
     reach,
     signal,
   }: PayloadFill): Promise<boolean> {

@@ -200,7 +200,7 @@ export class SongFetch {
    * Fetches the missing chunks into the cache, starting at `from` and wrapping around.
    * @returns whether the whole song is now cached
    */
-  fill(from: number, { isCopy = false, evict = 'wanted', chunks }: FillOptions = {}): Promise<boolean> {
+  fill(from: number, { isCopy = false, evict, chunks }: FillOptions = {}): Promise<boolean> {
     if (!isCopy) this.#raisePriority();
     // The cache may have evicted the song since the last fill. It accepts chunks again once the file is recreated.
     if (!this.isFilling) this.#cached = undefined;
@@ -295,9 +295,11 @@ export class SongFetch {
 
   // --- the cache
 
-  async #begin(evict: Evictable): Promise<void> {
+  async #begin(allowed: Evictable | undefined): Promise<void> {
     const { payload, payloadBytes } = this.#song;
     const manifest = await this.#manifest.catch(() => undefined);
+    // A song with several providers plays on when one fails, so caching it isn't worth another song's backup copy.
+    const evict = allowed ?? (this.#links.length > 1 ? 'redundantTrash' : 'wanted');
     this.#cached =
       manifest !== undefined &&
       !this.#over.signal.aborted &&

@@ -654,6 +654,23 @@ t.test('a copy takes the place of free and deleted songs only, a resumed one too
   t.strictSame(new Set(begun), new Set(['wanted']));
 });
 
+t.test("playing a song that two computers have doesn't evict another song's backup copy", async (t) => {
+  const [song, backup] = [makeSong(20 * CHUNK_BYTES), makeSong(20 * CHUNK_BYTES)];
+  const root = t.testdir({ holder: {} });
+  const holder = await Machine.make(t, join(root, 'holder'));
+  const listener = await Machine.make(t, join(root, 'listener'), { cacheBytes: 30 * CHUNK_BYTES });
+  await holder.share(song);
+  listener.crowd.links = [link(1, holder), link(2, holder)];
+  await fillCache(listener.cache, backup);
+  listener.cache.judgeWith(() => 'spare');
+  t.ok((await collect(listener.payloads.open(rangeOf(song)))).equals(song.bytes));
+  const range = { payload: song.payload, payloadBytes: song.bytes.byteLength };
+  t.equal(await listener.payloads.fill(range), false);
+  t.ok(listener.cache.complete(backup.payload));
+  listener.cache.judgeWith(() => 'free');
+  t.equal(await listener.payloads.fill(range), true, 'it still replaces a copy that nothing depends on');
+});
+
 t.test('one damaged chunk of an own file comes from elsewhere, and the rest still from the own disk', async (t) => {
   const song = makeSong(20 * CHUNK_BYTES);
   const { listener, holder } = await pair(t, song);

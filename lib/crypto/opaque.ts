@@ -1,4 +1,4 @@
-// OPAQUE (RFC 9807) lets two computers agree on a key if one has a password and the other a record of it. Neither learns
+// OPAQUE (RFC 9807) lets two computers agree on a key if one has a password and the other its record. Neither learns
 // the other's secret. Each step gets a new thread, because stretching a password blocks, and WebAssembly never returns
 // the memory that it took.
 import { once } from 'node:events';

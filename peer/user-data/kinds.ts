@@ -1,6 +1,6 @@
 // The implementation of each kind that lib/user-data/kinds.ts declares.
 import type { KindName, KindWith, RegisterOf } from '../../lib/user-data/kinds.ts';
-import { accounts } from './accounts/account.ts';
+import { accounts } from './accounts/account-registers.ts';
 import { alarmBackup, alarms } from './alarms/alarm.ts';
 import type { Backup } from './base/backup.ts';
 import { bookmarkBackup, bookmarks } from './bookmark.ts';

@@ -1,5 +1,5 @@
 // Adds this computer to a private house on the LAN with an owner's name and password, so that nobody has to type the
-// join code. The password is never sent, and a computer of another house can't pass for the right one (join-attempts.ts).
+// join code. The password is never sent, and another house's computer can't pass for the right one (join-attempts.ts).
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { addAbortSignal } from 'node:stream';

@@ -8,15 +8,11 @@ import { hashPassword, verifyPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable, typedName } from '../../../lib/typed-names.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { aliasChange } from '../base/aliases.ts';
-import { defineKind, defineRegister, type Register } from '../base/kind.ts';
-import { isDeleted, newest, readable, setOrDelete, setWithin } from '../base/merge.ts';
-import { unchanged } from '../base/move.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import { accountNames, firstAccountName, numbered } from './account-names.ts';
@@ -28,12 +24,6 @@ import {
   type AppId,
   appKey,
   type AppRecord,
-  decodeAccount,
-  decodeApp,
-  decodeDay,
-  decodePassword,
-  decodeRemoval,
-  decodeResetsOn,
   encodeAccount,
   encodeApp,
   encodeDay,
@@ -42,32 +32,15 @@ import {
   encodeResetsOn,
   type LoginId,
   logoutKey,
-  type AccountKeyParts,
   OVER,
-  parseResetKey,
-  parserOf,
   passwordKey,
   type Rank,
   removedKey,
-  RESET_PART,
   resetKey,
   type ResetsOn,
 } from './account-records.ts';
-import {
-  decodeInvitation,
-  INVITATION_PART,
-  type InvitationId,
-  type InvitationRecord,
-  parseInvitationKey,
-} from './invitation-records.ts';
-import {
-  bindingOf,
-  decodeJoinRecord,
-  JOIN_PART,
-  type JoinRecord,
-  newJoinRecord,
-  parseJoinKey,
-} from './join-records.ts';
+import { type InvitationId, type InvitationRecord } from './invitation-records.ts';
+import { bindingOf, type JoinRecord, newJoinRecord } from './join-records.ts';
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;
@@ -115,7 +88,7 @@ interface Made extends AccountRecord {
   readonly madeOn: PeerId;
 }
 
-interface Shown {
+export interface Shown {
   /** Removed ones too: their names may still be those of playlists and stars. */
   readonly accounts: Map<AccountId, Made>;
   readonly passwords: Map<AccountId, Uint8Array>;
@@ -418,93 +391,3 @@ export class Accounts {
     });
   }
 }
-
-// --- registers
-
-const register = (options: Omit<Register<Shown, AccountKeyParts>, 'move'>): Register<Shown> =>
-  defineRegister<Shown, AccountKeyParts>({ ...options, move: unchanged });
-
-export const accounts = defineKind({
-  registers: {
-    removed: register({
-      parts: parserOf('removed', 1),
-      // two sides of a cut may both remove a person: the first removal frees the name
-      put: ({ removed }, { account }, winners) => {
-        const times = winners.map(({ value, lamport }) => (value && readable(value, decodeRemoval)?.at) ?? lamport);
-        removed.set(account, Math.min(...times));
-      },
-      facts: (value) => ({ accountName: decodeRemoval(value).name }),
-      sentence: { needs: ['account'], words: ({ accountName = 'an account' }) => `removed ${accountName}` },
-    }),
-    account: register({
-      parts: parserOf('account', 1),
-      // the machine that made the account has written its only register
-      put: ({ accounts: all }, { account }, winners) => {
-        const record = newest(winners, decodeAccount)?.record;
-        setOrDelete(all, account, record && { ...record, madeOn: (winners[0] as Operation).origin });
-      },
-      facts: (value) => {
-        const { name, rank, createdAt } = decodeAccount(value);
-        return { accountName: name, rank, at: createdAt };
-      },
-      sentence: {
-        needs: ['account'],
-        words: ({ accountName = 'somebody', rank = 'person' }) =>
-          `made ${accountName} ${rank === 'owner' ? 'an' : 'a'} ${rank}`,
-      },
-    }),
-    password: register({
-      parts: parserOf('password', 1),
-      put: ({ passwords }, { account }, winners) =>
-        setOrDelete(passwords, account, newest(winners, decodePassword)?.record.hash),
-      facts: (value) => ({ accountName: decodePassword(value).name }),
-      sentence: {
-        needs: ['account'],
-        words: ({ accountName = 'an account' }) => `set the password for ${accountName}`,
-      },
-    }),
-    app: register({
-      parts: parserOf('app', 2),
-      put: ({ apps }, { account, part }, winners) =>
-        setWithin(apps, account, part as AppId, isDeleted(winners) ? undefined : newest(winners, decodeApp)?.record),
-      facts: (value) => ({ label: decodeApp(value).label }),
-      sentence: {
-        needs: ['account'],
-        words: ({ label = 'a music app' }, { deleted }) =>
-          deleted ? `revoked the password for the music app ${label}` : `created a password for the music app ${label}`,
-      },
-    }),
-    'app-day': register({
-      parts: (key) => parserOf('app-day', 2)(key) ?? parseResetKey(key) ?? parseInvitationKey(key) ?? parseJoinKey(key),
-      put: ({ days, successors, invitations, joinRecords }, { account, part }, winners) => {
-        if (part === RESET_PART) setOrDelete(successors, account, newest(winners, decodeResetsOn)?.record);
-        else if (part === JOIN_PART)
-          joinRecords.set(
-            account,
-            winners.flatMap(({ value }) => (value && readable(value, decodeJoinRecord)) ?? []),
-          );
-        else if (part === INVITATION_PART) {
-          const record = isDeleted(winners) ? undefined : newest(winners, decodeInvitation)?.record;
-          const madeOn = (winners[0] as Operation).origin;
-          setOrDelete(invitations, account as string as InvitationId, record && { ...record, madeOn });
-        } else setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record);
-      },
-    }),
-    logout: register({
-      parts: parserOf('logout', 2),
-      put: ({ logouts }, { account, part }) => setWithin(logouts, account, part as LoginId, true),
-    }),
-  },
-  empty: (): Shown => ({
-    accounts: new Map(),
-    passwords: new Map(),
-    successors: new Map(),
-    apps: new Map(),
-    days: new Map(),
-    logouts: new Map(),
-    invitations: new Map(),
-    joinRecords: new Map(),
-    removed: new Map(),
-  }),
-  actions: (writer, shown) => new Accounts(writer, shown),
-});

@@ -1,4 +1,4 @@
-// The OPAQUE record with which an owner adds a computer. Like an invitation, it borrows a prefix that older releases keep
+// The OPAQUE record with which an owner adds a computer. Like an invitation, it uses a prefix that older releases keep
 // out of the log, backups and other networks. Each record has its own server setup, so that computers that write
 // records while they are apart can't invalidate each other's.
 //

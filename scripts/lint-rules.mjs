@@ -80,11 +80,24 @@ const noBareTimer = {
   },
 };
 
+/** Over plain HTTP, the web app keeps a page's path and query in the fragment. */
+const noLocationPath = {
+  /** @param {Context} context */
+  create: (context) => ({
+    /** @param {Node} node */
+    MemberExpression(node) {
+      if (node.object.name === 'location' && ['pathname', 'search'].includes(node.property.name))
+        context.report({ node, message: 'Use currentAddress() from web/storage/address.ts.' });
+    },
+  }),
+};
+
 export default {
   meta: { name: 'project' },
   rules: {
     'no-bare-timer': noBareTimer,
     'no-empty-array-pattern': noEmptyArrayPattern,
+    'no-location-path': noLocationPath,
     'no-wait-for-string': noWaitForString,
   },
 };

@@ -2,10 +2,10 @@
 import { signal } from '@preact/signals';
 import type { ComponentType, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
+import { ErrorBoundary, lazy, Route, Router, useLocation } from 'preact-iso';
 import { Header } from './widgets/layout/header.tsx';
 import { INVITATION_PAGE } from '../lib/text/http-address.ts';
-import { Sidebar, Tabs } from './widgets/layout/sidebar.tsx';
+import { Sidebar } from './widgets/layout/sidebar.tsx';
 import { frame as words } from './locales/texts.ts';
 import { needsLogin, session } from './api/session.ts';
 import { lazyModule } from './components/lazy-module.ts';
@@ -22,6 +22,9 @@ import { useMovedSections } from './state/settings-sections.ts';
 import { Banners } from './widgets/layout/banners.tsx';
 import { pageNeedingComputer } from './components/empty-state.tsx';
 import type { MayWorkOffline } from './components/needs-computer.tsx';
+import { currentAddress } from './storage/address.ts';
+import { AddressProvider } from './components/address-provider.tsx';
+import { Tabs } from './widgets/layout/tabs.tsx';
 
 const WORKS_OFFLINE = { worksOffline: true };
 
@@ -104,6 +107,12 @@ function arrive(): void {
   if (document.activeElement === document.body) document.getElementById('main')?.focus({ preventScroll: true });
 }
 
+/** Following the link would replace the fragment, which may hold the page's address. */
+function skipToPage(event: MouseEvent): void {
+  event.preventDefault();
+  document.getElementById('main')?.focus();
+}
+
 function Page() {
   const { path, query, route } = useLocation();
   useMovedSections();
@@ -162,11 +171,11 @@ function Page() {
 
 export function App() {
   if (session.value === undefined) return <IndexingBanner />;
-  if (session.value.refused || location.pathname === INVITATION_PAGE) {
+  if (session.value.refused || currentAddress().pathname === INVITATION_PAGE) {
     return <ErrorBoundary onError={showError}>{session.value.refused ? <Refused /> : <Invitation />}</ErrorBoundary>;
   }
   if (needsLogin.value || isInvited) {
-    const pageWithoutLogin = { '/music-app': <MusicApp />, '/party': <GuestParty /> }[location.pathname];
+    const pageWithoutLogin = { '/music-app': <MusicApp />, '/party': <GuestParty /> }[currentAddress().pathname];
     return (
       <ErrorBoundary onError={showError}>
         {/* QR codes lead phones without a login to these pages. */}
@@ -182,8 +191,8 @@ export function App() {
     );
   }
   return (
-    <LocationProvider>
-      <a class="unseen" href="#main">
+    <AddressProvider>
+      <a class="unseen" href="#main" onClick={skipToPage}>
         {words.skip}
       </a>
       <div class="frame">
@@ -199,6 +208,6 @@ export function App() {
       <PlayerBar />
       <Tabs />
       <SheetOutlet />
-    </LocationProvider>
+    </AddressProvider>
   );
 }

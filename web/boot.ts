@@ -1,10 +1,10 @@
 // Loads the language before the app, because modules read their texts on import. This script is small and the page
 // preloads the app beside it (see vite.config.ts), so the texts download at the same time as the app.
 import { loadFirstTexts, loadLaterTexts } from './locales/language.ts';
-import { restoreAddress } from './storage/address.ts';
+import { currentAddress, normalizeAddress } from './storage/address.ts';
 
-restoreAddress();
+normalizeAddress();
 
 // Every page but the home page needs the later texts at once.
-if (location.pathname !== '/') void loadLaterTexts();
+if (currentAddress().pathname !== '/') void loadLaterTexts();
 void loadFirstTexts().then(() => import('./main.tsx'));

@@ -1,6 +1,6 @@
 // The entry of the stored app: the whole app in one script, which the launcher runs from the browser's storage.
 import { loadFirstTexts, loadLaterTexts } from './locales/language.ts';
-import { restoreAddress } from './storage/address.ts';
+import { normalizeAddress } from './storage/address.ts';
 import type { OpenPlayer, StoredPlayer } from './storage/launch.ts';
 
 /** The app's style sheets, which vite.config.ts fills in. */
@@ -16,7 +16,7 @@ function loadStyle(): Promise<unknown> {
 
 /** The order matters: modules read their texts on import, and the first page reads the downloads. */
 async function start(stored: StoredPlayer): Promise<ReturnType<OpenPlayer>> {
-  restoreAddress();
+  normalizeAddress();
   await Promise.all([loadStyle(), loadFirstTexts(), loadLaterTexts()]);
   (await import('./offline/start-away.ts')).startAway(stored);
   await import('./state/downloads/downloads.ts');

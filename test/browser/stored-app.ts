@@ -126,9 +126,6 @@ t.test(
     t.notOk((await page.evaluate<string>('JSON.stringify(localStorage)')).includes((await login.json()).pass));
 
     await phone.go('/downloads');
-    await page.evaluate(`Object.defineProperty(document, 'hidden', { value: true });
-      document.dispatchEvent(new Event('visibilitychange'))`);
-    await becomes(phone, 'location.pathname', '/');
     const parked = await page.evaluate<string>('location.hash');
     phone.link.set('refuse');
     await phone.open(`/${parked}`);

@@ -8,24 +8,17 @@ import { useLayoutEffect } from 'preact/hooks';
 interface EntryState {
   /** `below` is the page's own entry, and `above` is the one that was added for dialogs. */
   readonly layer?: 'above' | 'below' | undefined;
-  /** Whether the visit began on this page. */
-  readonly isFirst?: boolean;
 }
 
-const lengthAtStart = history.length;
 const closers = new Set<() => void>();
 
 const entry = (): EntryState => (history.state as EntryState | null) ?? {};
 const setLayer = (layer: EntryState['layer']): void => history.replaceState({ ...entry(), layer }, '');
 
-/** Whether Back leads to another page of the app. */
-export const hasPreviousPage = (): boolean => history.length > lengthAtStart && !entry().isFirst;
-
 function addEntry(): void {
   if (entry().layer === 'above') return;
-  const state = { ...entry(), isFirst: !hasPreviousPage() };
-  history.replaceState({ ...state, layer: 'below' }, '');
-  history.pushState({ ...state, layer: 'above' }, '');
+  setLayer('below');
+  history.pushState({ ...entry(), layer: 'above' }, '');
 }
 
 addEventListener('popstate', () => {

@@ -1,5 +1,5 @@
 // Programmatic navigation.
-import { hasPreviousPage } from './close-on-back.ts';
+import { hasPreviousPage } from '../storage/address.ts';
 
 /** Goes to another page as a link does, so that it begins at its top. */
 export function navigate(path: string): void {

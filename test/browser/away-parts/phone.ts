@@ -15,7 +15,12 @@ const HOST = 'spotify-peer.local';
 
 /** A page script that follows a link inside the app, without loading a page. */
 export const navigateTo = (path: string): string =>
-  `history.pushState(null, '', ${JSON.stringify(path)}), dispatchEvent(new PopStateEvent('popstate'))`;
+  `{
+    const link = Object.assign(document.createElement('a'), { href: ${JSON.stringify(path)} });
+    document.body.append(link);
+    link.click();
+    link.remove();
+  }`;
 
 export class Phone {
   /** Replaced at each restart. */
@@ -54,11 +59,11 @@ export class Phone {
     await this.page.locator('.tabs').waitFor();
   }
 
-  /** Quits the browser, and opens the bare address in a new one. */
-  async restart(): Promise<void> {
+  /** Quits the browser, and opens this address in a new one. */
+  async restart(path = '/'): Promise<void> {
     await this.page.context().close();
     await this.#launch();
-    await this.open();
+    await this.open(path);
   }
 
   async go(path: string): Promise<void> {

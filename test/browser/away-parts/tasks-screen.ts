@@ -60,7 +60,7 @@ export class Screen {
       const value = await read();
       if (holds(value)) return value;
       if (performance.now() < deadline) continue;
-      const page = await this.driver.evaluate('location.pathname + " " + document.body.innerText');
+      const page = await this.driver.evaluate('location.href + " " + document.body.innerText');
       throw new Error(`expected ${claim}, but got ${JSON.stringify(value)} at ${page.replaceAll(/\n+/g, ' | ')}`);
     }
   }

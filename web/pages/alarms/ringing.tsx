@@ -12,6 +12,7 @@ import { showError } from '../../components/toast.tsx';
 import { timeOfDay } from '../../locales/format.ts';
 import { alarms as words } from '../../locales/later-texts.ts';
 import './alarms.css';
+import { currentAddress } from '../../storage/address.ts';
 
 export const rings = signal<readonly RingJson[]>([]);
 const ownRinging = (all: readonly RingJson[]) => all.filter(({ isOwn, snoozedUntilMs }) => isOwn && !snoozedUntilMs);
@@ -20,7 +21,8 @@ export const refreshRings = oneAtATime(async () => {
   const before = rings.peek();
   rings.value = await api('GET /api/alarms/ringing', { query: { profile: profile.peek() } }).catch(() => before);
   const isNew = ownRinging(rings.peek()).length > ownRinging(before).length;
-  if (isNew && location.pathname !== '/alarms' && !document.querySelector('.sheet[open]')) openSheet(<RingingSheet />);
+  if (isNew && currentAddress().pathname !== '/alarms' && !document.querySelector('.sheet[open]'))
+    openSheet(<RingingSheet />);
 });
 
 effect(() => {

@@ -25,6 +25,7 @@ import './welcome.css';
 import { addDevices as devices, inbox, backups, welcome as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
+import { currentAddress } from '../../storage/address.ts';
 
 /** A dark house. The lit windows are the computers that are on. */
 const DarkHouse = ({ lit }: { readonly lit: number }): VNode => (
@@ -113,7 +114,10 @@ export function Welcome(): VNode {
   const title = songs > 0 ? words.titleReady : online > 1 ? words.titleMany : words.title;
   // Opening another page also ends the setup, once there is music. Home also hides this page while the library is being
   // indexed, as it is after joining a network, and that must not end it.
-  useEffect(() => () => void (location.pathname !== '/' && status.peek()?.catalog.songs && finishFirstRun()), []);
+  useEffect(
+    () => () => void (currentAddress().pathname !== '/' && status.peek()?.catalog.songs && finishFirstRun()),
+    [],
+  );
   return (
     <div class="first">
       <div>

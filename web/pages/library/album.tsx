@@ -30,6 +30,7 @@ import { headingClass, withVersion } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
+import { currentAddress, replaceAddress } from '../../storage/address.ts';
 
 export function albumMenu({ album, tracks }: AlbumPageJson, pinItems: readonly MenuItem[]): MenuItem[] {
   const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
@@ -179,7 +180,7 @@ function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; read
   const now = page?.album.id;
   useEffect(() => {
     const path = `/albums/${now}`;
-    if (now !== undefined && location.pathname !== path) history.replaceState(history.state, '', path);
+    if (now !== undefined && currentAddress().pathname !== path) replaceAddress(path);
   }, [now, id]);
   // Somebody took a correction back while the album was open: its songs know where they are now.
   const song = isNotFound(error) ? page?.tracks[0]?.id : undefined;

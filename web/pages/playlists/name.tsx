@@ -5,6 +5,7 @@ import { navigate } from '../../components/navigate.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
+import { currentAddress } from '../../storage/address.ts';
 
 interface NameProps {
   readonly name: string;
@@ -20,7 +21,7 @@ let pathToEdit: string | undefined;
 /** Puts the cursor into a playlist's name, opening its page if necessary. */
 export function editName(id: string): void {
   const path = `/playlists/${id}`;
-  if (location.pathname === path) return selectName();
+  if (currentAddress().pathname === path) return selectName();
   pathToEdit = path;
   navigate(path);
 }
@@ -47,7 +48,7 @@ export function Name({ name, canEdit, onRename }: NameProps) {
     if (document.activeElement !== field.current) show();
   }, [name, canEdit]);
   useEffect(() => {
-    if (pathToEdit === location.pathname) selectName();
+    if (pathToEdit === currentAddress().pathname) selectName();
     pathToEdit = undefined;
   }, []);
   if (!canEdit) return <span dir="auto">{name}</span>;

@@ -21,6 +21,7 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { copyLinkItem } from '../../state/copy-link.ts';
 import { placementItems } from '../../widgets/playlists/placement-menu.tsx';
 import { isMine } from '../../state/playlists/your-library.ts';
+import { currentAddress } from '../../storage/address.ts';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> =>
@@ -44,7 +45,7 @@ export const detach = ({ id, name }: PlaylistJson): void =>
 
 async function remove({ id, name }: PlaylistJson): Promise<void> {
   // The page must not look for a playlist that is gone.
-  if (location.pathname === `/playlists/${id}`) navigate('/playlists');
+  if (currentAddress().pathname === `/playlists/${id}`) navigate('/playlists');
   await removePlaylist(id);
   showToast(words.deleted(name), () => restorePlaylist(id));
 }

@@ -11,6 +11,7 @@ import { showToast } from '../../components/toast.tsx';
 import { addable, addSongs, removeItems } from '../../state/playlists/edit-playlists.ts';
 import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from './view.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
+import { currentAddress } from '../../storage/address.ts';
 
 /** Items that are asked for together, and kept beyond both edges of the screen. */
 const BLOCK = 100;
@@ -283,7 +284,7 @@ export function usePlaylist(id: string): OpenPlaylist {
   const version = changesOfPlaylist(id).value + changes.catalog.value + playlist.saved.value;
   useEffect(() => {
     // A page stays on screen while the next one loads, and its playlist may just have been deleted.
-    if (!location.pathname.includes(id)) return;
+    if (!currentAddress().pathname.includes(id)) return;
     void playlist.refresh(topRow()).then((rows) => {
       // The list has its new height by then.
       if (rows !== 0) requestAnimationFrame(() => scrollBy({ top: rows * ROW_PIXELS, behavior: 'instant' }));

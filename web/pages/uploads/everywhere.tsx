@@ -12,6 +12,7 @@ import { progressText } from './job-card.tsx';
 import './uploads.css';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { common } from '../../locales/texts.ts';
+import { currentAddress } from '../../storage/address.ts';
 
 function DropTarget(): VNode | null {
   const { route } = useLocation();
@@ -38,7 +39,7 @@ function DropTarget(): VNode | null {
       if (isGuest.value) return showToast(words.noGuests);
       if (lacksComputer()) return showToast(common.needsComputer);
       droppedFiles(event.dataTransfer).then(upload, () => showToast(words.errors.UNREADABLE));
-      if (location.pathname !== '/upload') route('/upload');
+      if (currentAddress().pathname !== '/upload') route('/upload');
     });
     return () => ended.abort();
   }, []);

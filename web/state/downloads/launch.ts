@@ -11,7 +11,7 @@ import { type AppScript, fetchApp, replaceApp } from '../../storage/app-script.t
 import { type Launch, LAUNCH_KEY, PLAYER_KEY, type StoredPlayer } from '../../storage/launch.ts';
 import { isPortable } from './ahead.ts';
 import { knownHere, type Owner, owner } from './owner.ts';
-import './keep-tab.ts';
+import './pull-to-refresh.ts';
 
 /** A cached launcher lasts a year. */
 const LAUNCHER_RENEWAL_MS = 90 * 24 * 60 * 60_000;

@@ -7,11 +7,17 @@ import { device, playerTabChosen } from '../../api/this-device.ts';
 import { current, keep, queueSync } from './now.ts';
 import { transferPlayback } from './player.ts';
 import { playsHere, shown } from './shared-queue.ts';
+import { currentAddress, replaceAddress } from '../../storage/address.ts';
+
+function pageAddress(): string {
+  const { pathname, search } = currentAddress();
+  return pathname + search;
+}
 
 /** @param url of the computer that is answering this page's requests */
 export async function moveTo(url: string): Promise<void> {
   const isLoggedIn = session.peek()?.user != null;
-  const path = isLoggedIn ? (await api('POST /api/login-link/own')).url : location.pathname + location.search;
+  const path = isLoggedIn ? (await api('POST /api/login-link/own')).url : pageAddress();
   const passed = new URLSearchParams();
   if (!isLoggedIn && hasName.peek()) passed.set('listener', profile.peek());
   if (current.peek() && playsHere.peek()) {
@@ -27,7 +33,7 @@ export async function arriveFromMove(): Promise<void> {
   const passed = new URLSearchParams(location.hash.slice(1));
   const [name, id, person] = ['listener', 'queue', 'of'].map((key) => passed.get(key));
   if (!name && !id) return;
-  history.replaceState(null, '', location.pathname + location.search);
+  replaceAddress(pageAddress());
   if (name) setProfile(name.slice(0, PROFILE_CHARACTERS_MAX));
   if (!id || !person) return;
   await Promise.all([waitForAccess(), playerTabChosen]);

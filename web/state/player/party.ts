@@ -11,6 +11,7 @@ import { showToast, showError } from '../../components/toast.tsx';
 import { queueSync } from './now.ts';
 import { isSame, isSameName, queues, shown } from './shared-queue.ts';
 import { party as words } from '../../locales/texts.ts';
+import { currentAddress } from '../../storage/address.ts';
 
 const NONE: PartyJson = {
   queue: null,
@@ -28,7 +29,7 @@ export const party = signal<PartyJson>(NONE);
 /** An open network needs no key, so its invitations end in this instead. */
 export const OPEN_INVITATION = 'guest';
 /** Whether the page was opened with such an invitation. It then shows only the party. */
-export const isInvited = location.pathname === '/party' && location.hash === `#${OPEN_INVITATION}`;
+export const isInvited = currentAddress().pathname === '/party' && location.hash === `#${OPEN_INVITATION}`;
 
 /** True if this person may begin a party, end it, and take songs out. */
 export const mayChange = computed(() => hasAccess.value && !isGuest.value && !isInvited);

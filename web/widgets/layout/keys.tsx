@@ -14,6 +14,7 @@ import { current } from '../../state/player/now.ts';
 import { next, previous, seekBy } from '../../state/player/player.ts';
 import './keys.css';
 import { common, frame as words, player } from '../../locales/texts.ts';
+import { currentAddress } from '../../storage/address.ts';
 
 const STEP_SECONDS = 5;
 const VOLUME_STEP = 0.04;
@@ -94,7 +95,7 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   w: toggleLarge,
   h: () => navigate('/house'),
   '?': showKeys,
-  Escape: () => location.pathname === '/playing' && toggleLarge(),
+  Escape: () => currentAddress().pathname === '/playing' && toggleLarge(),
   'Ctrl z': undoToast,
 };
 

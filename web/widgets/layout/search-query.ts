@@ -1,12 +1,13 @@
 // The search query, shared by the sidebar's field and the search page's.
 import { signal } from '@preact/signals';
 import { navigate } from '../../components/navigate.ts';
+import { currentAddress, replaceAddress } from '../../storage/address.ts';
 
 /** Whether to play what is found first, as soon as it is there. */
 export const isFirstWanted = signal(false);
 
 const inAddress = (): string =>
-  location.pathname === '/search' ? (new URLSearchParams(location.search).get('q') ?? '') : '';
+  currentAddress().pathname === '/search' ? (currentAddress().searchParams.get('q') ?? '') : '';
 
 export const searched = signal(inAddress());
 
@@ -15,7 +16,7 @@ export function searchFor(words: string): void {
   searched.value = words;
   isFirstWanted.value = false;
   const address = `/search?${new URLSearchParams({ q: words })}`;
-  if (location.pathname === '/search') history.replaceState(null, '', address);
+  if (currentAddress().pathname === '/search') replaceAddress(address);
   else if (words !== '') navigate(address);
 }
 

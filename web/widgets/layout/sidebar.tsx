@@ -1,4 +1,4 @@
-// The main navigation: a sidebar on large screens, and tabs on phones.
+// The main navigation on large screens.
 import type { VNode } from 'preact';
 import { useLocation } from 'preact-iso';
 import { isGuest } from '../../api/session.ts';
@@ -11,8 +11,6 @@ import { SearchField } from './search-field.tsx';
 import { Logo } from './logo.tsx';
 import './sidebar.css';
 import { SmallHouse } from './small-house.tsx';
-import { withQuery } from '../../components/navigate.ts';
-import { searched } from './search-query.ts';
 import { SidebarPlaylists } from './sidebar-playlists.tsx';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { BackButton } from './header.tsx';
@@ -61,20 +59,5 @@ export function Sidebar(): VNode {
         <SmallHouse />
       </a>
     </aside>
-  );
-}
-
-export function Tabs(): VNode {
-  const { path } = useLocation();
-  return (
-    <nav class="tabs night slim" aria-label={words.pages}>
-      {link('/', 'home', common.home, path === '/')}
-      {link(withQuery('/search', { q: searched.value || undefined }), 'search', common.search, path === '/search')}
-      {link(libraryHref(path), 'album', words.library, isInLibrary(path))}
-      <a href="/house" aria-current={currentIf(isAt(path, '/house'))}>
-        <SmallHouse />
-        {words.house}
-      </a>
-    </nav>
   );
 }

@@ -7,6 +7,7 @@ import { IconButton } from '../../components/controls.tsx';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { goBack, navigate } from '../../components/navigate.ts';
 import { player as words } from '../../locales/texts.ts';
+import { currentAddress } from '../../storage/address.ts';
 
 const STORED = 'queue panel';
 const load = lazyModule(() => import('./queue-list.tsx'));
@@ -21,10 +22,10 @@ const isOpen = signal(stored(STORED) === 'open');
 export const isQueueShown = (path: string): boolean => path === '/playing' || (isWide.value && isOpen.value);
 
 /** Opens the Now playing page, or goes back from there. */
-export const toggleLarge = (): void => (location.pathname === '/playing' ? goBack() : navigate('/playing'));
+export const toggleLarge = (): void => (currentAddress().pathname === '/playing' ? goBack() : navigate('/playing'));
 
 export function toggleQueue(): void {
-  if (!isWide.peek() || location.pathname === '/playing') return toggleLarge();
+  if (!isWide.peek() || currentAddress().pathname === '/playing') return toggleLarge();
   isOpen.value = !isOpen.peek();
   store(STORED, isOpen.peek() ? 'open' : 'closed');
 }

@@ -68,7 +68,7 @@ const PartyScreen = page(() => import('./pages/party/screen.tsx'), 'PartyScreen'
 const GuestParty = page(() => import('./pages/party/guest-party.tsx'), 'GuestParty');
 const House = page(() => import('./pages/house/house.tsx'), 'House');
 const Radio = page(() => import('./pages/recommendations/radio-page.tsx'), 'RadioPage');
-const Mix = page(() => import('./pages/recommendations/mix.tsx'), 'Mix');
+const Mix = page(() => import('./pages/recommendations/mix.tsx'), 'Mix', WORKS_OFFLINE);
 const Charts = page(() => import('./pages/recommendations/charts.tsx'), 'Charts');
 const Similar = page(() => import('./pages/recommendations/similar.tsx'), 'Similar');
 const Settings = page(() => import('./pages/settings/settings.tsx'), 'Settings', WORKS_OFFLINE);

@@ -14,6 +14,7 @@ import {
   count,
   id,
   idOf,
+  networkTag,
   paging,
   profile,
   songId,
@@ -261,6 +262,12 @@ export const playlistRoutes = {
           maxItems: HTTP_SONGS_MAX,
           description: 'When each song was first added, for undoing a removal. Default: now.',
         }),
+        items: array(itemId, {
+          maxItems: HTTP_SONGS_MAX,
+          description:
+            'A random ID for each new item, so that the request can be repeated on any computer. Items that the playlist has or had are skipped.',
+        }),
+        networkTag,
       },
     ),
     bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,

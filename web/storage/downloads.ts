@@ -2,11 +2,12 @@
 import { clear, createStore, delMany, get, promisifyRequest, set, update, type UseStore } from 'idb-keyval';
 import type { AlbumJson } from '../../lib/api/library.ts';
 import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
+import type { MixJson } from '../../lib/api/recommendations.ts';
 import type { Output } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { reopening } from './reopening.ts';
 
-/** An album, a playlist or Liked Songs. */
+/** An album, a playlist, a mix or Liked Songs. */
 export interface Download {
   /** The address of its page. */
   readonly href: string;
@@ -17,6 +18,7 @@ export interface Download {
   /** Release 0.4 stored none of the following. */
   readonly album?: AlbumJson;
   readonly playlist?: PlaylistJson;
+  readonly mix?: MixJson;
   /** A playlist's item for each of `songs`. */
   readonly items?: readonly Pick<ItemJson, 'id' | 'addedAtMs' | 'addedBy' | 'index'>[];
 }
@@ -25,6 +27,7 @@ export interface Download {
 export interface Remembered {
   readonly hidden?: Output<'GET /api/hidden'>;
   readonly placements?: Output<'GET /api/playlists/placements'>;
+  readonly playlists?: Output<'GET /api/playlists'>;
   readonly genres?: Output<'GET /api/genres'>;
 }
 

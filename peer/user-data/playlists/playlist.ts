@@ -144,6 +144,8 @@ interface Addition {
   readonly by?: NamedProfile | undefined;
   /** When each song was first added, if this undoes a removal. */
   readonly times?: readonly WallClock[] | undefined;
+  /** The id of each new item. Repeating an addition with the same ids adds nothing, on whichever computer. */
+  readonly ids?: readonly ItemId[] | undefined;
 }
 
 interface Insertion {
@@ -348,13 +350,16 @@ class Playlists {
   }
 
   /** @throws PeerError NOT_FOUND, TOO_LARGE */
-  add(id: PlaylistId, { songs, at, by, times }: Addition): Promise<Omit<Created, 'id'>> {
+  add(id: PlaylistId, { songs: all, at, by, times, ids }: Addition): Promise<Omit<Created, 'id'>> {
     return this.#itemsInTurn(id, async () => {
+      const isUsed = ids?.map((item) => this.#shown().items.get(id)?.has(item) || this.isRemoved(id, item));
+      const isNew = (_: unknown, i: number): boolean => !isUsed?.[i];
+      const songs = all.filter(isNew);
       this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
       const items = this.#storedItems(id);
-      const { changes, added } = this.#insert(id, items, { songs, at, by, times });
+      const { changes, added } = this.#insert(id, items, { songs, at, by, times: times?.filter(isNew), ids: ids?.filter(isNew) });
       const introduced = by === undefined ? [] : this.#writer.introduce(by);
-      return { items: added, acknowledged: await this.#writer.write([...introduced, ...changes]) };
+      return { items: ids ?? added, acknowledged: await this.#writer.write([...introduced, ...changes]) };
     });
   }
 
@@ -507,11 +512,11 @@ class Playlists {
     });
   }
 
-  #insert(id: PlaylistId, items: readonly Item[], { songs, at = items.length, by, times }: Addition): Insertion {
+  #insert(id: PlaylistId, items: readonly Item[], { songs, at = items.length, by, times, ids: given }: Addition): Insertion {
     if (items.length + songs.length > PLAYLIST_ITEMS_MAX) refuseSize();
     const { positions, moved } = place(items, at, { count: songs.length });
     const now = this.#writer.wall();
-    const ids = randomHalfIds<ItemId>(songs.length);
+    const ids = given ?? randomHalfIds<ItemId>(songs.length);
     const added = songs.map((song, i) => ({
       id: ids[i] as ItemId,
       ...this.#newItem(song, by),

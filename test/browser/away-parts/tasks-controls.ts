@@ -120,6 +120,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
   '/history/top': atHome(song('Kettle')),
   '/mixes/:id': atHome(
     { at: ACTIONS, name: 'Play', outcome: ANY },
+    { at: ACTIONS, name: 'Shuffle', outcome: ANY },
     { at: ACTIONS, name: 'Start radio', outcome: RADIO },
     song(),
     playMixNext(PAGE_MENU),

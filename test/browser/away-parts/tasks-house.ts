@@ -36,7 +36,7 @@ async function addSpeaker(t: Test, library: Library, name: string): Promise<void
 }
 
 /** Reads a route that takes no profile. */
-export const read = async ({ peer }: Library, path: string): Promise<any> =>
+export const read = async ({ peer }: Pick<Library, 'peer'>, path: string): Promise<any> =>
   (await fetch(`${peer.httpUrl}/api/${path}`)).json();
 
 export const updateQueue = (library: Library, { person, id }: Pick<QueueJson, 'id' | 'person'>, update: object) =>

@@ -113,3 +113,49 @@ t.test('a new play that the computer fails to save is kept', async (t) => {
   await pass();
   t.strictSame(waiting(), [PLAY]);
 });
+
+const addition = (playlist: string, item: string, at: number) => ({
+  kind: 'addition',
+  playlist: { id: playlist, name: playlist },
+  item,
+  track: { id: 'heron' },
+  at,
+});
+
+t.test('a playlist addition is repeated with the same item until it is confirmed', async (t) => {
+  const { computer, waiting } = await phoneWith(t, [addition('trip', 'a', 1)]);
+  const attempts: unknown[] = [];
+  computer.refuse = ({ body }) => (attempts.push(body) === 1 ? errorResponse(500, 'INTERNAL') : undefined);
+  for (let i = 0; i < 3; i++) await pass(RETRY_MS);
+  const body = { profile: 'Anna', networkTag: 'home', songs: ['heron'], items: ['a'], addedAtMs: [1] };
+  t.strictSame(attempts, [body, body]);
+  t.strictSame(waiting(), []);
+});
+
+t.test("an addition to a deleted playlist is reported, and doesn't hold up the rest", async (t) => {
+  const { web, computer, waiting } = await phoneWith(t, [addition('gone', 'a', 1), addition('trip', 'b', 2)]);
+  computer.refuse = ({ path }) => (path.includes('gone') ? errorResponse(404, 'NOT_FOUND') : undefined);
+  await pass(RETRY_MS);
+  t.match(computer.received, [{ items: ['b'] }]);
+  t.equal(web.refusedAddition.value.item, 'a');
+  t.strictSame(waiting(), []);
+});
+
+t.test('additions wait while the computer has release 0.5, and likes pass them', async (t) => {
+  const { computer, waiting } = await phoneWith(t, [addition('trip', 'a', 1), LIKE]);
+  const error = { code: 'BAD_USAGE', message: 'unknown parameter networkTag' };
+  computer.refuse = ({ path }) => (path.endsWith('/add') ? Response.json({ error }, { status: 400 }) : undefined);
+  await pass(RETRY_MS);
+  t.match(computer.received, [{ starred: true }]);
+  t.strictSame(waiting(), [addition('trip', 'a', 1)]);
+});
+
+t.test('additions are stored apart from the keys that the app of release 0.5 reads', async (t) => {
+  await phoneWith(t, [addition('trip', 'a', 1), LIKE]);
+  const storage = Reflect.get(globalThis, 'localStorage');
+  const keys = Object.keys(storage).filter((key) => key.startsWith('unsent/'));
+  t.strictSame(
+    keys.map((key) => JSON.parse(storage.getItem(key))),
+    [LIKE],
+  );
+});

@@ -64,6 +64,8 @@ export const playlists = {
   goneMore: 'It may have been deleted, or the link may be wrong.',
   allPlaylists: 'All playlists',
   rename: 'Rename',
+  notAdded: (song: string, name: string): string =>
+    `Couldn’t add ${song} to ${name}. The song or playlist was changed or deleted while you were offline.`,
   renamed: (name: string): string => `Playlist renamed to ${name}`,
   delete: 'Delete playlist',
   deleted: (name: string): string => `Deleted ${name}`,

@@ -68,6 +68,8 @@ export const playlists: Texts['playlists'] = {
   goneMore: 'Puede que se haya eliminado o que el enlace sea incorrecto.',
   allPlaylists: 'Todas las listas',
   rename: 'Cambiar nombre',
+  notAdded: (song, name) =>
+    `No se ha podido añadir ${song} a ${name}. La canción o la lista cambió o se eliminó mientras estabas sin conexión.`,
   renamed: (name) => `La lista ahora se llama ${name}`,
   delete: 'Eliminar lista',
   deleted: (name) => `Se ha eliminado ${name}`,

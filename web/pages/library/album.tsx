@@ -29,7 +29,6 @@ import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 import { headingClass, withVersion } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
-import { needsComputer } from '../../components/needs-computer.tsx';
 import { currentAddress, replaceAddress } from '../../storage/address.ts';
 
 export function albumMenu({ album, tracks }: AlbumPageJson, pinItems: readonly MenuItem[]): MenuItem[] {
@@ -64,7 +63,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
           icon="list"
           label={songMenu.addToPlaylist}
           class="wide"
-          {...needsComputer(() => void addToPlaylist(tracks))}
+          onClick={() => void addToPlaylist(tracks)}
         />
       )}
       <IconButton

@@ -44,7 +44,7 @@ export function Suggested({ playlist }: { readonly playlist: PlaylistJson }): VN
   };
   const add = async (song: SongJson): Promise<void> => {
     setSongs(songs.filter((other) => other !== song));
-    await addChosen(playlist, [song.id]);
+    await addChosen(playlist, [song]);
   };
   if (shown.length === 0 || lacksComputer()) return null;
   return (

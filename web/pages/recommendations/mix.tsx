@@ -5,7 +5,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { isNotFound } from '../../api/client.ts';
 import { hasName, isGuest, profile } from '../../api/session.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
-import { PlayButton } from '../../widgets/library/play-button.tsx';
+import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
 import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
@@ -21,6 +21,10 @@ import { saveSongsAsPlaylist } from '../../state/playlists/save-as-playlist.ts';
 import './mix.css';
 import { iconOf, nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
+import { lacksComputer, needsComputer } from '../../components/needs-computer.tsx';
+import { downloader } from '../../state/downloads/downloads.ts';
+import { storedMix } from '../../state/downloads/library/mixes.ts';
+import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { headingClass } from '../../components/names.ts';
 
 const Basis = ({ mix, described }: MixJson) => (
@@ -30,33 +34,36 @@ const Basis = ({ mix, described }: MixJson) => (
       {words.from[mix.kind](mix.name, mix.times)}{' '}
       {(mix.kind === 'artist' || mix.kind === 'new') && words.compared(described)} {words.inside}
     </p>
-    <HistoryChoice />
+    {!lacksComputer() && <HistoryChoice />}
   </section>
 );
 
 export function mixMenu({ suggestions }: MixJson): MenuItem[] {
   const songs = withoutHidden(suggestions.map(({ song }) => song));
   return [
-    { icon: 'playNext', text: songMenu.playNext, act: () => playNext(songs) },
-    { icon: 'addToQueue', text: songMenu.addToQueue, act: () => addToQueue(songs) },
+    { icon: 'playNext', text: songMenu.playNext, worksOffline: true, act: () => playNext(songs) },
+    { icon: 'addToQueue', text: songMenu.addToQueue, worksOffline: true, act: () => addToQueue(songs) },
   ];
 }
 
 export function Mix() {
   const { id = '' } = useRoute().params;
   // Songs keep their places while somebody listens, so other changes are left for the next visit.
-  const { value: page, error } = useQuery(
+  const { value, error } = useQuery(
     'GET /api/mixes/:id',
     { params: { id }, query: { profile: profile.value } },
     [],
   ).value;
-  if (error !== undefined && (page === undefined || isNotFound(error)))
+  // A download outlasts the day of its mix.
+  const page = isNotFound(error) ? storedMix(downloader.value?.lists.value ?? [], id) : value;
+  if (error !== undefined && page === undefined)
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
   if (page === undefined) return <Waiting />;
   const { mix, day, suggestions } = page;
   const name = nameOf(mix);
   const songs = suggestions.map(({ song }) => song);
-  const source = { name, href: `/mixes/${mix.key ?? id}?${day}` };
+  const href = `/mixes/${mix.key ?? id}`;
+  const source = { name, href: `${href}?${day}` };
   return (
     <>
       <section class="playlist-head">
@@ -70,16 +77,20 @@ export function Mix() {
             {common.songs(mix.songs)}, {common.length(mix.durationMs)}
           </p>
           <div class="line wrap actions">
-            <PlayButton source={source} play={() => playSongs(withoutHidden(songs), { source, isShuffled: false })} />
+            <PlayButtons
+              source={source}
+              play={(isShuffled) => playSongs(withoutHidden(songs), { source, isShuffled })}
+            />
+            <DownloadButton source={{ name, href }} />
             {!isGuest.value && (
               <Button
                 icon="plus"
-                onClick={() =>
-                  void saveSongsAsPlaylist(
+                {...needsComputer(() =>
+                  saveSongsAsPlaylist(
                     name,
                     songs.map((song) => song.id),
-                  )
-                }
+                  ),
+                )}
               >
                 {words.keep}
               </Button>

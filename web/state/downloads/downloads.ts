@@ -2,13 +2,14 @@
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { changes, reconnections } from '../../api/live.ts';
 import { offline } from '../../api/offline.ts';
+import { titleOf } from '../../components/names.ts';
 import { showToast } from '../../components/toast.tsx';
-import { downloads as words } from '../../locales/later-texts.ts';
+import { downloads as words, playlists } from '../../locales/later-texts.ts';
 import type { Download } from '../../storage/downloads.ts';
 import { Downloader } from './downloader.ts';
 import { prepareLaunch, rememberComputers, uninstallPlayer } from './launch.ts';
 import { owner } from './owner.ts';
-import './reports.ts';
+import { refusedAddition } from './reports.ts';
 import { serveFrom } from './source.ts';
 
 export const downloader = signal<Downloader | undefined>(undefined);
@@ -59,6 +60,8 @@ effect(() => {
 effect(() => {
   if (downloader.value?.isBroken.value && hasDownloads.peek()) untracked(() => showToast(words.broken));
 });
+
+refusedAddition.subscribe((one) => one && showToast(playlists.notAdded(titleOf(one.track), one.playlist.name)));
 
 effect(() => owner.value && rememberComputers());
 

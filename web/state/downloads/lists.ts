@@ -19,7 +19,7 @@ interface Row {
 }
 
 interface Page {
-  readonly about: Pick<Download, 'name' | 'album' | 'playlist'>;
+  readonly about: Pick<Download, 'name' | 'album' | 'playlist' | 'mix'>;
   readonly rows: readonly Row[];
 }
 
@@ -32,6 +32,10 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
     });
     const rows = items.map(({ song, ...item }) => ({ song, songId: item.songId, item }));
     return { about: { name: playlist.name, playlist }, rows };
+  }
+  if (kind === 'mixes') {
+    const mix = await askComputer('GET /api/mixes/:id', { params: { id }, query: { profile: profile.peek() } });
+    return { about: { name, mix }, rows: mix.suggestions.slice(offset, offset + limit) };
   }
   if (kind === 'liked') {
     const { stars } = await askComputer('GET /api/stars', { query: { profile: profile.peek(), offset, limit } });
@@ -72,16 +76,17 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
 export async function rememberListener(who: Owner): Promise<HiddenJson> {
   const query = { profile: profile.peek() };
   const before = await who.store.get('remembered', '');
-  const [hidden, liked, placements, genres] = await Promise.all([
+  const [hidden, liked, placements, genres, playlists] = await Promise.all([
     askComputer('GET /api/hidden', { query }),
     askComputer('GET /api/stars/ids', { query }).catch(() => undefined),
     askComputer('GET /api/playlists/placements', { query }).catch(() => before?.placements),
     askComputer('GET /api/genres', { query: { limit: HTTP_PAGE_ALBUMS_MAX } }).catch(() => before?.genres),
+    askComputer('GET /api/playlists', { query: { countSmart: false } }).catch(() => before?.playlists),
   ]);
   if (!(await isAtHome(who))) throw new NoResponseError(undefined);
   // A device with no space left must still update its lists, because that may free space.
   await Promise.all([
-    who.store.set('remembered', '', { hidden, placements, genres }),
+    who.store.set('remembered', '', { hidden, placements, genres, playlists }),
     liked && who.store.set('liked', '', [...liked.songs, ...liked.albums, ...liked.artists]),
   ]).catch(console.warn);
   return hidden;

@@ -1,5 +1,5 @@
-// Sends plays and likes, and keeps them until a computer of their own network has them.
-import { effect } from '@preact/signals';
+// Sends plays, likes and playlist additions, and keeps them until a computer of their own network has them.
+import { effect, signal } from '@preact/signals';
 import { api, ApiError } from '../../api/client.ts';
 import { isConnected, isUnreachable } from '../../api/connection.ts';
 import { changes, reconnections } from '../../api/live.ts';
@@ -7,15 +7,23 @@ import { NoResponseError } from '../../api/machines.ts';
 import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { profile, session } from '../../api/session.ts';
-import type { Report } from '../../storage/outbox.ts';
+import type { Addition, Report } from '../../storage/outbox.ts';
 import { isAtHome, type Owner, owner } from './owner.ts';
 
 const RETRY_MS = 30_000;
 const TOO_MANY_REQUESTS = 429;
 
+/** The latest addition that had to be dropped, for example because its playlist was deleted. */
+export const refusedAddition = signal<Addition | undefined>(undefined);
+
 /** @param isLate whether a like has waited. Otherwise it gets the computer's time, as the phone's clock may be wrong. */
 function send(report: Report, { networkTag }: Owner, isLate: boolean): Promise<unknown> {
   const [common, { at }] = [{ profile: profile.peek(), networkTag }, report];
+  if (report.kind === 'addition')
+    return api('POST /api/playlists/:id/add', {
+      params: { id: report.playlist.id },
+      body: { ...common, songs: [report.track.id], items: [report.item], addedAtMs: [at] },
+    });
   return 'song' in report
     ? api(`POST /api/${report.kind}`, {
         body: { ...common, song: report.song, listenedMs: report.listenedMs, at, once: true },
@@ -27,6 +35,9 @@ function send(report: Report, { networkTag }: Owner, isLate: boolean): Promise<u
 
 /** Releases before 0.4 would count a repeated play twice. */
 const isOlderComputer = (): boolean => session.peek()?.networkTags === undefined;
+
+const isUnsupported = (error: unknown): boolean =>
+  error instanceof ApiError && error.message.startsWith('unknown parameter');
 
 const canSend = async (who: Owner): Promise<boolean> => (await isAtHome(who)) && !isOlderComputer();
 
@@ -40,13 +51,24 @@ const sendWaiting = oneAtATime(async () => {
   const who = owner.peek();
   if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
   const waiting = waitingOf(who);
+  let takesAdditions = true;
   for (const report of waiting) {
     if (owner.peek() !== who) return;
-    await send(report, who, true).catch(async (error: unknown) => {
+    const isAddition = report.kind === 'addition';
+    if (!who.outbox.has(report) || (isAddition && !takesAdditions)) continue;
+    try {
+      await send(report, who, true);
+    } catch (error) {
+      // Releases before 0.6 can't recognise a repeated addition, so additions wait for a newer computer.
+      if (isAddition && isUnsupported(error)) {
+        takesAdditions = false;
+        continue;
+      }
       // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
       const isRefused = error instanceof ApiError && error.status < TOO_MANY_REQUESTS;
       if (!isRefused || !(await canSend(who))) throw error;
-    });
+      if (isAddition) refusedAddition.value = report;
+    }
     who.outbox.remove(report);
   }
   // The computer ignores a report that is older than the last change, and then announces no change.
@@ -55,12 +77,13 @@ const sendWaiting = oneAtATime(async () => {
 
 /** @throws if a like is refused */
 async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | 'unsupported'> {
-  if (owner.peek() !== who || isUnreachable.peek() || isOlderComputer() || waitingOf(who).length > 0) return 'later';
+  const wouldOvertake = waitingOf(who).some(({ kind }) => kind !== 'addition');
+  if (owner.peek() !== who || isUnreachable.peek() || isOlderComputer() || wouldOvertake) return 'later';
   try {
     await send(report, who, false);
     return 'sent';
   } catch (error) {
-    if (error instanceof ApiError && error.message.startsWith('unknown parameter')) return 'unsupported';
+    if (isUnsupported(error)) return 'unsupported';
     if (error instanceof NoResponseError || 'song' in report) return 'later';
     throw error;
   }

@@ -1,10 +1,16 @@
 // Creating, filling, deleting and restoring playlists.
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { api, type BodyOf, inGroups, isNotFound, SONGS_MAX } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
+import { NoResponseError } from '../../api/machines.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { navigate } from '../../components/navigate.ts';
 import { showToast } from '../../components/toast.tsx';
-import { askAboutDuplicates } from './duplicates-sheet.tsx';
+import { addLater, knownSongs, withdraw } from '../downloads/additions.ts';
+import { type Owner, owner as deviceOwner } from '../downloads/owner.ts';
+import { recordingOf } from '../library/marks.ts';
+import { addOrAsk } from './duplicates-sheet.tsx';
 import { lastUsed, setLastUsed } from './last-used.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -116,16 +122,44 @@ async function duplicatesIn(id: string, songs: readonly string[]): Promise<Reado
   return new Set(found);
 }
 
+type Target = Pick<PlaylistJson, 'id' | 'name'>;
+
 /** Adds songs that somebody chose. If the playlist already has some of them, opens a dialog that asks what to do. */
-export async function addChosen(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
-  const duplicates = await duplicatesIn(playlist.id, songs);
-  if (duplicates.size === 0) return addWithUndo(playlist, songs);
-  const others = songs.filter((song) => !duplicates.has(song));
-  askAboutDuplicates({ name: playlist.name, songs, others, add: (chosen) => addWithUndo(playlist, chosen) });
+export async function addChosen(playlist: Target, songs: readonly SongJson[]): Promise<void> {
+  const who = deviceOwner.peek();
+  if (who && !isConnected.peek()) return addChosenOffline(who, playlist, songs);
+  let duplicates: ReadonlySet<string>;
+  try {
+    duplicates = await duplicatesIn(
+      playlist.id,
+      songs.map(({ id }) => id),
+    );
+  } catch (error) {
+    if (who && error instanceof NoResponseError) return addChosenOffline(who, playlist, songs);
+    throw error;
+  }
+  const others = songs.filter(({ id }) => !duplicates.has(id));
+  return addOrAsk({ name: playlist.name, songs, others, add: (chosen) => addWithUndo(playlist, chosen) });
 }
 
-async function addWithUndo(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
+async function addChosenOffline(who: Owner, playlist: Target, songs: readonly SongJson[]): Promise<void> {
+  const present = new Set((await knownSongs(who, playlist.id)).map(recordingOf));
+  const others = songs.filter((song) => !present.has(recordingOf(song)));
+  const add = async (chosen: readonly SongJson[]): Promise<void> => {
+    const additions = addLater(who, playlist, chosen);
+    setLastUsed(playlist);
+    showToast(words.added(chosen.length, playlist.name), () => {
+      const sent = additions.filter((one) => !who.outbox.has(one)).map(({ item }) => item);
+      withdraw(who, additions);
+      return removeItems(playlist.id, sent);
+    });
+  };
+  return addOrAsk({ name: playlist.name, songs, others, add });
+}
+
+async function addWithUndo(playlist: Target, chosen: readonly SongJson[]): Promise<void> {
   const { id, name } = playlist;
+  const songs = chosen.map((song) => song.id);
   const items = await addSongs(id, songs).catch((error: Error) => {
     // Nobody can use a playlist that is gone.
     if (isNotFound(error) && lastUsed.peek()?.id === id) setLastUsed(null);

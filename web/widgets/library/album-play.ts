@@ -48,7 +48,7 @@ export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): Men
       worksOffline: true,
       act: () => toggleLike('albums', album.id),
     },
-    { icon: 'list', text: words.addToPlaylist, act: () => addToPlaylist(tracks) },
+    { icon: 'list', text: words.addToPlaylist, worksOffline: true, act: () => addToPlaylist(tracks) },
     { icon: 'pen', text: words.correct, act: () => correct(tracks) },
   ];
 }

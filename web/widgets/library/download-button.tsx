@@ -1,4 +1,4 @@
-// Downloads an album, a playlist or Liked Songs to this device, and then links to its progress.
+// Downloads an album, a playlist, a mix or Liked Songs to this device, and then links to its progress.
 import type { VNode } from 'preact';
 import { IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';

@@ -1,5 +1,5 @@
 // The dialog that adds songs to a playlist.
-import { useSignal } from '@preact/signals';
+import { useSignal, useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -17,6 +17,9 @@ import { lastUsed } from '../../state/playlists/last-used.ts';
 import { addChosen, canEditSongs, createPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder, isHidden, isMine } from '../../state/playlists/your-library.ts';
+import { ComputerNotice, lacksComputer } from '../../components/needs-computer.tsx';
+import { knownPlaylists } from '../../state/downloads/additions.ts';
+import { owner } from '../../state/downloads/owner.ts';
 import './sheets.css';
 
 export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;
@@ -68,7 +71,14 @@ function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; reado
 function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const typed = useSignal('');
   const ids = songs.map(({ id }) => id);
-  const { value: all, error } = usePlaylists({ song: ids.length === 1 ? ids[0] : undefined });
+  const { value: listed, error } = usePlaylists({ song: ids.length === 1 ? ids[0] : undefined });
+  // Offline, that list only has the downloaded playlists.
+  const known = useSignal<readonly PlaylistJson[]>([]);
+  useSignalEffect(() => {
+    if (owner.value && lacksComputer()) knownPlaylists(owner.value).then((some) => (known.value = some), showError);
+  });
+  const isOffline = lacksComputer();
+  const all = isOffline && known.value.length > 0 ? known.value : listed;
   const name = typed.value.trim();
   const found = inLibraryOrder(all ?? [])
     .filter((one) => name !== '' || !isHidden(one))
@@ -78,7 +88,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
 
   const add = async (playlist: Pick<PlaylistJson, 'id' | 'name'>): Promise<void> => {
     closeSheet();
-    await addChosen(playlist, ids);
+    await addChosen(playlist, songs);
   };
   const make = async (): Promise<void> => add({ id: await createPlaylist({ name }), name });
   const groups = [
@@ -88,10 +98,11 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const enter = (event: Event): void => {
     event.preventDefault();
     const [first] = groups.flatMap(({ some }) => some);
-    if (name !== '') (first === undefined ? make() : add(first)).catch(showError);
+    if (name === '' || (isOffline && first === undefined)) return;
+    (first === undefined ? make() : add(first)).catch(showError);
   };
   return (
-    <Sheet title={words.addTitle} onClose={closeSheet}>
+    <Sheet worksOffline title={words.addTitle} onClose={closeSheet}>
       <What songs={songs} />
       <form onSubmit={enter}>
         <label class="field">
@@ -119,14 +130,15 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
             </section>
           ),
       )}
-      {name !== '' && !isTaken && (
+      {name !== '' && !isTaken && !isOffline && (
         <button type="button" class="choice" onClick={() => void make().catch(showError)}>
           <Icon name="plus" />
           <b class="cut">{words.makeNamed(name)}</b>
         </button>
       )}
-      {all !== undefined && found.length === 0 && name === '' && <p class="soft">{words.typeName}</p>}
-      {all === undefined && error !== undefined && <p role="alert">{errorMessage(error)}</p>}
+      {found.length === 0 && <ComputerNotice />}
+      {!isOffline && all !== undefined && found.length === 0 && name === '' && <p class="soft">{words.typeName}</p>}
+      {!isOffline && all === undefined && error !== undefined && <p role="alert">{errorMessage(error)}</p>}
     </Sheet>
   );
 }

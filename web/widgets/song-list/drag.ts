@@ -4,12 +4,11 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
-import { showError, showToast } from '../../components/toast.tsx';
+import { showError } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { setLiked, recordingOf } from '../../state/library/marks.ts';
 import { addToQueue } from './song-menu.ts';
 import { titleOf } from '../../components/names.ts';
-import { lacksComputer } from '../../components/needs-computer.tsx';
 
 const making = lazyModule(() => import('../../state/playlists/edit-playlists.ts'));
 
@@ -34,14 +33,8 @@ interface Target {
 }
 
 async function addToPlaylist(id: string, songs: readonly SongJson[]): Promise<void> {
-  if (lacksComputer()) return showToast(common.needsComputer);
   const playlist = await api('GET /api/playlists/:id', { params: { id }, query: { limit: 1 } });
-  await (
-    await making()
-  ).addChosen(
-    playlist,
-    songs.map((song) => song.id),
-  );
+  await (await making()).addChosen(playlist, songs);
 }
 
 function targetAt(x: number, y: number, { songs, grid, onGap }: Dragged): Target | undefined {

@@ -11,7 +11,6 @@ import { type List, songsOf } from './list.ts';
 import { menuOf } from './menu.ts';
 import type { Selection } from './selection.ts';
 import './selection-bar.css';
-import { needsComputer } from '../../components/needs-computer.tsx';
 
 /** A click selects one song all the time, so the bar waits for a second one. */
 export function SelectionBar<T>({
@@ -44,7 +43,7 @@ export function SelectionBar<T>({
           <Button
             icon="list"
             aria-label={songMenu.addToPlaylist}
-            {...needsComputer(() => void addToPlaylist(songs).then(() => selection.clear()))}
+            onClick={() => void addToPlaylist(songs).then(() => selection.clear())}
           >
             <span>{songMenu.addToPlaylist}</span>
           </Button>

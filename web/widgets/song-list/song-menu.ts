@@ -53,11 +53,7 @@ export async function addToPlaylist(songs: readonly SongJson[]): Promise<void> {
 /** Adds songs to the playlist that was used last. */
 async function addToLast(songs: readonly SongJson[]): Promise<void> {
   const { addChosen } = await making();
-  if (lastUsed.value !== null)
-    await addChosen(
-      lastUsed.value,
-      songs.map(({ id }) => id),
-    );
+  if (lastUsed.value !== null) await addChosen(lastUsed.value, songs);
 }
 
 /** Opens the dialog that corrects tags for everyone. */
@@ -98,10 +94,17 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
             worksOffline: true,
             act: () => setLiked('songs', ids, !areLoved),
           },
-          { icon: 'list', text: words.addToPlaylist, key: 'A', act: () => addToPlaylist(songs) },
+          { icon: 'list', text: words.addToPlaylist, key: 'A', worksOffline: true, act: () => addToPlaylist(songs) },
           ...(lastUsed.value === null
             ? []
-            : [{ icon: 'list', text: words.addTo(lastUsed.value.name), act: () => addToLast(songs) } as const]),
+            : [
+                {
+                  icon: 'list',
+                  text: words.addTo(lastUsed.value.name),
+                  worksOffline: true,
+                  act: () => addToLast(songs),
+                } as const,
+              ]),
         ] satisfies MenuItem[])),
     ...(songs.length === 1 && song.albumId != null
       ? [

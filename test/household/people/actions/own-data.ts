@@ -28,7 +28,7 @@ export const isKept = ({ state }: Item): boolean => state === 'kept';
 export const itemOf = (model: Model, choice: PlaylistChoice): Item =>
   profileOf(model, choice).items.get(labelOf({ kind: 'playlist', name: choice.playlist })) as Item;
 
-async function openPlaylist(world: World, choice: PlaylistChoice) {
+export async function openPlaylist(world: World, choice: PlaylistChoice) {
   const visitor = await actAs(world, choice);
   const own = await visitor.api('GET /api/playlists', { query: { profile: choice.name } });
   const { id, isFollowing } = own.find(({ name }) => name.startsWith(choice.playlist)) ?? {};

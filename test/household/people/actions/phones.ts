@@ -1,11 +1,13 @@
 // A phone that comes home and sends what was done on it while it was away, as the web app does.
 import { randomBytes } from 'node:crypto';
+import { type ItemId, randomHalfId } from '../../../../lib/ids.ts';
 import { action, withEach } from '../../action.ts';
 import { synced } from '../../checks.ts';
 import { BreachError } from '../../rules.ts';
 import { actAs, peopleWho, profileOf, subject } from '../actors.ts';
 import { songIdOf, SONGS } from '../shelf.ts';
 import type { Visitor } from '../visitor.ts';
+import { isKept, openPlaylist, playlistsOf } from './own-data.ts';
 
 const DAY_MS = 24 * 3_600_000;
 const TRIP_MS = DAY_MS / 8;
@@ -52,6 +54,42 @@ export const PHONE_ACTIONS = {
         model.people.addItem(profileOf(model, choice), { kind, name: choice.song });
       await synced(world);
       await sendQueue(own, choice.name, song);
+    },
+  }),
+
+  addToPlaylistLate: action({
+    // Only plots name this action, so that the stories of known seeds stay the same.
+    weight: 0,
+    choices: (model) => playlistsOf(model, peopleWho(model), isKept),
+    tell: (choice) =>
+      `${subject(choice)} comes home with a phone that has added a song to "${choice.playlist}". Responses get lost.`,
+    async run(world, choice) {
+      const { model } = world;
+      const { visitor, params, isFollowing, item } = await openPlaylist(world, choice);
+      if (isFollowing) await visitor.api('POST /api/playlists/:id/detach', { params });
+      await synced(world);
+      const itemsOn = async (one: Visitor) =>
+        (await one.api('GET /api/playlists/:id', { params })).items.map(({ id }) => id);
+      const body = {
+        profile: choice.name,
+        networkTag: (await visitor.api('GET /api/session')).networkTags?.[0],
+        songs: [await songIdOf(world, choice.computer, SONGS[1] as string)],
+        items: [randomHalfId<ItemId>()],
+      };
+      const expected = [...(await itemsOn(visitor)), ...body.items];
+      const visitors = [visitor];
+      for (const { name: computer } of model.online)
+        if (model.householdOf(computer) === model.householdOf(choice.computer))
+          visitors.push(await actAs(world, { ...choice, computer }));
+      await Promise.all(visitors.map((one) => one.api('POST /api/playlists/:id/add', { params, body })));
+      item.importId = undefined;
+      await synced(world);
+      for (const one of visitors)
+        if ((await itemsOn(one)).join() !== expected.join())
+          throw new BreachError({
+            rule: 'loss',
+            text: "The playlist doesn't have its old songs and the new one once.",
+          });
     },
   }),
 };

@@ -1,7 +1,7 @@
-// The listener's stored likes and settings, with the likes that haven't been sent yet.
+// The listener's stored likes and settings, with the changes that haven't been sent yet.
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import type { Remembered } from '../../../storage/downloads.ts';
-import type { Report } from '../../../storage/outbox.ts';
+import type { Addition, Report } from '../../../storage/outbox.ts';
 import type { StoredLibrary } from './library.ts';
 
 export interface Listener extends Remembered {
@@ -9,6 +9,7 @@ export interface Listener extends Remembered {
   readonly liked: ReadonlySet<string>;
   /** When each id was last liked or unliked, for the changes that no computer has yet. */
   readonly changedAt: ReadonlyMap<string, number>;
+  readonly additions: readonly Addition[];
 }
 
 /** @param unsent the oldest first */
@@ -27,7 +28,7 @@ export function listenerOf(
       else liked.delete(id);
     }
   }
-  return { ...remembered, liked, changedAt };
+  return { ...remembered, liked, changedAt, additions: unsent.filter((report) => report.kind === 'addition') };
 }
 
 /** The liked recordings without duplicates, most recently liked first where the order is known. */

@@ -3,6 +3,7 @@ import type { ItemJson, PLAYLIST_COVERS, PlaylistJson } from '../../../../lib/ap
 import type { Input } from '../../../../lib/api/request.ts';
 import { sortedRows } from '../../../../lib/music/playlist-order.ts';
 import type { Download } from '../../../storage/downloads.ts';
+import type { Addition } from '../../../storage/outbox.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { songMatcher } from './search.ts';
 
@@ -23,8 +24,28 @@ export const playlistOf = ({ href, name, songs, playlist }: Download): PlaylistJ
   covers: [...new Set(songs.flatMap(({ cover }) => cover ?? []))].slice(0, COVERS),
 });
 
-export const playlistsOf = ({ lists }: StoredLibrary): PlaylistJson[] =>
-  [...lists.values()].filter(({ href }) => href.startsWith(PREFIX)).map(playlistOf);
+/** Release 0.4 stored no items. */
+const itemsOf = ({ songs, items }: Download): NonNullable<Download['items']> =>
+  items ?? songs.map((_, index) => ({ id: `stored-${index}`, addedAtMs: 0 }));
+
+/** Appends the unconfirmed additions. After a lost response, the list may have some of them already. */
+export function withAdditions(list: Download, additions: readonly Addition[]): Download {
+  const items = itemsOf(list);
+  const added = additions.filter(
+    ({ playlist, item }) => PREFIX + playlist.id === list.href && !items.some(({ id }) => id === item),
+  );
+  const end = list.playlist?.songs ?? items.length;
+  return {
+    ...list,
+    songs: [...list.songs, ...added.map(({ track }) => track)],
+    items: [...items, ...added.map(({ item, at }, i) => ({ id: item, addedAtMs: at, index: end + i }))],
+  };
+}
+
+export const playlistsOf = ({ lists }: StoredLibrary, additions: readonly Addition[]): PlaylistJson[] =>
+  [...lists.values()]
+    .filter(({ href }) => href.startsWith(PREFIX))
+    .map((list) => playlistOf(withAdditions(list, additions)));
 
 export function itemsInView(
   { songs, items }: Download,

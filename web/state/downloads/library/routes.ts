@@ -6,8 +6,9 @@ import type { SongJson } from '../../../../lib/api/songs.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { likedSongs, type Listener } from './listener.ts';
+import { storedMix } from './mixes.ts';
 import { byYear, discOf, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
-import { itemsInView, playlistOf, playlistsOf } from './playlists.ts';
+import { itemsInView, playlistOf, playlistsOf, withAdditions } from './playlists.ts';
 import { bestFirst, named, songMatcher } from './search.ts';
 
 interface Call<Query = unknown> {
@@ -122,15 +123,18 @@ const handlers: Handlers = {
         albums: pageOf(named(library.albums(), q), GROUP),
         artists: pageOf(named(library.artists(), q), GROUP),
         genres: pageOf(named(await genresOf(call), q), GROUP),
-        playlists: pageOf(named(playlistsOf(library), q), GROUP),
+        playlists: pageOf(named(playlistsOf(library, (await call.listener()).additions), q), GROUP),
       }),
     };
   },
 
-  'GET /api/playlists': ({ library }) => playlistsOf(library),
-  'GET /api/playlists/:id': ({ library, id, query }) => {
-    const list = library.lists.get(`/playlists/${id}`);
-    if (!list) return undefined;
+  'GET /api/mixes/:id': ({ library, id }) => storedMix([...library.lists.values()], id),
+
+  'GET /api/playlists': async ({ library, listener }) => playlistsOf(library, (await listener()).additions),
+  'GET /api/playlists/:id': async ({ library, listener, id, query }) => {
+    const stored = library.lists.get(`/playlists/${id}`);
+    if (!stored) return undefined;
+    const list = withAdditions(stored, (await listener()).additions);
     const items = itemsInView(list, query);
     const matching = query.q || query.inLibrary ? items.length : undefined;
     return { ...playlistOf(list), inLibrary: list.songs.length, matching, items: pageOf(items, query) };
@@ -154,9 +158,9 @@ const handlers: Handlers = {
     const lists = [...library.lists.values()].sort(
       (a, b) => Number(a.href.startsWith('/albums/')) - Number(b.href.startsWith('/albums/')),
     );
-    const sources = pageOf(lists, query).map(({ href, name, songs }): RecentSourceJson => {
+    const sources = pageOf(lists, query).map(({ href, name, songs, mix }): RecentSourceJson => {
       const album = library.album(href.replace('/albums/', ''));
-      const kind = album ? 'album' : href === '/liked' ? 'liked' : 'playlist';
+      const kind = album ? 'album' : mix ? 'mix' : href === '/liked' ? 'liked' : 'playlist';
       return { kind, href, name, album, cover: songs.find(({ cover }) => cover)?.cover ?? null };
     });
     return { firstPlayedAtMs: null, songs: [], albums: [], sources };
@@ -164,6 +168,8 @@ const handlers: Handlers = {
 };
 
 const ID = /\/([0-9a-f]{8,32}|(?:al|ar|ge)-[\w-]*)(?=\/|$)/;
+
+const LAST_PART = /\/([^/]+)$/;
 
 function parsed([key, value]: [string, string]): [string, unknown] {
   if (['limit', 'offset', 'seed'].includes(key)) return [key, Number(value)];
@@ -175,11 +181,13 @@ type Route = (library: StoredLibrary, listener: Call['listener']) => Promise<obj
 /** @param path the path and query of a GET request */
 export function routeFor(path: string): Route | undefined {
   const [pathname = '', search] = path.split('?');
-  const handler = handlers[`GET ${pathname.replace(ID, '/:id')}` as JsonRoute] as
+  const pattern = pathname.startsWith('/api/mixes/') ? LAST_PART : ID;
+  const handler = handlers[`GET ${pathname.replace(pattern, '/:id')}` as JsonRoute] as
     | ((call: Call) => object | undefined)
     | undefined;
   const query = Object.fromEntries(Array.from(new URLSearchParams(search), parsed));
   return (
-    handler && (async (library, listener) => handler({ library, listener, id: ID.exec(pathname)?.[1] ?? '', query }))
+    handler &&
+    (async (library, listener) => handler({ library, listener, id: pattern.exec(pathname)?.[1] ?? '', query }))
   );
 }

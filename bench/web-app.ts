@@ -17,7 +17,7 @@ import { startProgram } from './program.ts';
 
 /** Each finds more songs than the page shows, so that a link to all of them tells whose results these are. */
 const WORDS = ['love', 'night', 'the end', 'summer', 'dream', 'black', 'home', 'river'];
-const PAGES = ['/albums', '/artists', '/genres', '/songs'];
+const PAGES = ['/albums', '/artists', '/songs'];
 /** Nobody types faster. */
 const KEY_MS = 120;
 

@@ -85,6 +85,7 @@ lazyModule(async () => {
 const UploadOutlet = () => uploadParts.value;
 
 lazyModule(() => import('./link-menus.ts'));
+lazyModule(() => import('./widgets/library/album-drag.ts'));
 lazyModule(() => import('./state/player/remote-notices.ts'));
 lazyModule(() => import('./state/player/speaker-problem.ts'));
 lazyModule(() => import('./pages/alarms/ringing.tsx'));

@@ -8,19 +8,18 @@ import { showError } from './components/toast.tsx';
 import { albumMenu } from './pages/library/album.tsx';
 import { playlistMenu } from './pages/playlists/playlist-menu.ts';
 import { mixMenu } from './pages/recommendations/mix.tsx';
-import { loadPinItems } from './state/library/pins.ts';
 import { nameOf } from './widgets/recommendations/mixes-shelf.tsx';
 
 type Menu = readonly [label: string, items: readonly MenuItem[]];
 
 async function menuOfAlbum(id: string): Promise<Menu> {
   const page = await api('GET /api/albums/:id', { params: { id } });
-  return [page.album.name, albumMenu(page, await loadPinItems({ kind: 'album', id }))];
+  return [page.album.name, albumMenu(page)];
 }
 
 async function menuOfPlaylist(id: string): Promise<Menu> {
   const playlist = await api('GET /api/playlists/:id', { params: { id }, query: { limit: 1 } });
-  return [playlist.name, playlistMenu(playlist, await loadPinItems({ kind: 'playlist', id }))];
+  return [playlist.name, playlistMenu(playlist)];
 }
 
 async function menuOfMix(id: string): Promise<Menu> {

@@ -166,7 +166,8 @@ t.test(
     await page.goBack();
     const otherLibrary = page.getByRole('link', { name: 'Open the library on this Wi-Fi' });
     await Promise.all([page.waitForEvent('load'), otherLibrary.click()]);
-    for (const name of ['Library', 'Downloads']) await page.getByRole('link', { name, exact: true }).click();
+    await page.getByRole('link', { name: 'Library', exact: true }).click();
+    await page.getByRole('button', { name: 'Downloaded', exact: true }).click();
     await page.getByText('No downloads yet').waitFor();
     t.strictSame(
       [await countsOn(friend), sent.filter((one) => /^POST .*(plays|stars)/.test(one) || one.includes(playlist.id))],

@@ -110,7 +110,7 @@ t.test('a station plays in a browser', { skip: missing, timeout: TEST_MS }, asyn
   await hear('the song', 'after Next');
   await hear('the station', 'after the song');
 
-  for (const name of ['Library', 'Internet radio']) await page.getByRole('link', { name, exact: true }).first().click();
+  for (const name of ['Library', 'Stations']) await page.getByRole('link', { name, exact: true }).first().click();
   await page.getByRole('button', { name: 'Pause Harbour FM' }).click();
   await hear('silence', 'after pausing in the list');
   await page.getByRole('main').getByRole('button', { name: 'Play Harbour FM' }).click();

@@ -9,6 +9,7 @@ import './app-parts/versions.ts';
 import './app-parts/touch.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';
+import './app-parts/library-pages.ts';
 import './app-parts/your-library.ts';
 import './app-parts/own-playlists.ts';
 import './app-parts/shortcuts.ts';

@@ -70,7 +70,7 @@ t.test(
       phone.page.evaluate(`void (localStorage['offline-player'] = ${JSON.stringify(text)})`);
     await store(JSON.stringify({ ...JSON.parse(storedByOld), script }));
     await phone.open();
-    for (const name of ['Library', 'Downloads']) await phone.page.getByRole('link', { name, exact: true }).tap();
+    await phone.go('/downloads');
     await sees(phone, 'Downloaded · 2 songs');
     t.pass('the launcher of 0.4 opens the new app, with the old downloads');
     await store(storedByOld);

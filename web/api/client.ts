@@ -11,6 +11,7 @@ import {
 } from '../../lib/api/request.ts';
 import { recordGuestRequest } from './guest-activity.ts';
 import { type FailoverRequest, fetchWithFailover, NoResponseError } from './machines.ts';
+import { offline } from './offline.ts';
 
 /** An error response from the API, with its code and message. */
 export class ApiError extends Error {
@@ -92,6 +93,15 @@ export const askComputer = <Name extends JsonRoute>(
     if (error instanceof ApiError) error.route = name;
     throw error;
   }) as Promise<Output<Name>>;
+
+/** Like `api`, but always answers from the downloads. Undefined if there are none. */
+export async function askDownloads<Name extends GetRoute & JsonRoute>(
+  name: Name,
+  input: Input<Name>,
+): Promise<Output<Name> | undefined> {
+  const response = await offline.respond?.(prepare(name, input).path);
+  return response?.ok ? response.json() : undefined;
+}
 
 /** Calls a route on the computer that served this page, without failover or a time limit. Use it for anything that
  *  concerns that computer's disks. */

@@ -1,5 +1,5 @@
 // Buttons.
-import type { ButtonHTMLAttributes, ComponentChildren } from 'preact';
+import type { ButtonHTMLAttributes, ComponentChildren, Ref } from 'preact';
 import { common } from '../locales/texts.ts';
 import { Icon, type IconName } from './icon.tsx';
 
@@ -22,11 +22,18 @@ export const RoundButton = ({
   isPlaying = false,
   icon = isPlaying ? 'pause' : 'play',
   children,
+  buttonRef,
   class: more = '',
   ...props
-}: ButtonProps & { readonly isPlaying?: boolean; readonly icon?: IconName; readonly children?: ComponentChildren }) => (
+}: ButtonProps & {
+  readonly isPlaying?: boolean;
+  readonly icon?: IconName;
+  readonly children?: ComponentChildren;
+  readonly buttonRef?: Ref<HTMLButtonElement>;
+}) => (
   <button
     type="button"
+    ref={buttonRef}
     class={`lamp ${children === undefined ? '' : 'named'} ${more}`}
     aria-label={children === undefined ? (isPlaying ? common.pause : common.play) : undefined}
     {...props}

@@ -1,6 +1,6 @@
 // The cover of a song or an album. Music without one gets its initials, on a colour derived from its name.
 import { computed, useSignal, useSignalEffect } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { urlOf } from '../api/client.ts';
 import { isConnected } from '../api/connection.ts';
 import { reconnections } from '../api/live.ts';
@@ -63,6 +63,12 @@ function PictureElsewhere({ path }: { readonly path: string }) {
 /** Whether the page's origin is out of use. Covers depend only on this, since the list of machines changes often. */
 const isElsewhere = computed(() => !isConnected.value || machines.value[0]?.url !== location.origin);
 
+/** The pictures that have been shown, and so are in the browser's cache. */
+const loaded = new Set<string>();
+
+const pathOf = (id: string, size: CoverPixels): string =>
+  urlOf('GET /api/covers/:id', { params: { id }, query: { size } });
+
 function Picture({ path }: { readonly path: string }) {
   const image = useRef<HTMLImageElement>(null);
   const isMissing = useSignal(isElsewhere.value);
@@ -95,13 +101,20 @@ function Picture({ path }: { readonly path: string }) {
       loading="lazy"
       decoding="async"
       draggable={false}
+      onLoad={() => loaded.add(path)}
       onError={() => (isMissing.value = true)}
     />
   );
 }
 
+/** A small picture that lies under a large one, so that the cover is there while the large one loads. */
+function Preview({ id }: { readonly id: string }) {
+  const path = useMemo(() => pathOf(id, loaded.has(pathOf(id, 320)) ? 320 : 96), [id]);
+  return <Picture key={path} path={path} />;
+}
+
 export function Cover({ id, name, pixels = 320 }: CoverProps) {
-  const path = id == null ? null : urlOf('GET /api/covers/:id', { params: { id }, query: { size: pixels } });
+  const path = id == null ? null : pathOf(id, pixels);
   return (
     <span
       class="cover"
@@ -109,6 +122,7 @@ export function Cover({ id, name, pixels = 320 }: CoverProps) {
       data-initials={path === null ? initialsOf(name) : undefined}
       aria-hidden="true"
     >
+      {id != null && pixels === 800 && <Preview id={id} />}
       {path !== null && <Picture key={path} path={path} />}
     </span>
   );

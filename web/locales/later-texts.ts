@@ -40,7 +40,6 @@ export const {
   partyPage,
   people,
   picker,
-  pins,
   playlists,
   privacy,
   recovery,

@@ -62,7 +62,7 @@ appTest('a small phone has at most two rows of controls above the first cover, a
   for (const [locale, back] of Object.entries({ en: 'Go back', es: 'Volver' })) {
     const phone = await watch.open({ ...SMALL_PHONE, locale });
     await visit(phone, `${peer.httpUrl}/stations`, 'Anna');
-    for (const path of ['/playlists', '/liked', '/genres', '/artists', '/songs', '/albums']) {
+    for (const path of ['/playlists', '/artists', '/songs', '/albums']) {
       await go(phone, '/nowhere');
       await phone.locator('.tabs a').nth(2).tap();
       await phone.locator(`.shelves a[href="${path}"]`).tap();

@@ -5,10 +5,10 @@ import type { Page } from 'playwright-core';
 import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/damage.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
-import { until } from '../../lab/until.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';
+import { labels } from './labels.ts';
 
 async function logIn(page: Page, { peer }: Computer, path: string): Promise<void> {
   await visit(page, peer.httpUrl, 'Ben');
@@ -34,18 +34,9 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.getByRole('switch', { name: 'Keep a copy of every song' }).click();
   await page.getByText('Every song has been copied').waitFor();
   await page.getByText('5 of 5 songs safe').waitFor();
-  await page.goto(`${hall.peer.httpUrl}/albums/${songs[0]?.albumId}`);
-  // The menu has this item once the page knows what is pinned.
-  const keep = page.getByRole('menuitem', { name: 'Keep a copy on hall' });
-  const openMenu = async (): Promise<number> => {
-    await page.keyboard.press('Escape');
-    await page.locator('.actions [aria-haspopup=menu]').click();
-    await page.getByRole('menu').waitFor();
-    return keep.count();
-  };
-  await until('the menu offers to keep the album', SOON_MS, openMenu, (count) => count > 0);
-  await keep.click();
-  await page.getByText('Copying to hall').waitFor();
+  await page.getByLabel(labels.copies.findToPin).fill(DELUXE.album);
+  await button(labels.copies.pin).click();
+  await page.locator('li', { hasText: DELUXE.album }).getByText(labels.copies.downloaded(5, 5)).waitFor();
   await protectedSongs(attic, 5);
 
   const { id } = await attic.api.act('playlists', { name: 'Kites', songs: songs.map((song) => song.id) });

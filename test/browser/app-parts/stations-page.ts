@@ -6,6 +6,7 @@ import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { becomesTrue, PHONE, visit } from './visitor.ts';
+import { labels } from './labels.ts';
 
 appTest('stations are added, found, imported, edited and removed, on all devices', async (t, watch) => {
   const jazz = { name: '<b>Jazz</b>', url: 'http://radio.example/jazz', countrycode: 'NL', codec: 'MP3', bitrate: 128 };
@@ -14,7 +15,7 @@ appTest('stations are added, found, imported, edited and removed, on all devices
   const [page, phone] = [await watch.open(), await watch.open(PHONE)];
   for (const each of [page, phone]) {
     await visit(each, `${peer.httpUrl}/genres`, 'Anna');
-    await each.getByRole('link', { name: 'Internet radio' }).click();
+    await each.getByRole('link', { name: labels.frame.stations }).click();
   }
   const button = (name: string, on = page) => on.getByRole('button', { name, exact: true });
   await page.getByLabel('Find stations').fill('jazz');

@@ -6,6 +6,8 @@ export const downloads = {
   progress: (done: number, total: number) => `${number(done)} of ${number(total)} downloaded`,
   failed: (count: number) => `${number(count)} unavailable right now`,
   gone: 'No longer in your library. This download isn’t updated, and removing it can’t be undone.',
+  filter: 'Filter downloads',
+  manage: 'Manage downloads',
   retry: 'Try again',
   remove: (name: string) => `Remove download of ${name}`,
   removeTitle: (name: string) => `Remove download of ${name}?`,

@@ -42,6 +42,7 @@ export const frame = {
     all: 'Show keyboard shortcuts',
   },
   back: 'Go back',
+  stations: 'Stations',
   filterPlaylists: 'Filter playlists',
   pinned: 'Pinned',
 };

@@ -13,6 +13,7 @@ export const lists = {
     year: 'By year',
     played: 'Most played',
   },
+  asList: 'Show as list',
   likedOnly: 'Show only liked',
   filterAlbums: 'Filter albums',
   filterArtists: 'Filter artists',
@@ -40,19 +41,7 @@ export const albumPage = {
   gone: 'Album not found',
   goneMore: 'It may have been removed from your library.',
   allAlbums: 'All albums',
-  kept: 'Stored on',
-  keptOn: ([first, second, ...more]: readonly string[], copies: number): string =>
-    second === undefined
-      ? copies > 1
-        ? `${first}, with copies on other computers`
-        : `${first} only`
-      : more.length === 0
-        ? `${first} and ${second}`
-        : `${common.computers(more.length + 2)}, including ${first} and ${second}`,
-  keptInParts: (copies: number): string =>
-    copies === 0 ? 'Some songs are only on offline computers' : 'Spread across several computers',
   added: 'Added',
-  addedFrom: (day: string, computer: string): string => `${day}, from ${computer}`,
   sound: 'Format',
   otherVersions: 'Other versions',
   splitOrMerge: 'Split or merge',
@@ -130,13 +119,6 @@ export const correctPage = {
   before: 'Previous edits',
   /** 'Album, Year, 11 songs' */
   corrected: (fields: string, songs: number): string => (songs === 1 ? fields : `${fields}, ${common.songs(songs)}`),
-};
-
-export const pins = {
-  pin: (computer: string): string => `Keep a copy on ${computer}`,
-  unpin: (computer: string): string => `Stop keeping a copy on ${computer}`,
-  pinned: (computer: string): string => `Copying to ${computer}`,
-  unpinned: (computer: string): string => `${computer} no longer has to keep a copy`,
 };
 
 export const songDetails = {

@@ -55,8 +55,9 @@ export const copies = {
   move: 'Move copies',
   moving: 'Moving…',
   folderMissing: 'This folder is missing. Connect its disk to use the copies on it.',
-  pinnedMore: (computer: string): string =>
-    `For an album or a playlist, choose “Keep a copy on ${computer}” in its menu.`,
+  pinnedMore: (computer: string): string => `You can also keep albums and playlists on ${computer}.`,
+  findToPin: 'Find an album or playlist',
+  pin: 'Keep a copy',
   pinLikes: 'Keep a copy of my Liked Songs',
   likesOf: (person: string): string => `${person}’s Liked Songs`,
   downloaded: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)} copied`,

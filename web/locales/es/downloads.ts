@@ -6,6 +6,8 @@ export const downloads: typeof english.downloads = {
   progress: (done, total) => `${number(done)} de ${number(total)} descargadas`,
   failed: (count) => `No disponibles ahora: ${number(count)}`,
   gone: 'Ya no está en tu biblioteca. Esta descarga no se actualiza y, si la eliminas, no podrás recuperarla.',
+  filter: 'Filtrar descargas',
+  manage: 'Gestionar descargas',
   retry: 'Reintentar',
   remove: (name) => `Eliminar la descarga de ${name}`,
   removeTitle: (name) => `¿Eliminar la descarga de ${name}?`,

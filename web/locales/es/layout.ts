@@ -41,6 +41,7 @@ export const frame: Texts['frame'] = {
     all: 'Ver los atajos de teclado',
   },
   back: 'Volver',
+  stations: 'Emisoras',
   filterPlaylists: 'Filtrar listas',
   pinned: 'Fijada',
 };

@@ -11,6 +11,7 @@ export const lists: Texts['lists'] = {
     year: 'Por año',
     played: 'Más escuchados',
   },
+  asList: 'Mostrar como lista',
   likedOnly: 'Mostrar solo lo que te gusta',
   filterAlbums: 'Filtrar álbumes',
   filterArtists: 'Filtrar artistas',
@@ -38,19 +39,7 @@ export const albumPage: Texts['albumPage'] = {
   gone: 'Álbum no encontrado',
   goneMore: 'Puede que ya no esté en tu biblioteca.',
   allAlbums: 'Todos los álbumes',
-  kept: 'Guardado en',
-  keptOn: ([first, second, ...more], copies) =>
-    second === undefined
-      ? copies > 1
-        ? `${first}, con copias en otros`
-        : `solo ${first}`
-      : more.length === 0
-        ? `${first} y ${second}`
-        : `${common.computers(more.length + 2)}, entre ellos ${first} y ${second}`,
-  keptInParts: (copies) =>
-    copies === 0 ? 'Algunas canciones solo están en ordenadores desconectados' : 'Repartido entre varios ordenadores',
   added: 'Añadido',
-  addedFrom: (day, computer) => `${day}, desde ${computer}`,
   sound: 'Formato',
   otherVersions: 'Otras versiones',
   splitOrMerge: 'Separar o unir',
@@ -117,13 +106,6 @@ export const correctPage: Texts['correctPage'] = {
   cancel: 'Cancelar',
   before: 'Cambios anteriores',
   corrected: (fields, songs) => (songs === 1 ? fields : `${fields}, ${common.songs(songs)}`),
-};
-
-export const pins: Texts['pins'] = {
-  pin: (computer) => `Guardar una copia en ${computer}`,
-  unpin: (computer) => `Dejar de guardar una copia en ${computer}`,
-  pinned: (computer) => `Copiando en ${computer}`,
-  unpinned: (computer) => `${computer} ya no tiene que guardar una copia`,
 };
 
 export const songDetails: Texts['songDetails'] = {

@@ -1,8 +1,7 @@
-// The downloads on this device: their progress, their quality and the space that they use.
+// The library with only the Downloaded filter on: every download with its progress, and their quality and size.
 import type { VNode } from 'preact';
 import { isConnected } from '../../api/connection.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
-import { EmptyState } from '../../components/empty-state.tsx';
 import { showError, showToast } from '../../components/toast.tsx';
 import { size } from '../../locales/format.ts';
 import { downloads as words, settings } from '../../locales/later-texts.ts';
@@ -17,6 +16,12 @@ import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import './downloads.css';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
+import { useState } from 'preact/hooks';
+import { Cover } from '../../components/cover.tsx';
+import { FilterField } from '../../components/filter-field.tsx';
+import { NoMatches } from '../../components/no-matches.tsx';
+import { containsWords } from '../../components/search-matches.ts';
+import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 
 const isOthers = ({ playlist }: Download): boolean => playlist !== undefined && !isMine(playlist);
 
@@ -39,39 +44,42 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
   };
   return (
     <li>
-      <div class="line">
-        <h2 class="cut">
-          <a href={list.href} dir="auto">
+      <Cover id={list.songs.find(({ cover }) => cover)?.cover} name={list.name} />
+      <div>
+        <h2>
+          <a class="cut" href={list.href} dir="auto">
             {list.name}
           </a>
         </h2>
-        <IconButton icon="close" class="push" label={words.remove(list.name)} onClick={askIfOffline} />
-      </div>
-      <p class="soft">
-        {done === total ? `${common.downloaded} · ${common.songs(total)}` : words.progress(done, total)}
-        {failed > 0 && ` · ${words.failed(failed)}`}
-      </p>
-      {list.isGone && <p>{words.gone}</p>}
-      {done < total && <progress aria-label={list.name} value={done} max={total} />}
-      <div class="line wrap">
-        <PlayButtons
-          source={source}
-          disabled={done === 0}
-          play={(isShuffled) => playSongs(list.songs, { source, isShuffled })}
-        />
-        {done < total && (failed > 0 || active.isFull.value) && (
-          <Button {...needsComputer(() => active.retry())}>{words.retry}</Button>
-        )}
+        <p class="soft">
+          {done === total ? `${common.downloaded} · ${common.songs(total)}` : words.progress(done, total)}
+          {failed > 0 && ` · ${words.failed(failed)}`}
+        </p>
+        {list.isGone && <p>{words.gone}</p>}
+        {done < total && <progress aria-label={list.name} value={done} max={total} />}
+        <div class="line wrap actions">
+          <PlayButtons
+            isInRow
+            source={source}
+            disabled={done === 0}
+            play={(isShuffled) => playSongs(list.songs, { source, isShuffled })}
+          />
+          {done < total && (failed > 0 || active.isFull.value) && (
+            <Button {...needsComputer(() => active.retry())}>{words.retry}</Button>
+          )}
+          <IconButton icon="close" label={words.remove(list.name)} onClick={askIfOffline} />
+        </div>
       </div>
     </li>
   );
 }
 
-function Content(): VNode {
+function Content({ filter }: { readonly filter: string }): VNode {
   const active = downloader.value;
   const lists = active?.lists.value;
   if (!lists) return <p class="soft">{words.checking}</p>;
   void active.version.value;
+  const shown = lists.filter(({ name }) => filter.trim() === '' || containsWords(name, filter));
   return (
     <>
       {active.isFull.value && (
@@ -81,9 +89,10 @@ function Content(): VNode {
       )}
       {hasLaunchFailed.value && <p role="alert">{words.noLauncher}</p>}
       <p class="soft">{words.used(size([...active.audio.values()].reduce((sum, { blob }) => sum + blob.size, 0)))}</p>
-      {lists.length === 0 && <EmptyState title={words.none} text={words.noneMore} />}
+      {lists.length === 0 && <NoDownloads />}
+      {lists.length > 0 && shown.length === 0 && <NoMatches text={filter} />}
       <ul>
-        {[...lists]
+        {shown
           .sort((a, b) => Number(isOthers(a)) - Number(isOthers(b)))
           .map((list) => (
             <Row key={list.href} list={list} active={active} />
@@ -93,24 +102,32 @@ function Content(): VNode {
   );
 }
 
-export const Downloads = (): VNode => (
-  <section class="downloads">
-    <h1>{common.downloadsPage}</h1>
-    <Content />
-    <h2 id="download-quality">{words.quality}</h2>
-    <fieldset class="line wrap" aria-labelledby="download-quality">
-      {DOWNLOAD_QUALITIES.map((value) => (
-        <label key={value} class="chip">
-          <input
-            type="radio"
-            name="quality"
-            checked={downloadQuality.value === value}
-            onChange={() => (downloadQuality.value = value)}
-          />
-          {settings[value]}
-        </label>
-      ))}
-    </fieldset>
-    <p class="soft">{words.caveat(location.host)}</p>
-  </section>
-);
+export function Downloads(): VNode {
+  const [filter, setFilter] = useState('');
+  return (
+    <>
+      <LibraryBar title={common.downloadsPage}>
+        <FilterField label={words.filter} value={filter} onInput={setFilter} />
+        <DownloadedToggle />
+      </LibraryBar>
+      <section class="downloads">
+        <Content filter={filter} />
+        <h2 id="download-quality">{words.quality}</h2>
+        <fieldset class="line wrap" aria-labelledby="download-quality">
+          {DOWNLOAD_QUALITIES.map((value) => (
+            <label key={value} class="chip">
+              <input
+                type="radio"
+                name="quality"
+                checked={downloadQuality.value === value}
+                onChange={() => (downloadQuality.value = value)}
+              />
+              {settings[value]}
+            </label>
+          ))}
+        </fieldset>
+        <p class="soft">{words.caveat(location.host)}</p>
+      </section>
+    </>
+  );
+}

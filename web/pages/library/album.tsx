@@ -24,24 +24,19 @@ import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { addToPlaylist, addToQueue } from '../../widgets/song-list/song-menu.ts';
-import { usePinItems } from '../../state/library/pins.ts';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 import { headingClass, withVersion } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { currentAddress, replaceAddress } from '../../storage/address.ts';
+import { usePageTint } from '../../widgets/library/cover-color.ts';
 
-export function albumMenu({ album, tracks }: AlbumPageJson, pinItems: readonly MenuItem[]): MenuItem[] {
+export function albumMenu({ album, tracks }: AlbumPageJson): MenuItem[] {
   const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
-  return [
-    ...albumMenuOf(album, tracks),
-    ...(isGuest.value ? [] : [versions, hideItem('album', album.id)]),
-    ...pinItems,
-  ];
+  return [...albumMenuOf(album, tracks), ...(isGuest.value ? [] : [versions, hideItem('album', album.id)])];
 }
 
 function Actions({ album, tracks }: AlbumPageJson) {
-  const pinItems = usePinItems({ kind: 'album', id: album.id });
   const source = sourceOf(album);
   const play = (isShuffled: boolean): void => {
     const songs = withoutHidden(tracks);
@@ -70,7 +65,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
         icon="more"
         label={songMenu.moreAbout(album.name)}
         aria-haspopup="menu"
-        onClick={(event) => openMenu(event, album.name, albumMenu({ album, tracks }, pinItems))}
+        onClick={(event) => openMenu(event, album.name, albumMenu({ album, tracks }))}
       />
     </div>
   );
@@ -96,6 +91,7 @@ function Songs({ album, tracks }: AlbumPageJson) {
       more={(song) => <TimeLeft song={song} />}
       {...(hasDiscs && { heading })}
       isNumbered
+      hasHeadings
     />
   );
 }
@@ -196,6 +192,7 @@ function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; read
 export function Album() {
   const { id = '' } = useRoute().params;
   const { page, error } = useAlbum(id);
+  usePageTint(page?.album.cover);
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/albums" others={words.allAlbums} />;
   if (page === undefined) return <Waiting />;
@@ -204,7 +201,9 @@ export function Album() {
     <>
       <section class="album">
         <div class="sleeve">
-          <Cover id={album.cover} name={album.name} pixels={800} />
+          <div draggable data-album={album.id}>
+            <Cover id={album.cover} name={album.name} pixels={800} />
+          </div>
           <AlbumFacts {...page} />
         </div>
         <div>

@@ -1,6 +1,7 @@
 // The list of albums.
+import type { AlbumJson } from '../../../lib/api/library.ts';
 import { EmptyList } from '../../components/empty-state.tsx';
-import { lists as words } from '../../locales/later-texts.ts';
+import { artistPage, lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
@@ -9,6 +10,9 @@ import { ListPage } from './list-page.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
+
+const withYear = ({ year, artist }: AlbumJson): string =>
+  `${year || artistPage.noYear} · ${artist || common.unknownArtist}`;
 
 function Order({ order, choose }: { readonly order: string; readonly choose: (change: Choice) => void }) {
   return (
@@ -47,7 +51,7 @@ export function Albums() {
       title={common.albumsPage}
       heading={words.albumOrders[order as 'newest'] ?? common.albumsPage}
       filter={words.filterAlbums}
-      tile={(album) => <AlbumTile album={album} />}
+      tile={(album) => <AlbumTile album={album} detail={order === 'year' ? withYear(album) : undefined} />}
       action={<UploadLink />}
       nothing={<NoAlbums {...choice} order={order} />}
     >

@@ -2,11 +2,14 @@
 import { useLocation } from 'preact-iso';
 import type { Input, Output } from '../../../lib/api/request.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { api, type QueryOf, type RequestOptions, urlOf } from '../../api/client.ts';
+import { api, askDownloads, type QueryOf, type RequestOptions, urlOf } from '../../api/client.ts';
 import { allOf, type Items } from '../../components/lists/long-tiles.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { usePages } from '../../components/lists/use-pages.ts';
 import { isLiked } from '../../state/library/marks.ts';
+import { useEffect, useState } from 'preact/hooks';
+import { downloaded } from '../../api/offline.ts';
+import { useDownloadedOnly } from '../../widgets/layout/places.ts';
 
 export interface Choice {
   /** Words that names have to contain. */
@@ -22,7 +25,7 @@ export function useChoice(): readonly [Choice, (change: Choice) => void] {
   const choice = query as Choice;
   const choose = (change: Choice): void => {
     const { q, order, only } = { ...choice, ...change };
-    route(withQuery(path, { q: q || undefined, order, only }), true);
+    route(withQuery(path, { ...query, q: q || undefined, order, only }), true);
   };
   return [choice, choose];
 }
@@ -54,6 +57,16 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
     return { total: answer.total, items: itemsOf(answer) };
   });
   const { value, error } = useQuery(name, isLovedOnly ? inputOf({ limit: ALL }) : null).value;
+  const downloads = useDownloadedOnly() ? downloaded.value : undefined;
+  const [stored, setStored] = useState<readonly T[]>();
+  useEffect(() => {
+    if (downloads)
+      askDownloads(name, inputOf({ limit: ALL })).then(
+        (answer) => setStored(answer ? itemsOf(answer) : []),
+        console.warn,
+      );
+  }, [downloads, urlOf(name, inputOf())]);
+  if (downloads) return { items: stored ? allOf(stored.filter(({ id }) => !isLovedOnly || isLiked(id))) : WAITING };
   if (!isLovedOnly) return { items: pages, error: pages.isWaiting ? pages.error.value : undefined };
   return value === undefined
     ? { items: WAITING, error }

@@ -20,7 +20,7 @@ import { number } from '../../locales/format.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
-import './shelf.css';
+import '../../widgets/library/shelf.css';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 
 /** The most albums that one answer holds. */

@@ -2,12 +2,10 @@
 import { useSignal } from '@preact/signals';
 import type { GenreJson } from '../../../lib/api/library.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { Cover } from '../../components/cover.tsx';
-import { hueOf } from '../../components/hue.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import './shelf.css';
+import { Shelves } from '../../widgets/library/genre-shelves.tsx';
 
 /** The most that one response holds. */
 const ALL = 10_000;
@@ -15,26 +13,6 @@ const ALL = 10_000;
 const LARGE = 16;
 /** Names of small genres to show before somebody asks for all. */
 const FIRST_SMALL = 24;
-/** Albums to look through for one with a cover. */
-const COVERS = 5;
-
-/** @param most songs of the largest genre */
-function Shelf({ genre: { id, name, songs }, most }: { readonly genre: GenreJson; readonly most: number }) {
-  const albums = useQuery('GET /api/albums', { query: { genre: id, order: 'year', limit: COVERS } }, []).value.value
-    ?.albums;
-  const cover = albums?.find((album) => album.cover !== null)?.cover;
-  return (
-    <a class="shelf" href={`/genres/${id}`} style={{ '--share': Math.sqrt(songs / most), '--hue': hueOf(name) }}>
-      <span class="spines">
-        <Cover id={cover} name={name} />
-      </span>
-      <b class="cut" dir="auto">
-        {name}
-      </b>
-      <span class="soft small number">{common.songs(songs)}</span>
-    </a>
-  );
-}
 
 function SmallOnes({ genres }: { readonly genres: readonly GenreJson[] }) {
   const areAll = useSignal(false);
@@ -88,11 +66,7 @@ export function Genres() {
       </div>
       {value === undefined && (error === undefined ? <Waiting /> : <LoadError error={error} />)}
       {value !== undefined && large.length === 0 && <EmptyList title={words.none} text={words.noneMore} />}
-      <div class="shelf-board">
-        {large.map((genre) => (
-          <Shelf key={genre.id} genre={genre} most={large[0]?.songs ?? 1} />
-        ))}
-      </div>
+      <Shelves genres={large} />
       {small.length > 0 && <SmallOnes genres={small} />}
     </>
   );

@@ -7,7 +7,18 @@ import { LoadError } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { number } from '../../locales/format.ts';
 import { type Chosen, useChoice } from './choice.ts';
-import { LibraryBar } from '../../widgets/library/library-bar.tsx';
+import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
+import { signal } from '@preact/signals';
+import { store, stored } from '../../api/stored.ts';
+import { useDownloadedOnly } from '../../widgets/layout/places.ts';
+
+const VIEW = 'library-view';
+const isList = signal(stored(VIEW) === 'list');
+
+function toggleView(): void {
+  isList.value = !isList.value;
+  store(VIEW, isList.value ? 'list' : 'grid');
+}
 
 interface ListPageProps<T> extends Chosen<T> {
   readonly title: string;
@@ -38,12 +49,14 @@ export function ListPage<T>({
   children,
 }: ListPageProps<T>) {
   const [{ q = '', only }, choose] = useChoice();
+  const empty = useDownloadedOnly() && !q && !only ? <NoDownloads /> : nothing;
   const { isWaiting, total } = items;
   return (
     <>
       <LibraryBar title={title} amount={isWaiting ? '' : number(total.value)}>
         <FilterField label={filter} value={q} onInput={(text) => choose({ q: text })} />
         {children}
+        <DownloadedToggle />
         <IconButton
           icon="heart"
           class="love"
@@ -51,15 +64,18 @@ export function ListPage<T>({
           aria-pressed={only === 'loved'}
           onClick={() => choose({ only: only === 'loved' ? undefined : 'loved' })}
         />
+        <IconButton icon="rows" label={words.asList} aria-pressed={isList.value} onClick={toggleView} />
         {action && <span class="wide">{action}</span>}
       </LibraryBar>
       <h2 class="unseen">{heading}</h2>
       {error !== undefined ? (
         <LoadError error={error} />
       ) : !isWaiting && total.value === 0 ? (
-        nothing
+        empty
       ) : (
-        <LongTiles items={items} label={heading} arePeople={arePeople} tile={tile} />
+        <div class={isList.value ? 'as-list' : undefined}>
+          <LongTiles items={items} label={heading} arePeople={arePeople} tile={tile} />
+        </div>
       )}
     </>
   );

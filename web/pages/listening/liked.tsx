@@ -30,7 +30,7 @@ export function Liked() {
   return (
     <>
       <section class="playlist-head">
-        <ArchedWindow covers={[]} name={source.href} icon="heart" />
+        <ArchedWindow covers={[]} name={source.name} icon="heart" />
         <div>
           <h1>{common.likedPage}</h1>
           <p class="soft">
@@ -65,7 +65,7 @@ export function Liked() {
               ))}
             </select>
           </div>
-          {shown.length > 0 ? <SongList songs={shown} source={source} /> : <NoMatches text={filter} />}
+          {shown.length > 0 ? <SongList songs={shown} source={source} hasHeadings /> : <NoMatches text={filter} />}
         </>
       ) : (
         <EmptyList title={words.none} text={words.noneMore}>

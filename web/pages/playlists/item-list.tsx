@@ -13,6 +13,8 @@ import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
 import './item-list.css';
 import type { OpenPlaylist } from './use-playlist.ts';
 import { playPlaylist } from './play.ts';
+import { ColumnHeads } from '../../widgets/song-list/column-heads.tsx';
+import { day } from '../../locales/format.ts';
 
 /** Moves in quick succession are undone together. */
 const MOVES_MS = 6_000;
@@ -61,6 +63,8 @@ interface ItemListProps {
 
 export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
   const isShared = (about.editors ?? []).length > 0;
+  // Nobody adds the songs of a smart playlist, so they have no date.
+  const hasDates = about.rules === undefined;
   const list: List<ItemJson> = {
     items: useMemo(() => itemsOf(playlist), [playlist]),
     label: words.songsInOrder,
@@ -71,12 +75,27 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
       detail: words.nobodyHas(called?.artist),
       durationMs: called?.durationMs ?? 0,
     }),
-    columns: ({ song }) => <AlbumCell song={song} />,
+    columns: ({ song, addedAtMs }) => (
+      <>
+        <AlbumCell song={song} />
+        {hasDates && (
+          <span role="gridcell" class="song-date soft small cut">
+            {addedAtMs ? day(addedAtMs) : ''}
+          </span>
+        )}
+      </>
+    ),
     more: ({ addedBy }) => isShared && addedBy != null && <Person name={addedBy} />,
     classOf: ({ id }) => (playlist.fresh.value.has(id) ? 'item fresh' : 'item'),
     onPlay: (_item, at) => void playPlaylist(about, { at }).catch(showError),
     onMove: canEdit && playlist.isReorderable.value ? (moves) => move(playlist, moves) : undefined,
     remove: canEdit ? { label: words.takeOut, act: (items) => remove(playlist, items) } : undefined,
   };
-  return <SongGrid list={list} class="item-list with-albums" />;
+  return (
+    <SongGrid
+      list={list}
+      class={`item-list with-albums ${hasDates ? 'with-dates' : ''}`}
+      head={<ColumnHeads hasAlbums hasDates={hasDates} />}
+    />
+  );
 }

@@ -61,7 +61,7 @@ function askToRemove(playlist: PlaylistJson): Promise<void> | void {
   });
 }
 
-export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem[]): MenuItem[] {
+export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
   const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
   const own: MenuItem[] = [
     { icon: 'pen', text: words.rename, act: () => editName(playlist.id) },
@@ -89,7 +89,6 @@ export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem
         ] satisfies MenuItem[])),
     ...(playlist.visibility === 'private' ? [] : [copyLinkItem(`/playlists/${playlist.id}`)]),
     ...placementItems(playlist),
-    ...pinItems,
     ...(canEdit(playlist) ? own : []),
   ];
 }

@@ -29,12 +29,12 @@ import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
 import { inWords } from './rule-words.tsx';
 import type { View, ViewedPlaylist } from './view.ts';
 import { ViewBar } from './view-bar.tsx';
-import { usePinItems } from '../../state/library/pins.ts';
 import { number } from '../../locales/format.ts';
 import { Suggested } from './suggested.tsx';
 import { headingClass } from '../../components/names.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
+import { usePageTint } from '../../widgets/library/cover-color.ts';
 
 const editor = lazyModule(() => import('./smart-editor.tsx'));
 const SmartEditor = lazy(() => editor().then((module) => pageNeedingComputer(module.SmartEditor)));
@@ -72,7 +72,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
 }
 
 function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onView: (view: View) => void }) {
-  const pinItems = usePinItems({ kind: 'playlist', id: about.id });
+  usePageTint(about.cover ?? about.covers?.[0]);
   const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
   const { inLibrary = songs, view } = about;
   const count = inLibrary < songs ? words.inLibrary(number(inLibrary), common.songs(songs)) : common.songs(songs);
@@ -161,7 +161,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
             icon="more"
             label={words.moreAbout(name)}
             aria-haspopup="menu"
-            onClick={(event) => openMenu(event, name, playlistMenu(about, pinItems))}
+            onClick={(event) => openMenu(event, name, playlistMenu(about))}
           />
         </div>
       </div>

@@ -9,7 +9,7 @@ import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { imports, playlists as words } from '../../locales/later-texts.ts';
-import { common, frame } from '../../locales/texts.ts';
+import { common, frame, home } from '../../locales/texts.ts';
 import { ArchedTile } from '../../widgets/playlists/arched-tile.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import { DeletedPlaylists } from './deleted.tsx';
@@ -23,20 +23,22 @@ import { navigate } from '../../components/navigate.ts';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { arranged, OTHERS, place, placementOf } from '../../state/playlists/your-library.ts';
 import { Folder } from '../../widgets/playlists/folder.tsx';
-import { LibraryBar } from '../../widgets/library/library-bar.tsx';
-import { loadPinItems } from '../../state/library/pins.ts';
+import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 import { playlistMenu } from './playlist-menu.ts';
 import { folderItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
+import { downloadStateOf } from '../../api/offline.ts';
+import { containsWords } from '../../components/search-matches.ts';
+import { useDownloadedOnly } from '../../widgets/layout/places.ts';
 
-const More = ({ name, items }: { readonly name: string; readonly items: () => MenuItem[] | Promise<MenuItem[]> }) =>
+const More = ({ name, items }: { readonly name: string; readonly items: () => MenuItem[] }) =>
   isGuest.value ? null : (
     <IconButton
       icon="more"
       label={words.moreAbout(name)}
       aria-haspopup="menu"
-      onClick={async (event) => openMenu(event, name, await items())}
+      onClick={(event) => openMenu(event, name, items())}
     />
   );
 
@@ -68,16 +70,18 @@ const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
         </p>
       )}
     </ArchedTile>
-    <More
-      name={playlist.name}
-      items={async () => playlistMenu(playlist, await loadPinItems({ kind: 'playlist', id: playlist.id }))}
-    />
+    <More name={playlist.name} items={() => playlistMenu(playlist)} />
   </li>
 );
 
-const Tiles = ({ playlists }: { readonly playlists: readonly PlaylistJson[] }) =>
-  playlists.length === 0 ? null : (
+const Tiles = ({ playlists, hasLiked }: { readonly playlists: readonly PlaylistJson[]; readonly hasLiked?: boolean }) =>
+  playlists.length === 0 && !hasLiked ? null : (
     <ul class="playlist-tiles">
+      {hasLiked && (
+        <li>
+          <ArchedTile href="/liked" name={common.likedPage} detail={home.kinds.playlist} covers={[]} icon="heart" />
+        </li>
+      )}
       {playlists.map((playlist) => (
         <Tile key={playlist.id} playlist={playlist} />
       ))}
@@ -85,12 +89,19 @@ const Tiles = ({ playlists }: { readonly playlists: readonly PlaylistJson[] }) =
   );
 
 function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; readonly filter: string }) {
-  const { pinned, folders, loose, hidden } = arranged(all, filter);
+  const isDownloadedOnly = useDownloadedOnly();
+  const isListed = (href: string): boolean => !isDownloadedOnly || downloadStateOf(href) !== undefined;
+  const listed = all.filter(({ id }) => isListed(`/playlists/${id}`));
+  const { pinned, folders, loose, hidden } = arranged(listed, filter);
+  const hasLiked =
+    !isGuest.value && isListed('/liked') && (filter.trim() === '' || containsWords(common.likedPage, filter));
+  const isEmpty = !hasLiked && [pinned, folders, loose, hidden].every(({ length }) => length === 0);
+  if (isEmpty && filter !== '') return <NoMatches text={filter} />;
+  if (isEmpty && isDownloadedOnly) return <NoDownloads />;
   return (
     <section>
       <h2 class="unseen">{words.yoursAndShared}</h2>
-      {[pinned, folders, loose, hidden].every(({ length }) => length === 0) && <NoMatches text={filter} />}
-      <Tiles playlists={pinned} />
+      <Tiles playlists={folders.length > 0 ? pinned : [...pinned, ...loose]} hasLiked={hasLiked} />
       {folders.map(({ name, playlists }) => (
         <div key={name} class="folder-line">
           <Folder name={name} count={playlists.length} isFiltered={filter !== ''}>
@@ -99,7 +110,8 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
           <More name={name} items={() => folderItems(name)} />
         </div>
       ))}
-      <Tiles playlists={loose} />
+      {folders.length > 0 && <Tiles playlists={loose} />}
+      {all.length === 0 && <None />}
       {hidden.length > 0 && (
         <Folder name={words.hidden} count={hidden.length} isFiltered={filter !== ''}>
           <Tiles playlists={hidden} />
@@ -152,6 +164,7 @@ export function Playlists() {
     <>
       <LibraryBar title={common.playlistsPage}>
         <FilterField label={frame.filterPlaylists} value={filter} onInput={setFilter} />
+        <DownloadedToggle />
         {!isGuest.value && (
           <>
             <a class="button wide" href="/import">
@@ -166,10 +179,9 @@ export function Playlists() {
       </LibraryBar>
       {all === undefined && error === undefined && <Waiting />}
       {all === undefined && error !== undefined && <LoadError error={error} />}
-      {all?.length === 0 && <None />}
       {all !== undefined && (
         <>
-          {all.length > 0 && <YourLibrary all={all} filter={filter} />}
+          <YourLibrary all={all} filter={filter} />
           <DeletedPlaylists />
         </>
       )}

@@ -15,6 +15,7 @@ export const Because = ({
     <SongList
       songs={suggestions.map(({ song, reason }) => ({ ...song, reason }))}
       source={source}
+      hasHeadings
       more={(song) => <WhyThis reason={song.reason} song={song} />}
     />
   </div>

@@ -7,6 +7,39 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import { computerName } from '../../api/status.ts';
 import { copies as words } from '../../locales/later-texts.ts';
+import { useState } from 'preact/hooks';
+import type { Collection } from '../../../lib/api/copies.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { FilterField } from '../../components/filter-field.tsx';
+import { home } from '../../locales/texts.ts';
+
+function Finder({ onPin }: { readonly onPin: (collection: Collection) => void }): VNode {
+  const [text, setText] = useState('');
+  const q = text.trim();
+  const found = useQuery('GET /api/search', q ? { query: { q, limit: 1, groups: true } } : null).value.value;
+  const pin = (collection: Collection): void => {
+    setText('');
+    onPin(collection);
+  };
+  const row = (collection: Collection, name: string, detail: string): VNode => (
+    <li key={collection.id} class="setting">
+      <span class="setting-text" dir="auto">
+        <b>{name}</b>
+        <span class="small soft">{detail}</span>
+      </span>
+      <Button onClick={() => pin(collection)}>{words.pin}</Button>
+    </li>
+  );
+  return (
+    <>
+      <FilterField label={words.findToPin} value={text} onInput={setText} />
+      <ul>
+        {found?.albums?.map(({ id, name, artist }) => row({ kind: 'album', id }, name, artist))}
+        {found?.playlists?.map(({ id, name }) => row({ kind: 'playlist', id }, name, home.kinds.playlist))}
+      </ul>
+    </>
+  );
+}
 
 export function Pinned(): VNode | null {
   const pins = usePins();
@@ -21,6 +54,7 @@ export function Pinned(): VNode | null {
         isOn={pins.some(({ kind, id }) => kind === likes.kind && id === likes.id)}
         save={(isOn) => setPinned(likes, isOn)}
       />
+      <Finder onPin={(collection) => void attempt(() => setPinned(collection, true))} />
       {fault}
       <ul>
         {pins.map(({ kind, id, name, songs, downloaded, state }) => (

@@ -5,8 +5,10 @@ import { Button } from '../../components/controls.tsx';
 import { common, search as words } from '../../locales/texts.ts';
 import { searchFor } from '../../widgets/layout/search-query.ts';
 import { clearSearches, recentSearches } from './recent-searches.ts';
+import { genrePages } from '../../locales/later-texts.ts';
+import { Shelves } from '../../widgets/library/genre-shelves.tsx';
 
-const GENRES = 16;
+const GENRES = 8;
 
 export function EmptySearch(): VNode {
   const genres = useQuery('GET /api/genres', { query: { limit: 1_000 } }).value.value?.genres ?? [];
@@ -40,16 +42,9 @@ export function EmptySearch(): VNode {
         <section>
           <div class="heading">
             <h2>{common.genresPage}</h2>
+            <a href="/genres">{genrePages.allGenres}</a>
           </div>
-          <div class="line wrap search-ideas">
-            {largest.map(({ id, name }) => (
-              <a key={id} class="button" href={`/genres/${id}`}>
-                <span class="cut" dir="auto">
-                  {name}
-                </span>
-              </a>
-            ))}
-          </div>
+          <Shelves genres={largest} />
         </section>
       )}
     </>

@@ -1,7 +1,7 @@
 // The long list of songs: its order and its filters.
 import { computed, signal } from '@preact/signals';
 import type { SongListJson } from '../../../lib/api/song-list.ts';
-import { api, type QueryOf } from '../../api/client.ts';
+import { api, askDownloads, type QueryOf } from '../../api/client.ts';
 import { ownerChanges } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { Pages } from '../../components/lists/pages.ts';
@@ -17,6 +17,7 @@ export const order = signal<{ readonly by: Order; readonly isDescending: boolean
   isDescending: false,
 });
 export const only = signal<Only | null>(null);
+export const isDownloadedOnly = signal(false);
 /** Length of all songs in the list. */
 export const lengthMs = signal(0);
 
@@ -28,6 +29,8 @@ export const query = computed((): SongsQuery => ({
   profile: profile.value,
 }));
 
+const NO_SONGS = { total: 0, durationMs: 0, version: 0, songs: [] };
+
 /** Identifies one state of the list, so that rows don't shift while somebody scrolls. */
 let version: number | undefined;
 
@@ -35,10 +38,12 @@ let version: number | undefined;
 export const pages = computed(() => {
   const wanted = query.value;
   void ownerChanges.value;
+  const isLocal = isDownloadedOnly.value;
   version = undefined;
   return new Pages<ListedSong>(async (offset, limit) => {
     const asked = version;
-    const answer = await api('GET /api/songs', { query: { ...wanted, version: asked, offset, limit } });
+    const input = { query: { ...wanted, version: asked, offset, limit } };
+    const answer = (await (isLocal ? askDownloads('GET /api/songs', input) : api('GET /api/songs', input))) ?? NO_SONGS;
     const { total, durationMs, songs } = answer;
     // An answer that was on its way when the list changed must not lead back.
     if (version === asked) version = answer.version;
@@ -60,5 +65,8 @@ export function orderBy(by: Order): void {
 }
 
 /** The ids of as many songs of the list as a queue should get at once. */
-export const idsFrom = (offset: number): Promise<{ readonly total: number; readonly songs: readonly string[] }> =>
-  api('GET /api/songs/ids', { query: { ...query.value, version, offset } });
+export async function idsFrom(offset: number): Promise<{ readonly total: number; readonly songs: readonly string[] }> {
+  const input = { query: { ...query.value, version, offset } };
+  if (!isDownloadedOnly.value) return api('GET /api/songs/ids', input);
+  return (await askDownloads('GET /api/songs/ids', input)) ?? NO_SONGS;
+}

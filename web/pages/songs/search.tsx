@@ -2,7 +2,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
-import type { Output } from '../../../lib/api/request.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { RoundButton } from '../../components/controls.tsx';
@@ -15,7 +14,7 @@ import { playArtist } from '../../state/library/artist-play.ts';
 import { common, search as words } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { SearchField } from '../../widgets/layout/search-field.tsx';
-import { isFirstWanted, readAddress, searched } from '../../widgets/layout/search-query.ts';
+import { isFirstWanted, readAddress, searched, searchKind } from '../../widgets/layout/search-query.ts';
 import './search.css';
 import { EmptySearch } from './empty-search.tsx';
 import { rememberSearch } from './recent-searches.ts';
@@ -23,11 +22,9 @@ import { withVersion } from '../../components/names.ts';
 import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
 import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
+import { type Found, SearchChips, useNarrowed } from './search-chips.tsx';
 
 const SONGS = 8;
-const ALBUMS = 6;
-
-type Found = Output<'GET /api/search'>;
 
 /** The artist or album that somebody most likely means: one whose name begins with the words. */
 function bestOf(
@@ -96,7 +93,7 @@ interface ResultsProps {
 }
 
 function Results({ found, lists, query }: ResultsProps) {
-  const best = bestOf(found, query);
+  const best = searchKind.value === 'all' ? bestOf(found, query) : undefined;
   const { songs, albums = [], artists = [], genres = [], total } = found;
   const source = { name: words.results(query), href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best === undefined || !('artist' in best) || best.artist.id !== id);
@@ -151,7 +148,7 @@ function Results({ found, lists, query }: ResultsProps) {
         </section>
       )}
       {songs.length > 0 && (
-        <section>
+        <section class="found-songs">
           <div class="heading">
             <h2>{common.songsPage}</h2>
             {total !== null && total > songs.length && (
@@ -166,7 +163,6 @@ function Results({ found, lists, query }: ResultsProps) {
           <h2>{common.albumsPage}</h2>
           <ul>
             {albums
-              .slice(0, ALBUMS)
               .map((album) => ({ ...album, artist: withVersion(album, album.artist) }))
               .map(({ id, name, artist, cover }) => (
                 <li key={id}>
@@ -200,8 +196,8 @@ export function Search() {
   const last = useRef<{ readonly found: Found; readonly of: string } | null>(null);
   if (value !== undefined) last.current = { found: value, of: query };
   else if (query === '' || error !== undefined) last.current = null;
-  const { found, of = query } = last.current ?? {};
-  const lists = useFoundLists(of, found?.playlists);
+  const { found: all, of = query } = last.current ?? {};
+  const [found, lists] = useNarrowed(of, all, useFoundLists(of, all?.playlists));
   const { url } = useLocation();
   useEffect(readAddress, [url]);
   // On a phone the keyboard would cover the results that somebody comes back to.
@@ -217,7 +213,14 @@ export function Search() {
     <>
       <h1 class="unseen">{common.search}</h1>
       <SearchField class="search-page-field" />
-      {query === '' && <EmptySearch />}
+      {query === '' ? (
+        <EmptySearch />
+      ) : (
+        <div class="line wrap search-bar">
+          <SearchChips />
+          <p class="soft small wide push">{words.hint}</p>
+        </div>
+      )}
       {found === undefined && error !== undefined && <LoadError error={error} />}
       {query !== '' && isEmpty && !lists.isWaiting && (
         <section role="status">
@@ -225,12 +228,7 @@ export function Search() {
           <p class="soft">{isFromDownloads.value ? common.onlyDownloads : words.noneMore}</p>
         </section>
       )}
-      {query !== '' && found !== undefined && !isEmpty && (
-        <>
-          <p class="soft small wide">{words.hint}</p>
-          <Results found={found} lists={lists} query={of} />
-        </>
-      )}
+      {query !== '' && found !== undefined && !isEmpty && <Results found={found} lists={lists} query={of} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 // The table of all songs.
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
@@ -8,9 +8,8 @@ import { changes } from '../../api/live.ts';
 import { hiddenCount } from '../../state/library/marks.ts';
 import { RoundButton } from '../../components/controls.tsx';
 import { FilterField } from '../../components/filter-field.tsx';
-import { LibraryBar } from '../../widgets/library/library-bar.tsx';
+import { DownloadedToggle, LibraryBar } from '../../widgets/library/library-bar.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { Panes } from '../../components/panes.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { hasMusic, shuffleLibrary } from '../../state/player/any-music.ts';
@@ -30,6 +29,7 @@ import {
   pages,
   refreshSongs,
   idsFrom,
+  isDownloadedOnly,
   words as filter,
 } from './list.ts';
 import './songs.css';
@@ -37,18 +37,19 @@ import { AlbumCell, ArtistLinks } from '../../widgets/song-list/links.tsx';
 import type { List, LongItems } from '../../widgets/song-list/list.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { downloaded } from '../../api/offline.ts';
+import { useDownloadedOnly } from '../../widgets/layout/places.ts';
 
 const ROW_PIXELS = 34;
 const PHONE_ROW_PIXELS = 56;
 const TYPING_PAUSE_MS = 150;
 
-const COLUMNS: readonly (readonly [by: Order | null, name: string])[] = [
+const COLUMNS: readonly (readonly [by: Order, name: string])[] = [
   ['title', words.title],
   ['artist', words.artist],
   ['album', words.album],
   ['added', words.added],
   ['plays', words.plays],
-  [null, words.kept],
   ['length', words.time],
 ];
 
@@ -56,7 +57,6 @@ const FILTERS: readonly (readonly [only: Only | null, name: string])[] = [
   [null, words.all],
   ['loved', words.loved],
   ['unplayed', words.unplayed],
-  ['alone', words.alone],
 ];
 
 const SOURCE = { name: words.fromList, href: '/songs' };
@@ -82,7 +82,7 @@ async function firstOfShuffle(): Promise<readonly SongJson[]> {
 }
 
 async function shuffleAll(): Promise<void> {
-  if (only.value === null && filter.value.trim() === '') return shuffleLibrary();
+  if (only.value === null && !isDownloadedOnly.value && filter.value.trim() === '') return shuffleLibrary();
   const start = async (songs: readonly SongJson[]): Promise<PlayRequest> => {
     const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
     return { songs, source: SOURCE, isShuffled: true, rest };
@@ -108,7 +108,6 @@ const ROWS: Omit<List<ListedSong>, 'items'> = {
       </span>
     </>
   ),
-  more: (song) => <Panes computers={song.machines ?? song.providers.length} />,
 };
 
 const Head = () => (
@@ -117,18 +116,14 @@ const Head = () => (
       <span class="unseen">{words.state}</span>
     </span>
     {COLUMNS.map(([by, name]) => {
-      const isOrder = by !== null && by === order.value.by;
+      const isOrder = by === order.value.by;
       const direction = order.value.isDescending ? 'descending' : 'ascending';
       return (
         <span key={name} role="columnheader" aria-sort={isOrder ? direction : undefined}>
-          {by === null ? (
-            name
-          ) : (
-            <button type="button" onClick={() => orderBy(by)}>
-              {name}
-              {isOrder && <Icon name="down" />}
-            </button>
-          )}
+          <button type="button" onClick={() => orderBy(by)}>
+            {name}
+            {isOrder && <Icon name="down" />}
+          </button>
         </span>
       );
     })}
@@ -156,11 +151,12 @@ const Filters = () => {
         onChange={({ currentTarget }) => (only.value = FILTERS[currentTarget.selectedIndex]?.[0] ?? null)}
       >
         {FILTERS.map(([value, name]) => (
-          <option key={name} selected={only.value === value}>
+          <option key={name} selected={only.value === value} disabled={value === 'unplayed' && isDownloadedOnly.value}>
             {name}
           </option>
         ))}
       </select>
+      <DownloadedToggle />
     </>
   );
 };
@@ -173,11 +169,17 @@ export function Songs() {
   const list = pages.value;
   const total = list.total.value;
   const { query } = useLocation();
+  const isFiltered = useDownloadedOnly();
+  useLayoutEffect(() => {
+    // Downloads don't record how often a song was played.
+    if (isFiltered && only.value === 'unplayed') only.value = null;
+    isDownloadedOnly.value = isFiltered;
+  }, [isFiltered]);
   useEffect(() => {
     if (query['q'] !== undefined) filter.value = query['q'];
   }, [query['q']]);
   useSignalEffect(() => {
-    void [changes.catalog.value, hiddenCount.value];
+    void [changes.catalog.value, hiddenCount.value, isDownloadedOnly.value && downloaded.value];
     refreshSongs();
   });
   const items = useMemo(
@@ -220,7 +222,7 @@ export function Songs() {
           <p>{hasMusic() ? words.noneMore : words.noMusicMore}</p>
         </section>
       )}
-      <LetterRail top={top.value} onJump={jumpTo} />
+      {!isFiltered && <LetterRail top={top.value} onJump={jumpTo} />}
     </>
   );
 }

@@ -8,11 +8,13 @@ import { frame as words } from '../../locales/texts.ts';
 import { AccountButton } from '../profiles/account-button.tsx';
 import './header.css';
 import { Logo } from './logo.tsx';
-import { currentIf, isLibraryPage, libraryPages, rememberLibraryPage } from './places.ts';
+import { currentIf, isLibraryPage, LIBRARY_CHIPS, useDownloadedOnly, rememberLibraryPage } from './places.ts';
+import { TitleBar } from './title-bar.tsx';
 
 export const BackButton = (): VNode => <IconButton icon="back" label={words.back} onClick={goBack} />;
 
 function LibraryChips({ path }: { readonly path: string }): VNode {
+  const isDownloadedOnly = useDownloadedOnly();
   const row = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     rememberLibraryPage(path);
@@ -27,8 +29,13 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   }, [path]);
   return (
     <nav class="shelves" aria-label={words.library} ref={row}>
-      {libraryPages().map(([place, name]) => (
-        <a key={place} class="chip" href={place} aria-current={currentIf(path === place)}>
+      {Object.entries(LIBRARY_CHIPS).map(([place, name]) => (
+        <a
+          key={place}
+          class="chip"
+          href={isDownloadedOnly && place !== '/stations' ? `${place}?downloaded=1` : place}
+          aria-current={currentIf(path === place)}
+        >
           {name}
         </a>
       ))}
@@ -40,12 +47,15 @@ export function Header(): VNode {
   const { path } = useLocation();
   const hasChips = isLibraryPage(path);
   return (
-    <header class={`top ${hasChips && path !== '/liked' ? '' : 'slim'}`}>
-      <span class="slim">{path === '/' ? <Logo /> : <BackButton />}</span>
-      {hasChips && <LibraryChips path={path} />}
-      <span class="slim push">
-        <AccountButton />
-      </span>
-    </header>
+    <>
+      <TitleBar />
+      <header class={`top ${hasChips ? '' : 'slim'}`}>
+        <span class="slim">{path === '/' ? <Logo /> : <BackButton />}</span>
+        {hasChips && <LibraryChips path={path} />}
+        <span class="slim push">
+          <AccountButton />
+        </span>
+      </header>
+    </>
   );
 }

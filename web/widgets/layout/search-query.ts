@@ -11,8 +11,13 @@ const inAddress = (): string =>
 
 export const searched = signal(inAddress());
 
+export type SearchKind = 'all' | 'songs' | 'albums' | 'artists' | 'playlists';
+export const searchKind = signal<SearchKind>('all');
+
 /** Follows what is typed. The address keeps the words, for a link and for the way back. */
 export function searchFor(words: string): void {
+  // A new search starts with every kind of result.
+  if (inAddress() === '') searchKind.value = 'all';
   searched.value = words;
   isFirstWanted.value = false;
   const address = `/search?${new URLSearchParams({ q: words })}`;

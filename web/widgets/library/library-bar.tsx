@@ -1,6 +1,13 @@
 // The title of a library page, with its controls in the same row.
 import type { ComponentChildren, VNode } from 'preact';
 import './library-bar.css';
+import { useLocation } from 'preact-iso';
+import { Button } from '../../components/controls.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { withQuery } from '../../components/navigate.ts';
+import { downloads } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { ALL_DOWNLOADS, libraryHref, useDownloadedOnly } from '../layout/places.ts';
 
 interface LibraryBarProps {
   readonly title: string;
@@ -9,14 +16,36 @@ interface LibraryBarProps {
   readonly children: ComponentChildren;
 }
 
-export const LibraryBar = ({ title, amount, children }: LibraryBarProps): VNode => (
-  <div class="library-bar">
-    <div class="library-title">
-      <h1>{title}</h1>
-      <span class="soft number" role="status">
-        {amount}
-      </span>
+export function LibraryBar({ title, amount, children }: LibraryBarProps): VNode {
+  const { query } = useLocation();
+  return (
+    <div class="library-bar">
+      <div class="library-title">
+        <h1>{title}</h1>
+        <span class="soft number" role="status">
+          {amount}
+        </span>
+      </div>
+      <div class="library-controls">{children}</div>
+      {query['downloaded'] !== undefined && (
+        <p class="manage-downloads">
+          <a href={ALL_DOWNLOADS}>{downloads.manage}</a>
+        </p>
+      )}
     </div>
-    <div class="library-controls">{children}</div>
-  </div>
-);
+  );
+}
+
+export function DownloadedToggle(): VNode {
+  const { path, query, route } = useLocation();
+  const isOn = useDownloadedOnly();
+  const toggle = (): void =>
+    route(withQuery(libraryHref(path), { ...query, downloaded: isOn ? undefined : '1' }), true);
+  return (
+    <Button icon="download" class={isOn ? 'main' : ''} aria-pressed={isOn} onClick={toggle}>
+      {common.downloaded}
+    </Button>
+  );
+}
+
+export const NoDownloads = (): VNode => <EmptyState title={downloads.none} text={downloads.noneMore} />;

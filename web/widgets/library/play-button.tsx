@@ -1,10 +1,12 @@
 // The play button of an album, an artist, a genre or a playlist. It pauses while their songs are playing.
+import { useRef } from 'preact/hooks';
 import { Button, RoundButton } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { isPlaying, queue } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { common, songMenu as words } from '../../locales/texts.ts';
+import { useTitleBar } from '../layout/title-bar.tsx';
 
 /** Runs an action, and shows a toast if it fails. */
 const attempt = async (work: () => unknown): Promise<void> => {
@@ -20,33 +22,36 @@ interface PlayLampProps {
   readonly disabled?: boolean;
   /** Whether it lies on a cover, without words. */
   readonly isOnCover?: boolean;
+  /** Set if the page has several, so that none of them moves to the title bar. */
+  readonly isInRow?: boolean;
   readonly play: () => unknown;
 }
 
-export function PlayButton({ source, disabled = false, isOnCover = false, play }: PlayLampProps) {
+export function PlayButton({ source, disabled = false, isOnCover = false, isInRow = false, play }: PlayLampProps) {
   const isHere = queue.value.source.href === source.href;
   const sounds = isHere && isPlaying.value;
   const press = (): unknown => (isHere ? toggle() : attempt(play));
-  if (!isOnCover)
-    return (
-      <RoundButton isPlaying={sounds} disabled={disabled} onClick={press}>
-        {sounds ? common.pause : common.play}
-      </RoundButton>
-    );
   const label = sounds ? common.pause : words.playNow(source.name);
-  return <RoundButton class={sounds ? 'sounds' : ''} isPlaying={sounds} aria-label={label} onClick={press} />;
+  const props = { isPlaying: sounds, disabled, onClick: press };
+  const round = <RoundButton {...props} class={sounds ? 'sounds' : ''} aria-label={label} />;
+  const button = useRef<HTMLButtonElement>(null);
+  useTitleBar(button, source.name, round);
+  if (isOnCover) return round;
+  return (
+    <RoundButton {...props} buttonRef={isInRow ? undefined : button}>
+      {sounds ? common.pause : common.play}
+    </RoundButton>
+  );
 }
 
-interface PlayButtonsProps {
-  readonly source: Source;
-  readonly disabled?: boolean;
+interface PlayButtonsProps extends Omit<PlayLampProps, 'play' | 'isOnCover'> {
   readonly play: (isShuffled: boolean) => unknown;
 }
 
 /** The play and shuffle buttons. */
-export const PlayButtons = ({ source, disabled = false, play }: PlayButtonsProps) => (
+export const PlayButtons = ({ disabled = false, play, ...props }: PlayButtonsProps) => (
   <>
-    <PlayButton source={source} disabled={disabled} play={() => play(false)} />
+    <PlayButton {...props} disabled={disabled} play={() => play(false)} />
     <Button icon="shuffle" disabled={disabled} onClick={() => void attempt(() => play(true))}>
       {common.shuffle}
     </Button>

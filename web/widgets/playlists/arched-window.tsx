@@ -6,7 +6,7 @@ import { initialsOf } from '../../components/initials.ts';
 import './arched-window.css';
 
 export interface ArchedWindowProps {
-  /** Ids of covers. Panes without one are stained glass, in colours derived from the name. */
+  /** Ids of covers. Without any, the panes are stained glass, in colours derived from the name. */
   readonly covers: readonly string[];
   readonly name?: string;
   /** Shown instead of the name's initials when there are no covers. */
@@ -14,11 +14,17 @@ export interface ArchedWindowProps {
   readonly isWaiting?: boolean;
 }
 
+/** Fewer than four covers are repeated diagonally. */
+const panesOf = ([first, second = first, third = second, fourth = first]: readonly string[]): (
+  | string
+  | undefined
+)[] => [first, second, third, fourth];
+
 export const ArchedWindow = ({ covers, name = '', icon, isWaiting = false }: ArchedWindowProps) => (
   <span class={`arched-window ${isWaiting ? 'waiting' : ''}`} style={{ '--hue': hueOf(name) }} aria-hidden="true">
-    {[0, 1, 2, 3].map((pane) => (
+    {panesOf(covers).map((cover, pane) => (
       <span key={pane} class="pane">
-        {covers[pane] !== undefined && <Cover id={covers[pane]} name="" />}
+        {cover !== undefined && <Cover id={cover} name="" />}
       </span>
     ))}
     {covers.length === 0 && !isWaiting && (

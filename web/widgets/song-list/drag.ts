@@ -32,7 +32,7 @@ interface Target {
   drop(): unknown;
 }
 
-async function addToPlaylist(id: string, songs: readonly SongJson[]): Promise<void> {
+export async function addToPlaylist(id: string, songs: readonly SongJson[]): Promise<void> {
   const playlist = await api('GET /api/playlists/:id', { params: { id }, query: { limit: 1 } });
   await (await making()).addChosen(playlist, songs);
 }

@@ -10,6 +10,7 @@ import { AlbumCell } from './links.tsx';
 import type { List } from './list.ts';
 import { SongGrid } from './song-grid.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
+import { ColumnHeads } from './column-heads.tsx';
 
 /** Of a longer list, only the rows on the screen are drawn. */
 const SHORT_MAX = 150;
@@ -32,6 +33,7 @@ interface SongListProps<T extends SongJson> {
   readonly detail?: (song: T) => ComponentChildren;
   /** Whether rows begin with the track number instead of a cover. */
   readonly isNumbered?: boolean;
+  readonly hasHeadings?: boolean;
   readonly heading?: (song: T, index: number) => string | undefined;
   /** Words to highlight in the titles. */
   readonly marked?: string;
@@ -69,5 +71,6 @@ export function SongList<T extends SongJson>(props: SongListProps<T>): VNode {
     ...(isNumbered && { numberOf: ({ song }) => song.track }),
     ...(hasAlbums && { columns: ({ song }) => <AlbumCell song={song} /> }),
   };
-  return <SongGrid list={list} class={hasAlbums ? 'with-albums' : columns} />;
+  const head = props.hasHeadings && <ColumnHeads isNumbered={isNumbered} hasAlbums={hasAlbums} />;
+  return <SongGrid list={list} head={head} class={hasAlbums ? 'with-albums' : columns} />;
 }

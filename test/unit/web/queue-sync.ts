@@ -1,0 +1,144 @@
+// Runs the web app's player against a computer's real queue code, without a browser.
+import t, { type Test } from 'tap';
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { queuePageJson, toQueuesJson } from '../../../peer/playback/queue-json.ts';
+import type { Viewer } from '../../../peer/user-data/viewer.ts';
+import { anna, annasQueue, song, songs } from '../../fixtures/annas-queue.ts';
+import { KITCHEN, SONG_MS } from '../../fixtures/house-in-memory.ts';
+import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/web-page.ts';
+
+const openPage = await webPage(
+  ...['away', 'edit-queue', 'modes', 'now', 'player', 'shared-queue'].map((name) => `state/player/${name}.ts`),
+  ...['connection', 'live', 'offline', 'session', 'this-device'].map((name) => `api/${name}.ts`),
+);
+
+const SONGS = new Map(
+  [...'abcdxyz'].map((title) => {
+    const json = { id: song(title), title, codec: 'mp3', durationMs: SONG_MS, genre: [] } as unknown as SongJson;
+    return [json.id, json];
+  }),
+);
+const library = { songs: { getPlayable: async (ids: readonly string[]) => ids.map((id) => SONGS.get(id) ?? null) } };
+const named = (letters: string) => songs(letters).map((id) => SONGS.get(id));
+const spell = (ids: readonly string[], index: number): string =>
+  ids.map((id, i) => (i === index ? `[${SONGS.get(id)?.title}]` : SONGS.get(id)?.title)).join('');
+
+/** Anna's phone has stored every song, and is playing a, b, c and d at home. */
+async function playing(t: Test) {
+  const { remote, clock } = annasQueue(t);
+  const network = {
+    refuse: (_request: PageRequest): Response | undefined => undefined,
+    /** Responses with the queue's entries wait for this. */
+    delay: Promise.resolve(),
+  };
+  const web = await openPage(t, async (request) => {
+    const { method, path, body } = request;
+    const refusal = network.refuse(request);
+    if (refusal) return refusal;
+    clock.now = Date.now();
+    if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
+    if (path === '/api/time') return Response.json({ houseMs: clock.now });
+    if (method === 'POST' && path.startsWith('/api/queues/')) return change(body).then(() => Response.json({}));
+    const all = await remote.queues();
+    if (path === '/api/queues') return Response.json(await toQueuesJson(library, all));
+    if (!path.endsWith('/entries') || !all[0]) return errorResponse(404, 'NOT_FOUND');
+    const page = await queuePageJson(library, all[0], { viewer: {} as Viewer });
+    await network.delay;
+    return Response.json(page);
+  });
+  const change = (update: QueueUpdate): Promise<unknown> => remote.change({ who: anna, device: web.device }, update);
+  const stored = async () => (await remote.queues())[0]!.queue;
+  const settle = (): Promise<void> => pass(5_000);
+  web.engine.isSilent = true;
+  for (const id of SONGS.keys()) web.offline.audio.set(id, {});
+  web.setProfile('Anna');
+  await web.openSession();
+  await settle();
+  web.playSongs(named('abcd'));
+  await settle();
+  const entries = (): { id: number; song: SongJson }[] => web.queue.value.entries;
+  const songIds = (): string[] => entries().map((one) => one.song.id);
+  const shown = (): string => spell(songIds(), web.queue.value.index);
+  return {
+    web,
+    network,
+    stored,
+    shown,
+    entry: (title: string) => entries().find((one) => one.song.title === title)!.id,
+    /** The order on the page and on the computer, once all requests have finished. */
+    async bothOrders() {
+      await settle();
+      const queue = await stored();
+      return [shown(), spell(queue.songs, queue.index)];
+    },
+    async changeElsewhere(update: QueueUpdate) {
+      await change(update);
+      web.changes.playing.value += 1;
+      await pass();
+    },
+  };
+}
+
+for (const isAway of [false, true]) {
+  t.test(`edits made ${isAway ? 'away' : 'at home'} show at once, and the computer gets the same order`, async (t) => {
+    const { web, shown, entry, bothOrders } = await playing(t);
+    web.isConnected.value = !isAway;
+    web.addSongs(named('xy'), 'queue', '');
+    web.addSongs(named('z'), 'next', '');
+    t.equal(shown(), '[a]zxybcd');
+    web.moveEntry(entry('d'), 4);
+    web.moveEntry(entry('c'), 1);
+    t.equal(shown(), '[a]czxydb');
+    web.removeEntries([entry('x')]);
+    web.jump(entry('d'));
+    t.equal(shown(), 'a[d]czyb');
+    if (isAway) t.same(await bothOrders(), ['a[d]czyb', '[a]bcd']);
+    web.isConnected.value = true;
+    t.same(await bothOrders(), ['a[d]czyb', 'a[d]czyb']);
+  });
+}
+
+t.test('a shuffle made away keeps its order at home, and can still be turned off', async (t) => {
+  const { web, shown, bothOrders } = await playing(t);
+  web.isConnected.value = false;
+  web.next();
+  web.toggleShuffle();
+  const order = shown();
+  t.match(order, /^\[b\][acd]{3}$/);
+  web.isConnected.value = true;
+  t.same(await bothOrders(), [order, order]);
+  web.toggleShuffle();
+  t.same(await bothOrders(), ['a[b]cd', 'a[b]cd']);
+});
+
+t.test("the page follows another device's jump, pause and choice of speaker", async (t) => {
+  const { web, entry, changeElsewhere, bothOrders } = await playing(t);
+  await changeElsewhere({ entry: entry('c'), positionMs: 7_000, playing: false, devices: [KITCHEN] });
+  t.same(await bothOrders(), ['ab[c]d', 'ab[c]d']);
+  t.same([web.isPlaying.value, web.position.value, web.playsHere.value], [false, 7, false]);
+});
+
+t.test("a response from before an edit doesn't undo it", async (t) => {
+  const { web, network, entry, changeElsewhere, bothOrders } = await playing(t);
+  let release = (): void => undefined;
+  network.delay = new Promise((resolve) => (release = resolve));
+  await changeElsewhere({ insert: { songs: songs('x') } });
+  const removed = entry('b');
+  web.removeEntries([removed]);
+  const seen = new Set<number>();
+  web.queue.subscribe(({ entries }: { entries: { id: number }[] }) => entries.forEach(({ id }) => seen.add(id)));
+  release();
+  t.same(await bothOrders(), ['[a]xcd', '[a]xcd']);
+  t.notOk(seen.has(removed));
+});
+
+t.test('an edit that a busy computer turned down is sent again', async (t) => {
+  const { web, network, entry, changeElsewhere, bothOrders } = await playing(t);
+  network.refuse = ({ method }) => (method === 'POST' ? errorResponse(429, 'BUSY') : undefined);
+  web.removeEntries([entry('b')]);
+  t.same(await bothOrders(), ['[a]cd', '[a]bcd']);
+  network.refuse = () => undefined;
+  await changeElsewhere({ remove: [entry('d')] });
+  t.same(await bothOrders(), ['[a]c', '[a]c']);
+});

@@ -28,12 +28,14 @@ const spell = (ids: readonly string[], index: number): string =>
 async function playing(t: Test) {
   const { remote, clock } = annasQueue(t);
   const network = {
+    isReachable: true,
     refuse: (_request: PageRequest): Response | undefined => undefined,
     /** Responses with the queue's entries wait for this. */
     delay: Promise.resolve(),
   };
   const web = await openPage(t, async (request) => {
     const { method, path, body } = request;
+    if (!network.isReachable) throw new TypeError('Failed to fetch');
     const refusal = network.refuse(request);
     if (refusal) return refusal;
     clock.now = Date.now();
@@ -65,6 +67,10 @@ async function playing(t: Test) {
     network,
     stored,
     shown,
+    setAway(isAway: boolean) {
+      network.isReachable = !isAway;
+      web.isConnected.value = !isAway;
+    },
     entry: (title: string) => entries().find((one) => one.song.title === title)!.id,
     /** The order on the page and on the computer, once all requests have finished. */
     async bothOrders() {
@@ -82,8 +88,8 @@ async function playing(t: Test) {
 
 for (const isAway of [false, true]) {
   t.test(`edits made ${isAway ? 'away' : 'at home'} show at once, and the computer gets the same order`, async (t) => {
-    const { web, shown, entry, bothOrders } = await playing(t);
-    web.isConnected.value = !isAway;
+    const { web, shown, entry, bothOrders, setAway } = await playing(t);
+    setAway(isAway);
     web.addSongs(named('xy'), 'queue', '');
     web.addSongs(named('z'), 'next', '');
     t.equal(shown(), '[a]zxybcd');
@@ -94,19 +100,19 @@ for (const isAway of [false, true]) {
     web.jump(entry('d'));
     t.equal(shown(), 'a[d]czyb');
     if (isAway) t.same(await bothOrders(), ['a[d]czyb', '[a]bcd']);
-    web.isConnected.value = true;
+    setAway(false);
     t.same(await bothOrders(), ['a[d]czyb', 'a[d]czyb']);
   });
 }
 
 t.test('a shuffle made away keeps its order at home, and can still be turned off', async (t) => {
-  const { web, shown, bothOrders } = await playing(t);
-  web.isConnected.value = false;
+  const { web, shown, bothOrders, setAway } = await playing(t);
+  setAway(true);
   web.next();
   web.toggleShuffle();
   const order = shown();
   t.match(order, /^\[b\][acd]{3}$/);
-  web.isConnected.value = true;
+  setAway(false);
   t.same(await bothOrders(), [order, order]);
   web.toggleShuffle();
   t.same(await bothOrders(), ['a[b]cd', 'a[b]cd']);

@@ -9,7 +9,7 @@ import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { begin, current, heard, isPlaying, queue, queueSync } from './now.ts';
 import { isSkipped, sayNotDownloaded } from './playable.ts';
 import { next, playSongs } from './player.ts';
-import { currentOf, entriesOf, type Entry, type Queue } from './queue.ts';
+import { currentOf, type Entry, withUpdate } from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { shown } from './shared-queue.ts';
 import { batch } from '@preact/signals';
@@ -19,15 +19,16 @@ const songsAhead = ({ entries, index }: edits.EntryList<Entry>): readonly SongJs
   entries.slice(index + 1).map(({ song }) => song);
 
 /** @returns false at a party, whose order is decided by votes. Additions and removals are passed on to it. */
-function edit(list: edits.EntryList<Entry> & Partial<Queue>, update: Update): boolean {
+function edit(update: Update, added?: readonly SongJson[]): boolean {
   const before = queue.peek();
+  const list = withUpdate(before, update, added);
   const isOtherSong = list.entries[list.index]?.id !== currentOf(before)?.id;
   if (isAtParty.peek()) {
     if (isOtherSong) next();
     else changeParty(songsAhead(before), songsAhead(list));
     return false;
   }
-  queue.value = { ...before, ...list };
+  queue.value = list;
   void queueSync.update(update);
   if (isOtherSong) {
     heard.begin(current.peek(), false);
@@ -37,7 +38,7 @@ function edit(list: edits.EntryList<Entry> & Partial<Queue>, update: Update): bo
 }
 
 export function removeEntries(ids: readonly edits.EntryId[]): boolean {
-  return ids.length > 0 && edit(edits.removed(queue.peek(), new Set(ids)), { remove: ids });
+  return ids.length > 0 && edit({ remove: ids });
 }
 
 /** Songs that are added to an empty queue start playing. */
@@ -50,10 +51,8 @@ export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, m
 
 function insertSongs(songs: readonly SongJson[], place: edits.InsertPlace, message: string): void {
   const firstEntry = edits.newEntryId();
-  const entries = entriesOf(songs, firstEntry, true);
   const insert = { songs: songs.map(({ id }) => id), firstEntry, place };
-  if (edit(edits.inserted(queue.peek(), entries, { place }), { insert }))
-    showToast(message, () => void removeEntries(entries.map(({ id }) => id)));
+  if (edit({ insert }, songs)) showToast(message, () => void removeEntries(songs.map((_, i) => firstEntry + i)));
 }
 
 /** @param some in the order of the queue */
@@ -65,7 +64,7 @@ export function removeWithUndo(some: readonly Entry[], message: string): void {
     const after = earlier.findLast(({ id }) => edits.indexOfEntry(queue.peek().entries, id) >= 0)?.id;
     const where = { place: 'next', after } as const;
     const insert = { ...where, songs: [entry.song.id], firstEntry: entry.id, isAdded: entry.isAdded };
-    edit(edits.inserted(queue.peek(), [entry], where), { insert });
+    edit({ insert }, [entry.song]);
   };
   if (removeEntries(some.map(({ id }) => id))) showToast(message, () => some.forEach(putBack));
 }
@@ -80,11 +79,11 @@ export function moveEntry(id: edits.EntryId, to: number): void {
   if (after === undefined || entry === undefined || entry === currentOf(list)) return;
   const boundary = list.index + 1 + edits.nextInQueue({ ...list, entries: others }).length;
   const isAdded = at === boundary ? entry.isAdded : at < boundary;
-  if (isAdded === entry.isAdded) return void edit(edits.moved(list, id, after), { move: { entry: id, after } });
+  if (isAdded === entry.isAdded) return void edit({ move: { entry: id, after } });
   // A song that is dragged into the other part of the queue belongs to that part from then on.
   const where = { place: 'next', after } as const;
   const insert = { ...where, songs: [entry.song.id], firstEntry: id, isAdded };
-  batch(() => removeEntries([id]) && edit(edits.inserted(queue.peek(), [{ ...entry, isAdded }], where), { insert }));
+  batch(() => removeEntries([id]) && edit({ insert }, [entry.song]));
 }
 
 /** All of "Next in queue", which may be longer than the part of the queue that this page has. */
@@ -107,7 +106,7 @@ export async function clearQueue(message: string): Promise<void> {
   const songs = added.flatMap(({ song }) => song ?? []);
   const undo = (): void => {
     const insert = { songs: songs.map(({ id }) => id), firstEntry: edits.newEntryId(), place: 'next' } as const;
-    edit(edits.inserted(queue.peek(), entriesOf(songs, insert.firstEntry, true), insert), { insert });
+    edit({ insert }, songs);
   };
   if (removeEntries(added.map(({ id }) => id))) showToast(message, undo);
 }

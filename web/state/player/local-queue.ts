@@ -1,6 +1,6 @@
 // Does a peer's work on the queue while no peer is reachable. The player's commands make all other edits themselves.
 import { computed, effect, untracked } from '@preact/signals';
-import * as edits from '../../../lib/music/queue-edits.ts';
+import { newEntryId } from '../../../lib/music/queue-edits.ts';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded } from '../../api/offline.ts';
 import { networkNow } from '../../api/time.ts';
@@ -23,7 +23,7 @@ import {
 import { unsent } from './place.ts';
 import { isSkipped, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { next } from './player.ts';
-import { entriesOf, indexAfter } from './queue.ts';
+import { indexAfter, withUpdate } from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { resumeAfterGap } from './resume-after-gap.ts';
 
@@ -42,18 +42,16 @@ export function applyLocally({ insert, shuffle, songs, sleep: timer, ended }: Up
   const before = queue.peek();
   const { isShuffled, isLibrary, radio } = before.source;
   if (insert?.place === 'end' && insert.isAdded === false) {
-    const { firstEntry = edits.newEntryId() } = insert;
-    const entries = insert.songs.flatMap((id, i) => {
-      const song = downloaded.peek().songs.get(id);
-      return song && !isTurnedOff(song) ? entriesOf([song], firstEntry + i, false) : [];
-    });
-    const longer = edits.inserted(before, entries, { place: 'end' });
-    queue.value = { ...before, ...(isShuffled ? edits.withUpcomingShuffled(longer) : longer) };
+    const known = insert.songs.flatMap((id) => downloaded.peek().songs.get(id) ?? []);
+    const allowed = known.filter((song) => !isTurnedOff(song));
+    queue.value = withUpdate(before, { insert }, allowed);
     return isShuffled;
   }
   // If part of the list is unknown here, the peer shuffles it later.
   if (shuffle === undefined || songs || isLibrary || radio || before.before + before.after > 0) return false;
-  queue.value = { ...before, ...(shuffle ? edits.shuffled(before) : edits.unshuffled(before)) };
+  // The button has switched already, but the list still has its earlier order.
+  const earlier = { ...before, source: { ...before.source, isShuffled: !shuffle } };
+  queue.value = { ...withUpdate(earlier, { shuffle }), source: before.source };
   return shuffle;
 }
 
@@ -76,7 +74,7 @@ function extendLibraryShuffle(): void {
   const unheard = all.filter((id) => !queued.has(id));
   const songs = (unheard.length > 0 ? unheard : all.filter((id) => id !== current.peek()?.id)).slice(0, BATCH_SONGS);
   if (songs.length > 0)
-    void queueSync.update({ insert: { songs, firstEntry: edits.newEntryId(), place: 'end', isAdded: false } });
+    void queueSync.update({ insert: { songs, firstEntry: newEntryId(), place: 'end', isAdded: false } });
 }
 
 /** Moves on from a song that has run out of audio. */

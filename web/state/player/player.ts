@@ -1,16 +1,7 @@
 // The player's commands. Its state is in now.ts.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import {
-  cleared,
-  type EntryId,
-  indexOfEntry,
-  jumpedWithAdded,
-  newEntryId,
-  nextInQueue,
-  shuffled,
-  started,
-} from '../../../lib/music/queue-edits.ts';
+import { type EntryId, indexOfEntry, newEntryId, nextInQueue } from '../../../lib/music/queue-edits.ts';
 import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
 import { isConnected } from '../../api/connection.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
@@ -52,7 +43,7 @@ function jumpTo(index: number | undefined): void {
   if (isRefused(target.song)) return sayNotDownloaded();
   const keepAdded =
     nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
-  queue.value = { ...queue.value, ...(keepAdded ? jumpedWithAdded(queue.value, index) : { index }) };
+  queue.value = queues.withUpdate(queue.value, { index, keepAdded });
   heard.begin(current.value, true);
   begin(current.value && resumeSeconds(current.value));
   keep({ isJump: true }, keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined);
@@ -139,15 +130,17 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const { isShuffled = before.source.isShuffled, source } = start;
   const { at: index = firstIndex(songs, start.isShuffled) } = start;
   const firstEntry = newEntryId();
-  const entries = queues.entriesOf(songs, firstEntry, false);
+  const ids = songs.map(({ id }) => id);
+  const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
   // Downloads can't wait for a peer to shuffle them. Otherwise only the first song is known until it has answered.
   const shufflesHere = isShuffled && (hasDownloads() || !isConnected.peek());
-  const whole = { entries, index };
-  const list = shufflesHere ? shuffled(whole) : isShuffled ? cleared(whole) : whole;
+  const firstOnly = { songs: ids.slice(index, index + 1), firstEntry: firstEntry + index, keepAdded: true };
+  const list = queues.withUpdate(before, isShuffled && !shufflesHere ? firstOnly : update, songs);
   const { name = '', href = '', isLibrary = false } = source ? fitted(source) : {};
   queue.value = {
     ...queues.EMPTY,
-    ...started(before, list),
+    entries: list.entries,
+    index: list.index,
     source: { ...queues.EMPTY.source, name, href, isShuffled, isLibrary },
   };
   heard.begin(current.value, true);
@@ -162,8 +155,6 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
     keep(how, { index: 0, repeat: repeat.peek() });
     return firstEntry;
   }
-  const ids = songs.map(({ id }) => id);
-  const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
   keep(how, { ...update, ...(source && { source: fitted(source) }) });
   return firstEntry;
 }

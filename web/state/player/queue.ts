@@ -2,8 +2,10 @@
 import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { countAdded, type EntryId, type EntryList, type Listed, nextPlayable } from '../../../lib/music/queue-edits.ts';
+import { countAdded, type EntryList, type Listed, nextPlayable } from '../../../lib/music/queue-edits.ts';
+import { updatedList } from '../../../lib/playback/update-list.ts';
 import { isStored } from '../../api/offline.ts';
+import type { Update } from './queue-updates.ts';
 
 export interface Entry extends Listed {
   readonly song: SongJson;
@@ -36,8 +38,16 @@ export const EMPTY: Queue = {
 
 export const currentOf = ({ entries, index }: Queue): Entry | undefined => entries[index];
 
-export const entriesOf = (songs: readonly SongJson[], first: EntryId, isAdded: boolean): Entry[] =>
-  songs.map((song, i) => ({ id: first + i, song, isAdded }));
+/** The queue with its list as a peer will have it after an update. @param songs those that the update adds */
+export function withUpdate(queue: Queue, update: Update, songs: readonly SongJson[] = []): Queue {
+  const byId = new Map(songs.map((song) => [song.id, song]));
+  const entryOf = (id: string, listed: Listed): Entry | undefined => {
+    const song = byId.get(id);
+    return song && { ...listed, song };
+  };
+  const isShuffled = queue.source.isShuffled && !update.songs;
+  return { ...queue, ...updatedList(queue, update, { entryOf, songOf: ({ song }) => song.id, isShuffled }) };
+}
 
 /** Leaves out songs that are no longer in the library, unless this browser has stored them.
  *  @param shown its songs are reused, so that the player sees no change where there is none */

@@ -1,0 +1,97 @@
+// Applies an update to a queue's list: new songs, edits and jumps. A peer calls this with the whole queue, and the web
+// app with the part that it shows, so that both arrive at the same order.
+import type { Input } from '../api/request.ts';
+import { PeerError } from '../errors.ts';
+import * as edits from '../music/queue-edits.ts';
+import type { EntryList, Listed } from '../music/queue-edits.ts';
+
+type Update = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
+
+export interface ListContext<Entry extends Listed> {
+  /** Makes the entry for a song's id. Undefined leaves the song out. */
+  readonly entryOf: (song: string, listed: Listed) => Entry | undefined;
+  readonly songOf: (entry: Entry) => string;
+  /** Whether the list is shuffled before the update. */
+  readonly isShuffled: boolean;
+  /** The first songs of a radio or library shuffle that the update starts. */
+  readonly first?: EntryList<Entry> | undefined;
+}
+
+/** @throws PeerError BAD_USAGE */
+function entriesOf<Entry extends Listed>(
+  { songs, entries: ids, firstEntry = edits.newEntryId(), isAdded = true }: NonNullable<Update['insert']>,
+  { entryOf }: ListContext<Entry>,
+): Entry[] {
+  if (ids && (ids.length !== songs.length || new Set(ids).size !== ids.length))
+    throw new PeerError('BAD_USAGE', 'insert.entries needs a different ID for each song');
+  return songs.flatMap((song, i) => entryOf(song, { id: ids?.[i] ?? firstEntry + i, isAdded }) ?? []);
+}
+
+/** @throws PeerError BAD_USAGE */
+function checkIndex(index: number, length: number): void {
+  if (index >= Math.max(1, length)) throw new PeerError('BAD_USAGE', 'the index is beyond the end of the queue');
+}
+
+function replaced<Entry extends Listed>(
+  { entries }: EntryList<Entry>,
+  { songs = [], firstEntry, shuffle, index = shuffle ? Math.floor(Math.random() * songs.length) : 0 }: Update,
+  context: ListContext<Entry>,
+): EntryList<Entry> {
+  checkIndex(index, songs.length);
+  const isSame = firstEntry === undefined && entries.map(context.songOf).join() === songs.join();
+  return { entries: isSame ? entries : entriesOf({ songs, firstEntry, isAdded: false }, context), index };
+}
+
+/** The client's index may be out of date, so the song that it names decides. @throws PeerError BAD_USAGE, NOT_FOUND */
+function jumped<Entry extends Listed>(
+  list: EntryList<Entry>,
+  { entry, index: asked, song }: Update,
+  context: ListContext<Entry>,
+): EntryList<Entry> {
+  const { entries } = list;
+  const index = entry === undefined ? asked : edits.indexOfEntry(entries, entry);
+  if (index === undefined) return list;
+  if (song === undefined) {
+    if (index < 0) throw new PeerError('NOT_FOUND', 'that song is no longer in the queue');
+    checkIndex(index, entries.length);
+    return { entries, index };
+  }
+  if (entries[index] && context.songOf(entries[index]) === song) return { entries, index };
+  const near = index < 0 ? list.index : index;
+  // A song that has not played yet is more likely to be meant than the same song earlier on.
+  const distance = (at: number): number => Math.abs(at - near) + (at < list.index && at !== index ? entries.length : 0);
+  const [found] = entries
+    .flatMap((one, at) => (context.songOf(one) === song ? [at] : []))
+    .sort((a, b) => distance(a) - distance(b));
+  if (found !== undefined) return { entries, index: found };
+  const missing = entriesOf({ songs: [song], firstEntry: index < 0 ? entry : undefined, isAdded: false }, context);
+  const longer = edits.inserted(list, missing, { place: 'next' });
+  return { entries: longer.entries, index: Math.min(list.index + 1, longer.entries.length - 1) };
+}
+
+/** @throws PeerError BAD_USAGE, NOT_FOUND */
+export function updatedList<Entry extends Listed>(
+  before: EntryList<Entry>,
+  update: Update,
+  context: ListContext<Entry>,
+): EntryList<Entry> {
+  const { songs, insert, move, remove, keepAdded, shuffle = context.isShuffled } = update;
+  let list = before;
+  if (songs) {
+    const fresh = context.first ?? replaced(before, update, context);
+    list = keepAdded ? edits.started(before, fresh) : fresh;
+  }
+  if (update.clear) list = edits.cleared(list);
+  if (insert) {
+    const { place = 'queue', after, isAdded = true } = insert;
+    list = edits.inserted(list, entriesOf(insert, context), { place, after });
+    const isRestOfList = !isAdded && place === 'end' && after === undefined;
+    if (isRestOfList && context.isShuffled) list = edits.withUpcomingShuffled(list);
+  }
+  if (move) list = edits.moved(list, move.entry, move.after);
+  if (remove) list = edits.removed(list, new Set(remove));
+  if (shuffle !== context.isShuffled) list = shuffle ? edits.shuffled(list) : edits.unshuffled(list);
+  const { entries, index } = songs ? list : jumped(list, update, context);
+  const takesAdded = keepAdded && index !== list.index;
+  return takesAdded ? edits.jumpedWithAdded({ entries, index: list.index }, index) : { entries, index };
+}

@@ -113,13 +113,16 @@ const EntrySchema = object(
   { reason: { ...ReasonSchema, description: 'Why a radio or autoplay chose it' } },
 );
 
-const SourceSchema = object({
-  name: text,
-  href: { ...text, description: 'Page of the web app; empty if there is none' },
-  isShuffled: flag,
-  isLibrary: { ...flag, description: 'Whether it is a shuffle of the whole library' },
-  radio: nullable(object({ from: array(text), far, skipped: array(songId) })),
-});
+const SourceSchema = object(
+  {
+    name: text,
+    href: { ...text, description: 'Page of the web app; empty if there is none' },
+    isShuffled: flag,
+    isLibrary: { ...flag, description: 'Whether it is a shuffle of the whole library' },
+    radio: nullable(object({ from: array(text), far, skipped: array(songId) })),
+  },
+  { autoplay: { ...flag, description: 'True if the queue was started with `autoplay`' } },
+);
 export type QueueSourceJson = Infer<typeof SourceSchema>;
 
 const QueuePageSchema = object(
@@ -146,6 +149,10 @@ const QueueUpdateSchema = input(
     songs: { ...songs, description: 'Replaces the queue. Leave it empty to let a radio or library shuffle choose.' },
     firstEntry,
     keepAdded: { ...flag, description: 'With `songs` or `entry`: keep the upcoming songs that were added by hand' },
+    autoplay: {
+      ...flag,
+      description: 'With `songs`: add similar songs at the end, unless the owner has turned autoplay off',
+    },
     source: {
       ...input(
         {
@@ -304,7 +311,10 @@ export const playbackRoutes = {
     summary: "Show whether a profile's queues continue with similar songs when they end",
     audience: 'listener',
     query: input({ profile }),
-    response: object({ isOn: flag }),
+    response: object(
+      { isOn: flag },
+      { isDefault: { ...flag, description: 'True if never set. Only queues started with `autoplay` continue then.' } },
+    ),
   },
   'POST /api/autoplay': {
     summary: 'Turn autoplay on or off for a profile',

@@ -51,6 +51,8 @@ export function editedContents(
   const { songs, remove, radio } = update;
   let source = songs || update.clear ? NO_SOURCE : before.source;
   if (update.source) source = first?.source ?? sourceOf(update.source, now);
+  const { autoplay } = songs ? update : before.source;
+  if (autoplay && !source.autoplay) source = { ...source, autoplay };
   const { isShuffled } = source;
   const shuffle = isEndless(source) ? isShuffled : (update.shuffle ?? isShuffled);
   const list = updatedList<QueueEntry>(

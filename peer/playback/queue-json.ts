@@ -47,9 +47,9 @@ function sourceJson(source: Source, viewer: Viewer): QueueSourceJson {
   const playlist = /^\/(?:playlists\/|radio\/pl-)([0-9a-f]{32})/.exec(source.href)?.[1];
   const { name, href } =
     playlist === undefined || viewer.seesEvent({ kind: 'playlist', playlist }) ? source : NO_SOURCE;
-  const { isShuffled, library, radio } = source;
+  const { isShuffled, library, radio, autoplay } = source;
   const radioJson = radio ? { from: radio.from, far: radio.far, skipped: radio.skipped } : null;
-  return { name, href, isShuffled, isLibrary: library !== undefined, radio: radioJson };
+  return { name, href, isShuffled, isLibrary: library !== undefined, radio: radioJson, ...(autoplay && { autoplay }) };
 }
 
 export interface PageOptions {

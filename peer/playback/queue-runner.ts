@@ -120,7 +120,7 @@ export class QueueRunner {
     if (isParty(house) || !(place.playing || queue.source.radio?.isStale)) return sleep;
     const { moreSongs, people } = this.#options;
     const [hasAutoplay, isWindowOutdated] = await people(async ({ queues }) => [
-      queues.hasAutoplay(house.profile),
+      queues.autoplayOf(house.profile) ?? (queue.source.autoplay === true && queue.sleep?.kind !== 'song'),
       await queues.isWindowOutdated(house),
     ]);
     const isLastSong = queue.index === queue.entries.length - 1 && queue.sounding.repeat === 'off';

@@ -88,7 +88,8 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/autoplay': async (call) => {
     const profile = await readableProfile(call, call.query.profile);
-    return { isOn: await call.core.people(({ queues }) => queues.hasAutoplay(profile)) };
+    const isOn = await call.core.people(({ queues }) => queues.autoplayOf(profile));
+    return isOn === undefined ? { isOn: false, isDefault: true } : { isOn };
   },
 
   'POST /api/autoplay': ({ body, who, core }) =>

@@ -3,7 +3,8 @@
 //
 // `session/<profile>/<device>/songs/<page>` -> [list id, [entry, …], [song 16, …]]
 // `session/<profile>/<device>/edits/<page>` -> [edit, …], the edits that this computer made
-// `session/<profile>/<device>/source`       -> [list id, name, href, is shuffled, radio or null, library or null]
+// `session/<profile>/<device>/source`       -> [list id, name, href, is shuffled, radio or null, library or null,
+//                                               autoplay (only if true)]
 // edit: [entry, Lamport time] removes it; [entry, Lamport time, list id, position, song 16, is added, reason or null]
 //   adds or moves it
 // radio: [[seed, …], far, [skipped song 16, …], wall ms, is stale]; library: [seed, last song 16 or null]
@@ -79,11 +80,12 @@ export const decodeEdits = (value: Value): readonly Edit[] =>
     return { id, stamp, placed: { list: check.count(list), position, entry: queued } };
   });
 
-export const encodeSource = (list: number, { name, href, isShuffled, radio, library }: Source): Value =>
+export const encodeSource = (list: number, { name, href, isShuffled, radio, library, autoplay }: Source): Value =>
   encode([
     ...[list, name, href, isShuffled],
     radio ? [radio.from, radio.far, radio.skipped.map(idToBytes), radio.since, radio.isStale] : null,
     library ? [library.seed, library.last ? idToBytes(library.last) : null] : null,
+    ...(autoplay ? [true] : []),
   ]);
 
 /** Follows the playlists in a source's link and radio seeds, including elements that a later version has added. */
@@ -115,7 +117,7 @@ function decodeLibrary(value: unknown): LibraryShuffle {
 
 /** Undefined if it belongs to another list. @throws PeerError BAD_OPERATION */
 export function decodeSource(value: Value, list: number): Source | undefined {
-  const [listId, name, href, isShuffled, radio, library] = listOf(value, 6);
+  const [listId, name, href, isShuffled, radio, library, autoplay] = listOf(value, 6);
   if (listId !== list) return undefined;
   return {
     name: textOf(name),
@@ -123,5 +125,6 @@ export function decodeSource(value: Value, list: number): Source | undefined {
     isShuffled: isShuffled === true,
     radio: radio === null ? undefined : decodeRadio(radio),
     library: library === null ? undefined : decodeLibrary(library),
+    ...(autoplay === true && { autoplay }),
   };
 }

@@ -60,6 +60,8 @@ export interface Source {
   readonly isShuffled: boolean;
   readonly radio?: Radio | undefined;
   readonly library?: LibraryShuffle | undefined;
+  /** Whether autoplay applies even if the owner has never turned it on, as in queues started in the web app. */
+  readonly autoplay?: boolean;
 }
 
 export const NO_SOURCE: Source = { name: '', href: '', isShuffled: false };

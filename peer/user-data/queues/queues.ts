@@ -1,7 +1,7 @@
 // Everyone's queues and autoplay settings, as a kind of user data.
 //
 // `session/<profile>/<device>` and the keys below it: see session-record.ts and list-records.ts
-// `session/<profile>/autoplay` -> true; deleted when autoplay is off
+// `session/<profile>/autoplay` -> true; deleted when autoplay is off; absent until the person chooses
 // `session/<profile>/started/…`: see started.ts
 import { encode } from '../../../lib/codec.ts';
 import { type DeviceId, isId, shortId, type SongId } from '../../../lib/ids.ts';
@@ -9,7 +9,7 @@ import type { Lamport } from '../../../lib/lamport.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
-import { newest, setWithin, type Stamped } from '../base/merge.ts';
+import { newest, setOrDelete, setWithin, type Stamped } from '../base/merge.ts';
 import { type Move } from '../base/move.ts';
 import { type NamedProfile, parseProfilePart, PARTY, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
@@ -24,7 +24,7 @@ const AUTOPLAY = 'autoplay';
 
 interface Queues {
   readonly stored: Map<Profile, Map<DeviceId, StoredQueue>>;
-  readonly autoplay: Set<Profile>;
+  readonly autoplay: Map<Profile, boolean>;
   readonly started: Map<Profile, Map<string, Stamped<Start>>>;
 }
 
@@ -104,8 +104,9 @@ class QueuesOfPeople {
     return this.#data().started.get(profile) ?? new Map();
   }
 
-  hasAutoplay(profile: Profile): boolean {
-    return this.#data().autoplay.has(profile);
+  /** Undefined if the person has never chosen. */
+  autoplayOf(profile: Profile): boolean | undefined {
+    return this.#data().autoplay.get(profile);
   }
 
   setAutoplay(who: NamedProfile, isOn: boolean): Promise<Acknowledgement> {
@@ -176,9 +177,8 @@ export const queues = defineKind({
       put: ({ stored, autoplay, started }, { profile, path, device, part = SESSION_PART }, winners) => {
         if (path) return setWithin(started, profile, path, newest(winners, decodeStart));
         if (device === undefined) {
-          if (newest(winners, () => true)) autoplay.add(profile);
-          else autoplay.delete(profile);
-          return;
+          const isOn = newest(winners, () => true) !== undefined;
+          return setOrDelete(autoplay, profile, winners.length > 0 ? isOn : undefined);
         }
         const queue = stored.get(profile)?.get(device) ?? new StoredQueue();
         queue.put(part, winners);
@@ -206,6 +206,6 @@ export const queues = defineKind({
       },
     }),
   },
-  empty: (): Queues => ({ stored: new Map(), autoplay: new Set(), started: new Map() }),
+  empty: (): Queues => ({ stored: new Map(), autoplay: new Map(), started: new Map() }),
   actions: (writer, data) => new QueuesOfPeople(writer, data),
 });

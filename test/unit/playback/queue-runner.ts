@@ -1,5 +1,6 @@
 // Radio, library shuffle, autoplay and the sleep timer, with no page open.
 import t, { type Test } from 'tap';
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { QueueRunner } from '../../../peer/playback/queue-runner.ts';
 import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
@@ -123,6 +124,22 @@ t.test('a queue stops at its end, unless it is on repeat or autoplay is on', asy
   await people.queues.setAutoplay(anna, true);
   t.same(await playAlbum('all'), ['[a]b', true]);
   t.same(await playAlbum('off'), ['ab[0]12345', true]);
+});
+
+t.test('a queue started in the web app continues, unless its owner has turned autoplay off', async (t) => {
+  const { update, playThrough, order, queue, people } = running(t);
+  const play = async (start: QueueUpdate, edit: QueueUpdate = {}) => {
+    await update({ songs: songs('a'), playing: false, ...start });
+    await update({ ...ON_KITCHEN, ...edit });
+    await playThrough();
+    return [await order(), (await queue()).playing];
+  };
+  t.same(await play({ autoplay: true }), ['a[0]12345', true]);
+  t.same(await play({ autoplay: true }, { clear: true, shuffle: true }), ['a[0]12345', true], 'also after edits');
+  t.same(await play({ autoplay: true }, { sleep: { afterSong: true } }), ['[a]', false], 'the sleep timer ends it');
+  t.same(await play({}), ['[a]', false], "an alarm or a command that replaces it doesn't inherit autoplay");
+  await people.queues.setAutoplay(anna, false);
+  t.same(await play({ autoplay: true }), ['[a]', false]);
 });
 
 t.test('the sleep timer', async (t) => {

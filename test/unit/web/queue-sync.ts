@@ -148,3 +148,24 @@ t.test('an edit that a busy computer turned down is sent again', async (t) => {
   await changeElsewhere({ remove: [entry('d')] });
   t.same(await bothOrders(), ['[a]c', '[a]c']);
 });
+
+t.test("the page asks for autoplay, but still plays through a computer that doesn't know the field", async (t) => {
+  const { web, network, stored, bothOrders } = await playing(t);
+  t.equal((await stored()).source.autoplay, true);
+  const error = { code: 'BAD_USAGE', message: 'unknown parameter autoplay' };
+  network.refuse = ({ body }) => (body?.autoplay ? Response.json({ error }, { status: 400 }) : undefined);
+  web.playSongs(named('xy'));
+  t.same(await bothOrders(), ['[x]y', '[x]y']);
+});
+
+for (const command of ['cycleRepeat', 'toggleShuffle']) {
+  t.test(`${command} removes the songs that autoplay has lined up`, async (t) => {
+    const { web, bothOrders } = await playing(t);
+    const entries = web.queue.value.entries.map((entry: object, i: number) =>
+      i < 2 ? entry : { ...entry, reason: {} },
+    );
+    web.queue.value = { ...web.queue.value, entries };
+    web[command]();
+    t.same(await bothOrders(), ['[a]b', '[a]b']);
+  });
+}

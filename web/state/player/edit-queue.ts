@@ -9,7 +9,7 @@ import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { begin, current, heard, isPlaying, queue, queueSync } from './now.ts';
 import { isSkipped, sayNotDownloaded } from './playable.ts';
 import { next, playSongs } from './player.ts';
-import { currentOf, type Entry, withUpdate } from './queue.ts';
+import { autoplayed, currentOf, type Entry, withUpdate } from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { shown } from './shared-queue.ts';
 import { batch } from '@preact/signals';
@@ -39,6 +39,10 @@ function edit(update: Update, added?: readonly SongJson[]): boolean {
 
 export function removeEntries(ids: readonly edits.EntryId[]): boolean {
   return ids.length > 0 && edit({ remove: ids });
+}
+
+export function removeAutoplayed(): void {
+  removeEntries(autoplayed(queue.peek()).map(({ id }) => id));
 }
 
 /** Songs that are added to an empty queue start playing. */

@@ -1,6 +1,6 @@
 // Switches shuffle and repeat, for the player's buttons and the keyboard.
 import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
-import { removeEntries } from './edit-queue.ts';
+import { removeAutoplayed, removeEntries } from './edit-queue.ts';
 import { isLeftOutOfShuffle } from './hidden-songs.ts';
 import { current, queue, repeat } from './now.ts';
 import { isAtParty } from './party.ts';
@@ -30,5 +30,8 @@ export function toggleShuffle(): void {
 }
 
 export function cycleRepeat(): void {
-  if (current.value !== undefined) setRepeat(NEXT_REPEAT[repeat.value]);
+  if (current.value === undefined) return;
+  setRepeat(NEXT_REPEAT[repeat.value]);
+  // The listener wants to hear their own list again, without what autoplay has lined up after it.
+  if (repeat.value === 'all') removeAutoplayed();
 }

@@ -236,7 +236,10 @@ export function jump(id: EntryId): void {
 
 export function setShuffled(isShuffled: boolean): void {
   queue.value = { ...queue.value, source: { ...queue.value.source, isShuffled } };
-  void queueSync.update({ shuffle: isShuffled });
+  // Songs that autoplay has lined up must not be mixed into the listener's own list.
+  const remove = queues.autoplayed(queue.value).map(({ id }) => id);
+  queue.value = queues.withUpdate(queue.value, { remove });
+  void queueSync.update({ shuffle: isShuffled, ...(remove.length > 0 && { remove }) });
 }
 
 export function setRepeat(wanted: queues.Repeat): void {

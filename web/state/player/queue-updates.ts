@@ -19,6 +19,8 @@ async function post(owner: Owner, update: Update, signal: AbortSignal): Promise<
   try {
     await api('POST /api/queues/:person/:id', { params: owner, body: update, signal });
   } catch (error) {
+    // Releases up to 0.5 only autoplay for people who have turned it on.
+    if (update.autoplay && isOlderPeer(error)) return post(owner, { ...update, autoplay: undefined }, signal);
     if (!(error instanceof ApiError && error.code === 'BAD_USAGE' && update.insert?.entries)) throw error;
     // Releases before 0.5 number the entries themselves, so they forget the order from before a shuffle.
     await post(owner, { ...update, insert: { ...update.insert, entries: undefined } }, signal);
@@ -79,7 +81,8 @@ export class QueueUpdates {
     let hasDropped = false;
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       try {
-        await post(first.owner, first.update, this.#cancel.signal);
+        const update = { ...first.update, ...(first.update.songs && { autoplay: true }) };
+        await post(first.owner, update, this.#cancel.signal);
       } catch (error) {
         if (this.#waiting[0] !== first) continue;
         if (isOlderPeer(error)) markUnresponsive(machines.peek()[0]?.url ?? '');

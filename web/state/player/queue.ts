@@ -31,7 +31,7 @@ export type QueuePage = QueuePageJson & Required<Pick<QueuePageJson, 'entries'>>
 export const EMPTY: Queue = {
   entries: [],
   index: 0,
-  source: { name: '', href: '', isShuffled: false, isLibrary: false, radio: null },
+  source: { name: '', href: '', isShuffled: false, isLibrary: false, radio: null, autoplay: true },
   before: 0,
   after: 0,
 };
@@ -88,11 +88,13 @@ export function indexAfter(queue: Queue, repeat: Repeat, { isAsked, isSkipped }:
 export const autoplayed = ({ entries, index, source }: Queue): readonly Entry[] =>
   source.radio ? [] : entries.slice(index + 1).filter(({ reason }) => reason !== undefined);
 
-/** The current song's number in its album or playlist, and their length. Songs that were added by hand don't count. */
-export function placeInSource({ entries, index, before, after, added }: Queue): { at: number; of: number } {
+/** The current song's number in its album or playlist, and their length. Songs added by hand don't count, and neither
+ *  do those that autoplay has lined up. */
+export function placeInSource(queue: Queue): { at: number; of: number } {
+  const { entries, index, before, after, added } = queue;
   const earlier = before - (added?.before ?? 0);
   return {
     at: earlier + index + 1 - countAdded(entries.slice(0, index)),
-    of: earlier + entries.length - countAdded(entries) + after - (added?.after ?? 0),
+    of: earlier + entries.length - countAdded(entries) + after - (added?.after ?? 0) - autoplayed(queue).length,
   };
 }

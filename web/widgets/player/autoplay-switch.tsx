@@ -4,9 +4,8 @@ import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { showError } from '../../components/toast.tsx';
-import { removeEntries } from '../../state/player/edit-queue.ts';
+import { removeAutoplayed } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
-import { autoplayed } from '../../state/player/queue.ts';
 import { player as words } from '../../locales/texts.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
@@ -15,7 +14,7 @@ export function AutoplaySwitch(): VNode | null {
   const setting = useQuery('GET /api/autoplay', { query }, ['playing']).value.value;
   const change = (isOn: boolean): void => {
     api('POST /api/autoplay', { body: { ...query, isOn } })
-      .then(() => isOn || removeEntries(autoplayed(queue.peek()).map(({ id }) => id)))
+      .then(() => isOn || removeAutoplayed())
       .catch(showError);
   };
   if (lacksComputer()) return null;
@@ -25,7 +24,7 @@ export function AutoplaySwitch(): VNode | null {
         type="checkbox"
         role="switch"
         class="switch"
-        checked={setting?.isOn ?? false}
+        checked={(setting?.isDefault ? queue.value.source.autoplay : setting?.isOn) ?? false}
         disabled={setting === undefined}
         onChange={({ currentTarget }) => change(currentTarget.checked)}
       />

@@ -2,6 +2,7 @@
 // by sample. The long form also kills real peers 20 times in one song.
 import t from 'tap';
 import { EngineBrowser, withChromium } from '../browser/engine-parts/browser.ts';
+import { testCrossfade } from '../browser/engine-parts/crossfade.ts';
 import { testKillsAndPulledCable, testOtherFile } from '../browser/engine-parts/dying-machines.ts';
 import { testKilledPeer, testKilledPeerWithImage, testTwentyKills } from '../browser/engine-parts/killed-peers.ts';
 import { encode, songOf, withFfmpeg } from '../browser/engine-parts/sounds.ts';
@@ -16,6 +17,8 @@ t.test('the sound of the audio engine', withChromium, async (t) => {
   const browser = await EngineBrowser.open(t);
   const server = await browser.machine(t);
   const call = await browser.pageOf(t, [server]);
+
+  await t.test('a crossfade', (t) => testCrossfade(t, browser));
 
   await t.test('two files of one tone play without a gap', withFfmpeg, async (t) => {
     const edges = 61_740; // 1.4 s, which are whole samples at 48 kHz too

@@ -7,7 +7,8 @@ import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { chooseInPersonMenu, heardTo, secondOf, UNREACHABLE, visit } from './visitor.ts';
+import { labels } from './labels.ts';
+import { chooseInPersonMenu, heardTo, secondOf, shows, UNREACHABLE, visit } from './visitor.ts';
 
 const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
 
@@ -112,4 +113,37 @@ appTest('a new gain reaches queued and downloaded songs, but not the song that i
   await heardTo(page, 1);
   await levelIs('0.25', 'the download has it offline');
   t.strictSame(downloads, [], 'without being downloaded again');
+});
+
+appTest('an album fades into the song that autoplay chose, and each counts as one play', async (t, watch) => {
+  const where = await home(t);
+  for (const [i, title] of ['Heron', 'Otter'].entries()) {
+    const tags = { title, album: title, artist: 'Ida Wren' };
+    await writeFile(join(where.music, `${title}.flac`), flac({ seconds: 15 + i, audible: true, tags }));
+  }
+  const peer = await startPeerOf(t, where);
+  const api = new Listener(peer.httpUrl, where);
+  const [[song]] = await Promise.all([api.album('Heron', 1), api.album('Otter', 1)]);
+  const page = await watch.open();
+  await visit(page, `${peer.httpUrl}/`, 'Anna');
+  await chooseInPersonMenu(page, 'Settings');
+  await page.getByRole('slider', { name: labels.settings.crossfade(0) }).fill('5');
+  await page.goto(`${peer.httpUrl}/albums/${song?.albumId}`);
+  const reports: string[] = [];
+  page.on('request', (request) => {
+    if (request.method() === 'POST') reports.push(...(/(?<=api\/)(?:plays|skips)$/.exec(request.url()) ?? []));
+  });
+  await page.evaluate(`{
+    const ramp = AudioParam.prototype.linearRampToValueAtTime;
+    AudioParam.prototype.linearRampToValueAtTime = function (level, at) {
+      window.hasFadedOut ||= level === 0 && at >= 15;
+      return ramp.call(this, level, at);
+    };
+  }`);
+  await page.locator('.actions').getByRole('button', { name: 'Play', exact: true }).click();
+  await shows(page, 'Otter');
+  t.ok(await page.evaluate('hasFadedOut'), 'the setting has survived a reload');
+  t.same(...(await eventually(async () => (await api.get('queues'))[0].song.title, 'Otter')));
+  await heardTo(page, 6);
+  t.same(...(await eventually(async () => reports, ['plays', 'plays'])));
 });

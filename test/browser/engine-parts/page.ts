@@ -10,7 +10,17 @@ import { openEngine } from '../../../web/state/engine/engine.ts';
 import { heardTime } from '../../../web/state/engine/in-step.ts';
 import { cutSong, decode } from '../../../web/state/engine/sound.ts';
 import type { Engine } from '../../../web/state/engine/types.ts';
-import type { Controlled, Damaged, Difference, Heard, SliceDifference, Stepped, TestSong } from './types.ts';
+import type {
+  Controlled,
+  Crossfaded,
+  Damaged,
+  Difference,
+  FadeAction,
+  Heard,
+  SliceDifference,
+  Stepped,
+  TestSong,
+} from './types.ts';
 
 export { renderFadeIns } from './fade-ins.ts';
 
@@ -196,6 +206,50 @@ export async function listen(songs: readonly TestSong[], tone?: Tone): Promise<H
     offTone: tone ? offTone(heard, { ...tone, rate, begin }) : 0,
     events: mine,
   };
+}
+
+/** Records one song fading into a second one. A skip goes to the third. */
+export async function recordCrossfade(
+  [first, second, third]: readonly [TestSong, TestSong, TestSong],
+  crossfadeSeconds: number,
+  action: FadeAction,
+): Promise<Crossfaded> {
+  const rate = rateOf(first);
+  await prepareRecorder(rate);
+  const engine = openEngine();
+  const begun: Crossfaded['begun'][number][] = [];
+  const over = new Promise<void>((resolve) => {
+    engine.on((event) => {
+      if (event.kind === 'song') begun.push({ id: event.song.id, isInFade: engine.position < crossfadeSeconds / 2 });
+      if (event.kind === 'ended') resolve();
+    });
+  });
+  engine.play(first, { next: { ...second, crossfadeSeconds } });
+  const { parts, context } = recorders.at(-1) as Recorder;
+  while (engine.position < 1 || (action !== 'cancel' && begun.length === 0)) await wait(20);
+  if (action === 'cancel') engine.next(second);
+  if (action === 'skip') engine.play(third);
+  if (action === 'seek') engine.seek(4.321);
+  if (action === 'pause') {
+    engine.pause();
+    while (context.state === 'running') await wait(20);
+    engine.resume();
+  }
+  await over;
+  await wait(500);
+  const all = joined(parts);
+  const isHeard = (sample: number): boolean => Math.abs(sample) > SILENT;
+  const heard = all.subarray(all.findIndex(isHeard), all.findLastIndex(isHeard) - RENDER_QUANTUM);
+  let [peak, click, energy, gaps, silent, previous] = [0, 0, 0, 0, 0, 0];
+  for (const sample of heard) {
+    peak = Math.max(peak, Math.abs(sample));
+    click = Math.max(click, Math.abs(sample - previous));
+    energy += sample ** 2;
+    silent = isHeard(sample) ? 0 : silent + 1;
+    if (silent === Math.round(rate / 1000)) gaps += 1;
+    previous = sample;
+  }
+  return { seconds: heard.length / rate, rms: Math.sqrt(energy / heard.length), peak, click, gaps, begun };
 }
 
 let elementPlays = 0;

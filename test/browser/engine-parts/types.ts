@@ -68,3 +68,16 @@ export interface Stepped {
   readonly click: number;
   readonly silentMs: number;
 }
+
+/** What the listener does during a crossfade. `cancel` turns it off after it was scheduled. */
+export type FadeAction = 'none' | 'skip' | 'seek' | 'pause' | 'cancel';
+
+export interface Crossfaded extends Pick<Stepped, 'click'> {
+  readonly seconds: number;
+  readonly peak: number;
+  readonly rms: number;
+  /** Silences of a millisecond or more. */
+  readonly gaps: number;
+  /** The songs that became current by themselves. */
+  readonly begun: readonly { readonly id: string; readonly isInFade: boolean }[];
+}

@@ -11,6 +11,7 @@ export const settings = {
   explicitMore: 'Only covers songs tagged as explicit, and not music apps or older computers.',
   explicitLocked: 'An owner has turned this off for you.',
   levelling: 'Normalise volume',
+  crossfade: (seconds: number) => (seconds === 0 ? 'Crossfade: off' : `Crossfade: ${seconds} s`),
   quality: 'Streaming quality',
   qualityNeedsFfmpeg: (computer: string): string => `Lower bitrates need ffmpeg, which isn’t installed on ${computer}.`,
   original: 'Original',

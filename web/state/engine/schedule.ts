@@ -39,6 +39,8 @@ export class WebAudioBackend implements Backend {
   readonly #tape: Tape;
   #track: Track | undefined;
   #following: Track | undefined;
+  /** Earlier songs that are still audible because of a crossfade. */
+  #fading: Track[] = [];
   #next: Playable | undefined;
   #isWanted = false;
   #state: State = 'idle';
@@ -62,7 +64,7 @@ export class WebAudioBackend implements Backend {
   play(song: Playable, { atSeconds = 0, next, paused = false }: PlayOptions = {}): void {
     const before = this.#track?.song;
     const known = before?.id === song.id && before.isConverted === song.isConverted ? this.#track : undefined;
-    this.#clear();
+    this.#clear({ keepsFade: this.#isWanted && !paused });
     this.#next = next;
     this.#isWanted = !paused;
     // Within the press that called: later, a browser may refuse to start sound.
@@ -96,7 +98,9 @@ export class WebAudioBackend implements Backend {
 
   next(song: Playable | undefined): void {
     this.#next = song;
-    if (this.#following?.song.id === song?.id) return song && this.#following?.setGain(song.gainDb);
+    const before = this.#following?.song;
+    if (before?.id === song?.id && before?.crossfadeSeconds === song?.crossfadeSeconds)
+      return song && this.#following?.setGain(song.gainDb);
     this.#following?.drop();
     this.#following = undefined;
     this.#tape.endWith(this.#track);
@@ -206,7 +210,9 @@ export class WebAudioBackend implements Backend {
         const buffer = await decode(speaker.context, slice, skip);
         if (this.#wanted() !== undefined && track.gain === undefined) await speaker.settled();
         if (track.isDropped) return;
+        const isStart = track === this.#track && track.fader === undefined;
         if (buffer) this.#tape.add(track, { speaker, buffer, at: slice.at + skip, conversion }, track === this.#track);
+        if (isStart && buffer) for (const earlier of this.#fading) earlier.drop(track.pieces[0]);
         while (this.#tape.ahead > (document.hidden ? AHEAD_HIDDEN_SECONDS : AHEAD_SECONDS)) {
           await this.#turned;
           if (track.isDropped) return;
@@ -244,8 +250,15 @@ export class WebAudioBackend implements Backend {
       this.#following = this.#begin(this.#next, { from: 0 });
   }
 
-  #clear(): void {
-    this.#track?.drop();
+  /** @param keepsFade lets a crossfade play on until the new audio is ready, so that a skip or a seek leaves no gap */
+  #clear({ keepsFade = false } = {}): void {
+    const audible = this.#fading.concat(this.#track ?? []);
+    const playsOn = keepsFade && this.#fading.length > 0;
+    this.#fading = playsOn ? audible : [];
+    for (const track of audible) {
+      if (playsOn) track.abandon();
+      else track.drop();
+    }
     this.#following?.drop();
     this.#track = this.#following = this.#next = undefined;
     this.#tape.endWith();
@@ -260,7 +273,9 @@ export class WebAudioBackend implements Backend {
 
   /** Finds out what is heard now, and tells what has changed. */
   #update(): void {
-    const used = [...(this.#track?.pieces ?? []), ...(this.#following?.pieces ?? [])].map(({ sound }) => sound.speaker);
+    this.#fading = this.#fading.filter(({ pieces }) => pieces.length > 0);
+    const tracks = [...this.#fading, this.#track, this.#following];
+    const used = tracks.flatMap((one) => one?.pieces ?? []).map(({ sound }) => sound.speaker);
     for (const speaker of this.#speakers.values())
       speaker.turn(this.#isWanted && (used.length === 0 || used.includes(speaker)), this.#volume);
     const track = this.#track;
@@ -268,16 +283,24 @@ export class WebAudioBackend implements Backend {
       this.#state = 'idle';
       return;
     }
+    if (this.#following?.fader?.hasBegun) {
+      this.#fading.push(track);
+      return this.#advance();
+    }
     if (track.pieces.length > 0) return this.#become(this.#isWanted ? 'playing' : 'paused');
     if (!track.isOver)
       return this.#become(
         !this.#isWanted ? 'paused' : this.#state === 'playing' || this.#state === 'waiting' ? 'waiting' : 'loading',
       );
     if (track.error !== undefined) return this.#fail(track);
+    this.#advance();
+  }
+
+  #advance(): void {
     this.#track = this.#following;
     this.#following = this.#next = undefined;
     if (this.#track === undefined) return this.#emit({ kind: 'ended' });
-    this.#emit({ kind: 'song', song: this.#track.song });
+    this.#emit({ kind: 'song', song: this.#track.song, overlapSeconds: this.#track.fader?.overlapSeconds });
     this.#prepare();
     this.#update();
   }

@@ -1,4 +1,5 @@
 // The timeline of scheduled audio: decoded slices back to back, also across songs. It is shifted to stay in sync.
+import { Fader } from './crossfade.ts';
 import { EXACT_SECONDS, gainOfSlice, heardTime, JUMP_SECONDS, type Wanted } from './in-step.ts';
 import type { Speaker } from './speaker.ts';
 import { FADE_SECONDS, type Piece, playedOf, type Sound, type Track } from './track.ts';
@@ -11,6 +12,8 @@ const START_SECONDS = 0.04;
 const CHANGE_SECONDS = 0.08;
 /** Time after which it is heard. */
 const CHANGED_MS = 200;
+/** With less time left than this, the next song follows without a crossfade. */
+const CROSSFADE_SECONDS_MIN = 0.2;
 
 /** Time at which a sound has to stop for the next one to begin with this sample. Browsers round it up, and one that is
  *  a trace too late doubles the sample, which ticks. */
@@ -21,6 +24,7 @@ export class Tape {
   readonly #onChange: () => void;
   /** The piece that was scheduled last, of whatever song. */
   #last: Piece | undefined;
+  #lastFader: Fader | undefined;
   /** Seconds that the next pieces have to gain, because the sound is late. */
   #late = 0;
   /** Time of the speaker at which a jump ends what sounded before. */
@@ -44,6 +48,8 @@ export class Tape {
   /** Has the next sound follow this song, because all others were dropped. */
   endWith(track?: Track): void {
     this.#last = track?.pieces.at(-1);
+    this.#lastFader = track?.fader;
+    track?.fader?.cancelFadeOut();
     if (track === undefined) this.#late = 0;
   }
 
@@ -58,10 +64,17 @@ export class Tape {
     // Another encoding of the song can have another sample rate, and so another speaker.
     if (track.gain?.context !== context) track.gain = undefined;
     const isFirst = track.gain === undefined;
+    const { crossfadeSeconds = 0 } = isCurrent || track.fader ? {} : track.song;
+    if (track.fader?.input.context !== context) track.fader = new Fader(speaker);
+    const { fader } = track;
     const level = 10 ** (track.song.gainDb / 20);
     for (let margin = START_SECONDS; ; margin *= 2) {
       const soonest = Math.ceil((context.currentTime + margin) * rate);
-      const begin = this.#beginOf(sound, { skip, soonest, isCurrent });
+      const following = this.#beginOf(sound, { skip, soonest, isCurrent });
+      // A song that has loaded late gets a shorter fade.
+      const possible = Math.min(Math.round(crossfadeSeconds * rate), following.start - soonest);
+      const overlap = possible < CROSSFADE_SECONDS_MIN * rate ? 0 : possible;
+      const begin = { ...following, start: following.start - overlap };
       const samples = buffer.length - begin.skip;
       // The other devices are past this slice.
       if (samples <= 0) return;
@@ -71,7 +84,7 @@ export class Tape {
       const source = context.createBufferSource();
       source.buffer = buffer;
       source.playbackRate.value = samples / length;
-      source.connect(gain).connect(speaker.input);
+      source.connect(gain).connect(fader.input);
       source.start(begin.start / rate, begin.skip / rate);
       // At another speed, a browser may come to the end of the slice one sample late.
       if (length !== samples) source.stop(endAt(begin.start + length, rate));
@@ -81,6 +94,10 @@ export class Tape {
         continue;
       }
       this.#late -= gained;
+      if (overlap > 0 && this.#last) {
+        this.#lastFader?.fadeOut(this.#last.end / this.#last.sound.buffer.sampleRate, overlap / rate);
+        fader.fadeIn(begin.start / rate, overlap / rate, this.#onChange);
+      }
       // A beginning in mid-song is faded in, so that nothing clicks.
       if (isFirst && at + begin.skip > 0) {
         // Rounding can start the fade one sample after the sound, and that sample would be played at full volume.
@@ -96,6 +113,7 @@ export class Tape {
       };
       track.pieces.push(piece);
       this.#last = piece;
+      this.#lastFader = fader;
       return this.#onChange();
     }
   }

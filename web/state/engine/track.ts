@@ -1,5 +1,6 @@
 // A song on its way to the loudspeaker, and the pieces of sound that are scheduled for it.
 import type { SongBytes } from './bytes.ts';
+import type { Fader } from './crossfade.ts';
 import type { Cut } from './cutters/cutter.ts';
 import type { Conversion, Playable } from './types.ts';
 import { heardTime } from './in-step.ts';
@@ -30,6 +31,9 @@ export interface Piece {
 /** Fade that keeps a beginning or an end in mid-song from clicking. */
 export const FADE_SECONDS = 0.005;
 
+/** The time in which a dropped song falls silent. */
+const DROP_SECONDS = 3 * FADE_SECONDS;
+
 /** A song that begins sooner than this may be heard before a new gain reaches the speaker. */
 const GAIN_CHANGE_SECONDS = 0.1;
 
@@ -38,6 +42,12 @@ export const playedOf = ({ skip, start, speed }: Piece, time: number): number =>
 
 /** Time of a speaker that is heard now, in samples. */
 const heardOf = ({ sound: { speaker } }: Piece): number => heardTime(speaker.context) * speaker.context.sampleRate;
+
+/** The second at which a piece starts, on the clock of any speaker. */
+function startOn({ context }: Speaker, { start, sound }: Piece): number {
+  const own = sound.speaker.context;
+  return start / own.sampleRate + (own === context ? 0 : context.currentTime - own.currentTime);
+}
 
 /** A song that is heard, or will be next. */
 export class Track {
@@ -53,6 +63,7 @@ export class Track {
   /** The format that is being downloaded, unless it is the song's own. */
   conversion: Conversion | undefined;
   gain: GainNode | undefined;
+  fader: Fader | undefined;
   isDropped = false;
   /** All of it is scheduled, or no more can be. */
   isOver = false;
@@ -81,15 +92,21 @@ export class Track {
     if (this.gain) this.gain.gain.cancelScheduledValues(0).value = 10 ** (gainDb / 20);
   }
 
-  /** Ends the song now, without a click. */
-  drop(): void {
+  /** Stops loading the song. What is scheduled plays on. */
+  abandon(): void {
     this.isDropped = true;
     this.bytes?.close();
+  }
+
+  /** Ends the song without a click: now, or just as another piece starts. */
+  drop(next?: Piece): void {
+    this.abandon();
     for (const { source, sound } of this.pieces.splice(0)) {
       const { currentTime, state } = sound.speaker.context;
+      const at = Math.max(currentTime, next ? startOn(sound.speaker, next) - DROP_SECONDS : 0);
       source.onended = null;
-      this.gain?.gain.setTargetAtTime(0, currentTime, FADE_SECONDS / 2);
-      source.stop(currentTime + FADE_SECONDS * 3);
+      this.gain?.gain.setTargetAtTime(0, at, FADE_SECONDS / 2);
+      source.stop(at + DROP_SECONDS);
       if (state !== 'running') source.disconnect();
     }
   }

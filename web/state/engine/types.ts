@@ -17,6 +17,8 @@ export interface Playable {
   readonly durationMs: number;
   /** Loudness levelling; 0 if unknown. The engine applies it as it is, so it must leave the peaks below full scale. */
   readonly gainDb: number;
+  /** How long it overlaps the song that it follows. Only Web Audio can do this. */
+  readonly crossfadeSeconds?: number;
 }
 
 export interface PlayOptions {
@@ -39,8 +41,8 @@ export type State = 'idle' | 'loading' | 'playing' | 'paused' | 'waiting';
 
 export type EngineEvent =
   | { readonly kind: 'state'; readonly state: State }
-  /** The next song began by itself. */
-  | { readonly kind: 'song'; readonly song: Playable }
+  /** The next song began by itself. The previous one fades out for another `overlapSeconds`. */
+  | { readonly kind: 'song'; readonly song: Playable; readonly overlapSeconds?: number }
   /** The last song is over. */
   | { readonly kind: 'ended' }
   /** A song cannot be played, or not to its end. The engine goes on to the next one by itself, or says `ended`. */

@@ -15,6 +15,7 @@ import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
+import { crossfadeInto } from './crossfade.ts';
 import { followMeasurements, gainAt, isLevelled, learnLoudness } from './levelling.ts';
 import { PlayTracker } from './play-tracker.ts';
 import { keepPlace } from './place.ts';
@@ -85,6 +86,9 @@ const upcoming = computed(() => queue.value.entries[upcomingIndex.value ?? -1]?.
 const upcomingGainDb = computed(() =>
   upcomingIndex.value === undefined ? 0 : gainAt(queue.value, upcomingIndex.value),
 );
+const upcomingFade = computed(() => crossfadeInto(upcoming.value, queue.value));
+const upcomingPlayable = (): Playable | undefined =>
+  upcoming.value && { ...playable(upcoming.value, upcomingGainDb.value), crossfadeSeconds: upcomingFade.value };
 
 export const standAt = (seconds: number): void =>
   batch(() => {
@@ -103,10 +107,8 @@ export function begin(atSeconds = 0, { keepsGain, ...how }: BeginOptions = {}): 
   const song = current.value;
   troubles = 0;
   if (song === undefined) return engine.stop();
-  const next = upcoming.value;
   if (!keepsGain) currentGainDb = gainAt(queue.value, queue.value.index);
-  const following = next && { next: playable(next, upcomingGainDb.value) };
-  engine.play(playable(song, currentGainDb), { ...how, atSeconds, ...following });
+  engine.play(playable(song, currentGainDb), { ...how, atSeconds, next: upcomingPlayable() });
   standAt(atSeconds);
 }
 
@@ -190,7 +192,7 @@ engine.on((event) => {
     if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) keepInTurn();
   } else if (event.kind === 'song') {
     currentGainDb = event.song.gainDb;
-    if (playsHere.peek()) heard.end();
+    if (playsHere.peek()) heard.end(event.overlapSeconds);
     // The connection may have changed since the engine was given this song.
     const index = queues.indexAfter(queue.value, repeat.value, {
       isSkipped: (song) => song.id !== event.song.id && isSkipped(song),
@@ -226,8 +228,7 @@ needsLogin.subscribe((isOut) => isOut && engine.pause());
 effect(() => {
   // The engine forgets the next song when a new one begins, even if the same song follows both.
   void current.value;
-  const next = upcoming.value;
-  engine.next(next && playable(next, upcomingGainDb.value));
+  engine.next(upcomingPlayable());
 });
 
 followMeasurements(

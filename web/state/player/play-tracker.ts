@@ -29,15 +29,20 @@ export class PlayTracker {
 
   /** Looks where the song stands. @param position seconds */
   look(position: number): void {
-    const seconds = this.#listened.to(position, performance.now() / 1000);
+    this.#add(this.#listened.to(position, performance.now() / 1000));
+  }
+
+  #add(seconds: number): void {
     if (this.#song === undefined || seconds === 0) return;
     const playedMs = this.#heard.add(seconds * 1000, this.#song.durationMs);
     if (playedMs > 0) this.#record('plays', playedMs);
   }
 
-  /** The song is over. A page that was held up has not looked for a while. */
-  end(): void {
-    if (this.#song) this.look(this.#song.durationMs / 1000);
+  /** The song is over. A page that was held up has not looked for a while.
+   *  @param overlapSeconds the rest of it, which plays during a crossfade */
+  end(overlapSeconds = 0): void {
+    if (this.#song) this.look(this.#song.durationMs / 1000 - overlapSeconds);
+    this.#add(overlapSeconds);
   }
 
   #record(kind: 'plays' | 'skips', listenedMs: number): void {

@@ -1,0 +1,49 @@
+// Fades one song into the next. The ramps are linear, so the two levels add up to one and loud songs can't clip.
+import type { Speaker } from './speaker.ts';
+
+/** The time in which a cancelled fade returns to full volume. */
+const RESTORE_SECONDS = 0.005;
+
+/** A song's way to its speaker. Each fade has its own node, so that cancelling one leaves the other alone. */
+export class Fader {
+  readonly input: GainNode;
+  /** The length of the fade-in; 0 if there is none. */
+  overlapSeconds = 0;
+  hasBegun = false;
+  readonly #output: GainNode;
+
+  constructor({ context, input }: Speaker) {
+    this.input = context.createGain();
+    this.#output = context.createGain();
+    this.input.connect(this.#output).connect(input);
+  }
+
+  /** @param at seconds on the speaker's clock */
+  fadeIn(at: number, seconds: number, onBegin: () => void): void {
+    const { context, gain } = this.input;
+    this.overlapSeconds = seconds;
+    gain.value = 0;
+    gain.setValueAtTime(0, at).linearRampToValueAtTime(1, at + seconds);
+    // Unlike a timeout, a silent source waits during a pause, and isn't delayed in a hidden page.
+    const cue = new ConstantSourceNode(context, { offset: 0 });
+    cue.connect(this.input);
+    cue.onended = () => {
+      this.hasBegun = true;
+      onBegin();
+    };
+    cue.start();
+    cue.stop(at);
+  }
+
+  /** @param end seconds on the speaker's clock */
+  fadeOut(end: number, seconds: number): void {
+    this.#output.gain.setValueAtTime(1, Math.max(0, end - seconds)).linearRampToValueAtTime(0, end);
+  }
+
+  cancelFadeOut(): void {
+    const { context, gain } = this.#output;
+    const [level, now] = [gain.value, context.currentTime];
+    gain.cancelScheduledValues(0);
+    if (level < 1) gain.setValueAtTime(level, now).linearRampToValueAtTime(1, now + RESTORE_SECONDS);
+  }
+}

@@ -7,5 +7,3 @@ const runs = (name: RegExp, disguise: string): boolean =>
 export const isIos = (): boolean => runs(/iPhone|iPad|iPod/, 'Macintosh');
 export const isAndroid = (): boolean => runs(/Android/, 'Linux');
 export const isWebKit = (): boolean => navigator.vendor.startsWith('Apple');
-/** An iPhone ignores the volume of an `<audio>` element. */
-export const hasFixedVolume = (): boolean => /iPhone|iPod/.test(navigator.userAgent);

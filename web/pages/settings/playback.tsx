@@ -8,7 +8,8 @@ import { Switch } from '../../components/forms/switch.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { OwnExplicit } from './explicit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
-import { hasFixedVolume, isIos } from '../../api/platform.ts';
+import { hasFixedVolume } from '../../state/engine/fixed-volume.ts';
+import { isIos } from '../../api/platform.ts';
 import { isConnected } from '../../api/connection.ts';
 
 const Crossfade = (): VNode => (
@@ -25,7 +26,7 @@ const Crossfade = (): VNode => (
 
 export const Playback = () => (
   <Section worksOffline id="playback" title={words.playback}>
-    {!hasFixedVolume() && <Switch label={words.levelling} isOn={isLevelled.value} save={setLevelling} />}
+    {!hasFixedVolume.value && <Switch label={words.levelling} isOn={isLevelled.value} save={setLevelling} />}
     {isConnected.value && <OwnExplicit />}
     {!isIos() && <Crossfade />}
     <StreamingQuality />

@@ -13,7 +13,7 @@ import { isAtParty } from './party.ts';
 import { onlineDevices, playsHere, isMine, shown, activeDevices } from './shared-queue.ts';
 import { number } from '../../locales/format.ts';
 import { devices as words } from '../../locales/texts.ts';
-import { hasFixedVolume } from '../../api/platform.ts';
+import { hasFixedVolume, volumeProbed } from '../engine/fixed-volume.ts';
 
 /** Devices that are on. */
 export const devices = signal<readonly DeviceJson[]>([]);
@@ -48,7 +48,10 @@ export const refreshDevices = oneAtATime(async () => {
   // A slider that is being dragged must not jump back to the level that the device had a moment ago.
   devices.value = (await api('GET /api/devices')).map((one) => ({ ...one, ...untold.get(one.id) }));
   onlineDevices.value = devices.value.map(({ id }) => id);
-  if (hasFixedVolume() && deviceWith(here) && !deviceWith(here)?.hasFixedVolume) change(here, { hasFixedVolume: true });
+  await volumeProbed;
+  // A system update can unlock an iPad's volume.
+  const [own, isFixed] = [deviceWith(here), hasFixedVolume.peek()];
+  if (own && Boolean(own.hasFixedVolume) !== isFixed) change(here, { hasFixedVolume: isFixed });
 });
 
 /** Time after which all machines know a device that has just come. */
@@ -103,7 +106,7 @@ export function setLatency(device: string, late: number): void {
 
 /** @returns 0 to 1, or undefined if the device is offline or has no volume control */
 export function volumeOf(id: string): number | undefined {
-  if (id === here) return hasFixedVolume() ? undefined : volume.value;
+  if (id === here) return hasFixedVolume.value ? undefined : volume.value;
   const device = deviceWith(id);
   if (device === undefined || device.hasFixedVolume || (device.isNetworkSpeaker && device.volume === null))
     return undefined;

@@ -13,7 +13,7 @@ import { isIos } from '../../api/platform.ts';
 import { isConnected } from '../../api/connection.ts';
 
 const Crossfade = (): VNode => (
-  <label class="setting-field">
+  <label class="setting-control">
     {words.crossfade(crossfade.value)}
     <input
       type="range"

@@ -5,6 +5,7 @@ import { device } from '../../api/this-device.ts';
 import { RoundButton } from '../../components/controls.tsx';
 import { titleOf } from '../../components/names.ts';
 import { current, engine, queue } from '../../state/player/now.ts';
+import { autoplayed } from '../../state/player/queue.ts';
 import { activeDevices } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { mayChange } from '../../state/player/party.ts';
@@ -18,8 +19,10 @@ const STARTING_SONGS_MAX = 50;
 export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
   const start = async (name: string): Promise<void> => {
     const { entries, index } = queue.peek();
+    const unchosen = autoplayed(queue.peek());
     const songs = entries
       .slice(index, index + STARTING_SONGS_MAX)
+      .filter((entry) => !unchosen.includes(entry))
       .flatMap(({ song }) => (song.isStation ? [] : song.id));
     await api('POST /api/party', {
       body: {

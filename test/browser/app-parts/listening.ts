@@ -88,6 +88,7 @@ appTest('search as one types, and all of it with the keyboard', async (t, watch)
 appTest('the queue: play next, move, take out, undo, shuffle and repeat', async (t, watch) => {
   const kitchen = await machineWith(t, [WINDOW, SALT]);
   const page = await watch.open();
+  await kitchen.core.people(({ queues }) => queues.setAutoplay(profileNamed('Anna'), false));
   await visit(page, `${kitchen.httpUrl}/albums`, 'Anna');
   const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
   const album = async (name: string): Promise<void> => {
@@ -283,6 +284,7 @@ appTest('plays and skips are those of the listener, who never hears what they hi
   await shows(page, 'Driftwood');
   await heardTo(page, 2);
   await page.getByRole('link', { name: 'Library', exact: true }).click();
+  await kitchen.core.people(({ queues }) => queues.setAutoplay(profileNamed('Clara'), false));
   // The first song ends while the page is held up.
   await page.evaluate(`{
     const timer = setInterval(() => {

@@ -72,7 +72,7 @@ export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW,
   let peer = await start();
   await knowsSongs(peer, titles.length);
   const songs = await songsOf(peer);
-  return {
+  const house: ToneHouse = {
     get peer() {
       return peer;
     },
@@ -94,4 +94,7 @@ export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW,
       return response.json();
     },
   };
+  // The tests compare whole queues and count plays, so no songs may be added to them.
+  await house.api('autoplay', { isOn: false });
+  return house;
 }

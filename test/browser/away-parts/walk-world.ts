@@ -42,8 +42,6 @@ export interface World {
 
 export async function startWorld(t: Test, random: Random): Promise<World> {
   const house = await toneHouse(t, [KEPT, CHANGING, COUNTED]);
-  // Autoplay could choose the song that is counted.
-  await house.api('autoplay', { isOn: false });
   const relay = await lossyRelay(t, () => house.peer.httpUrl);
   const phone = await Phone.start(t, house);
   for (const { name } of [KEPT, COUNTED]) await phone.download(house.albumPath(name));

@@ -61,8 +61,7 @@ addEventListener(
   (event) => {
     request = undefined;
     const load = event.pointerType === 'touch' && loaderFor(event);
-    // Android may have sent its contextmenu event first.
-    if (load) afterLongPress(() => request ?? open(event, load));
+    if (load) afterLongPress(() => open(event, load));
   },
   FIRST,
 );

@@ -97,12 +97,12 @@ t.test(
     await page.addInitScript("Object.assign(localStorage, { profile: 'Nora', quality: 'original' })");
 
     /** Name of the machine that the page uses. */
-    const used = (): Promise<string> => page.locator('.source b').innerText();
+    const used = async (): Promise<string> => (await page.locator('.player').getAttribute('data-computer')) ?? '';
     /** All parts of the app have to be there before the machine that sends them dies. */
     const appParts = readdirSync('build/web/assets').filter((name) => !name.startsWith('texts-')).length;
     const playTone = async (): Promise<void> => {
       await page.getByRole('button', { name: 'Play One Tone' }).first().click();
-      await page.locator('.source').waitFor();
+      await page.locator('.player .lamp[aria-label=Pause]').waitFor();
       await page.waitForFunction(
         (parts) =>
           performance.getEntriesByType('resource').filter(({ name }) => name.includes('/assets/')).length >= parts,
@@ -186,18 +186,12 @@ t.test(
     };
 
     if (isLong) {
-      await t.test('the page works on from another machine, and tells it in a small line', async (t) => {
+      await t.test('the page works on from another machine', async (t) => {
         await page.goto(urlOf(study));
         await playTone();
         const name = await kill();
-        await page
-          .locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` })
-          .waitFor();
-        t.equal(
-          await page.locator('.player [role=status]').textContent(),
-          `${name} went offline, now playing from ${attic.name}`,
-          'it is read out',
-        );
+        await movedFrom(name);
+        t.equal(await used(), attic.name);
         await useEverything(t, second, 'Nora');
         await hear(t, 'meanwhile');
         await page.goto(urlOf(attic));
@@ -275,9 +269,8 @@ t.test(
       await page.keyboard.press('Enter');
       await playTone();
       const name = await kill();
-      await page
-        .locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` })
-        .waitFor();
+      await movedFrom(name);
+      t.equal(await used(), attic.name);
       await useEverything(t, second, 'Anna');
       await hear(t, 'meanwhile');
     });

@@ -7,6 +7,7 @@ import './app-parts/playlist-editing.ts';
 import './app-parts/playlist-details.ts';
 import './app-parts/versions.ts';
 import './app-parts/touch.ts';
+import './app-parts/phone-player.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';
 import './app-parts/library-pages.ts';

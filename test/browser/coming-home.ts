@@ -57,11 +57,10 @@ t.test('a long queue goes on away, and returns beside the one in use', { ...with
   await until('the whole list is stored', SOON_MS, remembered, (length) => length === titles.length);
   await leave();
   await phone.restart();
-  await phone.go('/playing');
+  await phone.go('/playing?view=queue');
   await phone.page.locator('.queue .song', { hasText: 'Driftwood' }).waitFor();
   await phone.page.locator('.queue .song', { hasText: 'Driftwood' }).getByText('Driftwood').tap();
   await phone.hears('Driftwood');
-  t.equal(await phone.page.getByText('Streaming from').count(), 0);
   await press('Shuffle');
   const seen: string[] = await phone.page.evaluate("JSON.parse(localStorage['whole-queue']).map((row) => row[1])");
 
@@ -138,7 +137,7 @@ t.test('an audiobook keeps its chapter away, and its queue reaches 0.4', { ...wi
     .first()
     .tap();
   await phone.hears('Harbour Light');
-  await phone.go('/playing');
+  await phone.go('/playing?view=queue');
   await phone.page.locator('.queue .song').last().waitFor();
   await press('Shuffle');
   const seen = await phone.page.evaluate("JSON.parse(localStorage['whole-queue']).map((row) => row[1])");

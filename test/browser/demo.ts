@@ -40,6 +40,7 @@ else
     await visit(page, `${address}/house`, 'Inés');
     await press('Play a song');
     await heardTo(page, 1);
+    await page.locator('.player .source', { hasText: name }).waitFor();
     await page.getByText(`You can switch off ${name}.`).waitFor();
     await page.getByText('Your song keeps playing from').waitFor();
     t.equal((await holders())[0], name, 'it is the coordinator');
@@ -48,6 +49,7 @@ else
     watch.expect(UNREACHABLE);
     await press(`Cut the power to ${name}`);
     await page.getByText(`${name} has lost power`).waitFor();
+    await page.locator('.player .source b').filter({ hasNotText: name }).waitFor();
     await t.rejects(statusAt(address), 'its process is gone');
     const others = ['kitchen', 'studio', 'attic'].filter((other) => other !== name);
     await until('the others hold all roles', SOON_MS, holders, (all) => all.every((one) => others.includes(one)));

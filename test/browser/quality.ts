@@ -6,6 +6,7 @@ import t, { type Test } from 'tap';
 import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { writeNoise } from '../fixtures/images.ts';
 import { until } from '../lab/until.ts';
+import { labels } from './app-parts/labels.ts';
 import { secondOf, visit, Watch } from './app-parts/visitor.ts';
 import { openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
@@ -20,8 +21,12 @@ const PATIENCE_MS = 90_000;
 
 const skip = withFfmpeg.skip || withChromium.skip;
 
-const showsFormat = (page: Page, format: RegExp): Promise<void> =>
-  page.locator('.playing-facts', { hasText: format }).waitFor({ timeout: PATIENCE_MS });
+async function showsFormat(page: Page, format: RegExp): Promise<void> {
+  await page.locator('.playing-title [aria-haspopup=menu]').click();
+  await page.getByRole('menuitem', { name: labels.songMenu.details }).click();
+  await page.locator('.heard-format', { hasText: format }).waitFor({ timeout: PATIENCE_MS });
+  await page.getByRole('dialog').getByRole('button', { name: labels.common.close }).click();
+}
 
 const seek = (page: Page, second: number): Promise<void> => page.locator('.player .seek input').fill(String(second));
 
@@ -149,6 +154,6 @@ t.test('streaming quality', { skip, jobs: TESTS_AT_ONCE }, async (t) => {
     await play();
     await heardTo(page, 2);
     await showsFormat(page, /FLAC/);
-    t.pass('Now playing shows the original format');
+    t.pass('Details shows the original format');
   });
 });

@@ -26,6 +26,8 @@ interface OpenMenu {
 
 const menu = signal<OpenMenu | null>(null);
 
+export const isMenuOpen = (): boolean => menu.peek() !== null;
+
 /** Opens a menu where the event happened: a press on "More", or the right button of the mouse. */
 export function openMenu(event: Event, label: string, items: readonly MenuItem[]): void {
   event.preventDefault();

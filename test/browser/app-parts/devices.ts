@@ -102,7 +102,7 @@ appTest('somebody else listens along, and plays other music without taking that 
   await sofa.getByRole('link', { name: 'Salt Hours' }).first().click();
   await sofa.locator('main').getByRole('button', { name: 'Play', exact: true }).click();
   await shows(sofa, 'Low Tide');
-  await sofa.locator('.player .source', { hasText: 'from attic' }).waitFor();
+  await sofa.locator('.player .source').waitFor({ state: 'detached' });
   await shows(laptop, 'Blue Plates');
   t.ok(await laptop.locator('.player .lamp[aria-label=Pause]').isVisible());
   // Until Ben's page knows of the pause, it asks before it takes her computer.
@@ -122,6 +122,6 @@ appTest('somebody else listens along, and plays other music without taking that 
   await move('This device');
   await laptop.locator('.player .source', { hasText: 'on Ben’s computer' }).waitFor();
   await laptop.getByRole('button', { name: 'Play Kitchen Window' }).click();
-  await laptop.locator('.player .source', { hasText: 'from kitchen' }).waitFor();
+  await laptop.locator('.player .source').waitFor({ state: 'detached' });
   t.ok(await sofa.locator('.player .lamp[aria-label=Pause]').isVisible(), 'Ben lent his music, and keeps his device');
 });

@@ -273,7 +273,9 @@ appTest('plays and skips are those of the listener, who never hears what they hi
     ['Hide song', 1],
   ] as const) {
     await page.getByRole('button', { name: 'More options for Harbour Light' }).click();
-    await page.getByRole('menuitem', { name: item }).click();
+    await page.getByRole('menuitem', { name: 'Details' }).click();
+    await page.getByRole('button', { name: item, exact: true }).click();
+    await page.keyboard.press('Escape');
     await until(`${count} songs are hidden`, SOON_MS, hidden, ({ songs }) => songs.length === count);
     const row = page.locator('.song.away', { hasText: 'Harbour Light' });
     await row.waitFor({ state: count === 1 ? 'visible' : 'detached' });

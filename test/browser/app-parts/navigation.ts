@@ -110,7 +110,7 @@ appTest('Home shows an album on one shelf only, and a phone’s queue has no hea
   await phone.locator('.actions .lamp').tap();
   const recent = async () => (await asMachine(peer, '/api/history/recent?profile=Anna')).json.sources.length;
   await until('the album was started', SOON_MS, recent, Boolean);
-  await go(phone, '/playing');
+  await go(phone, '/playing?view=queue');
   await phone.locator('.queue-next .song').first().waitFor();
   t.equal(await phone.locator('.queue .love:visible').count(), 0);
 

@@ -69,19 +69,14 @@ appTest('a new browser is asked who is listening, and takes only its own things 
   t.same(await likesOf('Anna'), ['Low Tide'], 'switching moves nothing');
 });
 
-appTest('Back closes lyrics, menus and dialogs, and otherwise leaves the page in one step', async (t, watch) => {
+appTest('Back closes menus and dialogs, and otherwise leaves the page in one step', async (t, watch) => {
   const { url, album } = await annasComputer(t);
   const phone = await watch.open(PHONE);
   const dialog = phone.getByRole('dialog');
   await visit(phone, album, 'Anna');
   await button(phone.locator('main'), 'Play').click();
   await phone.locator('.playing-song strong').click();
-  await button(phone, 'Show lyrics').click();
-  await button(dialog, 'The kettle sings').waitFor();
-  t.ok(((await dialog.boundingBox())?.height ?? 0) > 700, 'lyrics fill the screen');
-  await phone.goBack();
-  await dialog.waitFor({ state: 'detached' });
-  const more = phone.locator('.playing-disc [aria-haspopup=menu]');
+  const more = phone.locator('.playing-title [aria-haspopup=menu]');
   await more.click();
   await phone.goBack();
   await phone.getByRole('menu').waitFor({ state: 'detached' });

@@ -102,17 +102,18 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
   await button('Skip duplicates').click();
   await page.getByText('Added to Kites').waitFor();
   t.equal((await stored()).length, 4);
-  await choose('Gust', 'Add to Kites');
+  await choose('Gust', 'Add to playlist');
+  await page.getByRole('dialog').getByText('Kites', { exact: true }).click();
   await button('Add anyway').click();
   await eventually('the duplicate is added', async () => (await stored()).length, 5);
 
-  await downloads(() => choose('Gust', 'Save file'), 'the download is the original file');
-  await choose('Gust', 'Details and rating');
+  await choose('Gust', 'Details');
   await page
     .getByText(/Stored on .*attic/)
     .nth(1)
     .waitFor();
   t.same(await page.locator('.song-formats b').allTextContents(), ['FLAC', 'MP3']);
+  await downloads(() => button('Save file').first().click(), 'the download is the original file');
   const ratings = async (): Promise<number[]> =>
     (await ask('ratings?profile=Nora')).ratings.map(({ rating }: any) => rating);
   await button('4 stars').click();

@@ -67,6 +67,7 @@ appTest('a phone as a remote control', async (t, watch) => {
     await becomes('the timer is in the queue', ({ queue }) => queue.sleep?.kind === 'at');
     await phone.reload();
     await phone.getByRole('button', { name: 'Sleep timer', pressed: true }).first().waitFor();
+    await press('Queue');
     await phone.getByRole('switch', { name: /^Autoplay/, checked: true }).waitFor();
     const [own] = await remote.queues();
     await remote.change({ who: profileNamed('Anna'), device: own!.device }, { clear: true });

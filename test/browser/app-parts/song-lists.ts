@@ -124,30 +124,29 @@ appTest('song lists', async (t, watch) => {
   });
   await page.context().close();
 
-  await t.test(
-    'on a phone a tap plays, a long press selects, and ratings and playlists are close at hand',
-    async () => {
-      const phone = await watch.open(PHONE);
-      await visit(phone, album, 'Ben');
-      const title = (text: string): Locator => phone.locator('.song-title', { hasText: text });
-      await title('Tide B').tap();
-      await shows(phone, 'Tide B');
-      await title('Tide A').dispatchEvent('pointerdown', { pointerType: 'touch', button: 0 });
-      await phone.getByRole('toolbar', { name: 'Actions for 1 song' }).waitFor();
-      await title('Tide B').tap();
-      await phone.getByRole('toolbar', { name: 'Actions for 2 songs' }).waitFor();
-      await title('Tide C').locator('xpath=../..').locator('.song-play').tap();
-      await phone.getByRole('button', { name: 'Clear selection' }).tap();
-      await shows(phone, 'Tide B');
-      await phone.getByRole('link', { name: 'Open Now playing' }).tap();
-      await phone.getByText(/^MP3 · /).waitFor();
-      await phone.getByRole('button', { name: '4 stars' }).tap();
-      const rating = () =>
-        peer.core.people(({ ratings }) => ratings.ratingOf(profileNamed('Ben').profile, songs[1]!.id));
-      await until('the song is rated', SOON_MS, rating, (stars) => stars === 4);
-      await phone.goto(`${peer.httpUrl}/playlists`);
-      await phone.locator('main').getByRole('link', { name: 'Full' }).tap();
-      await phone.getByRole('heading', { name: 'Full', level: 1 }).waitFor();
-    },
-  );
+  await t.test('on a phone a tap plays, the menu selects, and ratings and playlists are close at hand', async () => {
+    const phone = await watch.open(PHONE);
+    await visit(phone, album, 'Ben');
+    const title = (text: string): Locator => phone.locator('.song-title', { hasText: text });
+    await title('Tide B').tap();
+    await shows(phone, 'Tide B');
+    await title('Tide A').dispatchEvent('pointerdown', { pointerType: 'touch', button: 0 });
+    await phone.getByRole('menuitem', { name: 'Select' }).tap();
+    await phone.getByRole('toolbar', { name: 'Actions for 1 song' }).waitFor();
+    await title('Tide B').tap();
+    await phone.getByRole('toolbar', { name: 'Actions for 2 songs' }).waitFor();
+    await title('Tide C').locator('xpath=../..').locator('.song-play').tap();
+    await phone.getByRole('button', { name: 'Clear selection' }).tap();
+    await shows(phone, 'Tide B');
+    await phone.getByRole('link', { name: 'Open Now playing' }).tap();
+    await phone.locator('.playing-title [aria-haspopup=menu]').tap();
+    await phone.getByRole('menuitem', { name: 'Details' }).tap();
+    await phone.getByText(/^Playing as MP3 · /).waitFor();
+    await phone.getByRole('button', { name: '4 stars' }).tap();
+    const rating = () => peer.core.people(({ ratings }) => ratings.ratingOf(profileNamed('Ben').profile, songs[1]!.id));
+    await until('the song is rated', SOON_MS, rating, (stars) => stars === 4);
+    await phone.goto(`${peer.httpUrl}/playlists`);
+    await phone.locator('main').getByRole('link', { name: 'Full' }).tap();
+    await phone.getByRole('heading', { name: 'Full', level: 1 }).waitFor();
+  });
 });

@@ -23,7 +23,7 @@ appTest('albums are merged and split by hand, and an album offers its other vers
   await page.locator('main').getByText('Mono').waitFor();
 
   await page.locator('.song [aria-haspopup]').first().click();
-  await page.getByRole('menuitem', { name: 'Details and rating' }).click();
+  await page.getByRole('menuitem', { name: 'Details' }).click();
   await press('Split or merge');
   await page.getByRole('searchbox', { name: 'Merge with' }).fill('spoons');
   await press('Merge');

@@ -100,7 +100,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
     song('Seven Spoons'),
     { at: '.best button', name: 'Play: Kitchen Window', outcome: { kind: 'plays', songs: ALBUM } },
   ],
-  '/playing': [
+  '/playing?view=queue': [
     { at: 'main .player-controls button', name: 'Play', outcome: { kind: 'resumes' } },
     { at: 'main .player-controls button', name: 'Shuffle', outcome: { kind: 'shuffles', songs: ALBUM } },
     song('Seven Spoons'),

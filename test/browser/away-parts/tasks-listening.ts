@@ -19,7 +19,7 @@ export async function startAlbum({ screen, library }: Scene): Promise<void> {
   await screen.pause();
   await screen.go(library.pathOf('/search?q=kitchen'));
   await screen.tap('.best button');
-  await screen.go('/playing');
+  await screen.go('/playing?view=queue');
   await screen.hears('Kettle');
   await queueBecomes(screen, ...ALBUM);
 }
@@ -66,6 +66,7 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
   },
 
   async 'read the lyrics'({ screen }) {
+    await screen.tap('main button', 'Lyrics');
     await screen.sees('.lyrics li', 'The kettle sings');
   },
 
@@ -101,13 +102,15 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
     await screen.go('/liked');
     await screen.tap('main button', 'More options for Harbour Light');
     await screen.choose('Add to queue');
-    await screen.go('/playing');
+    await screen.go('/playing?view=queue');
     await queueBecomes(screen, 'Kettle', 'Harbour Light', 'Blue Plates', 'Seven Spoons');
     await next(screen, 'Harbour Light');
   },
 
   async 'reorder the queue'({ screen }) {
-    await screen.tap('.queue-next button', 'More options for Seven Spoons');
+    await screen.hold('.queue-next .song-title', 'Seven Spoons');
+    await screen.choose('Select');
+    await screen.tap('.selection [aria-haspopup=menu]');
     await screen.choose('Move to top');
     await queueBecomes(screen, 'Kettle', 'Seven Spoons', 'Blue Plates');
     await next(screen, 'Seven Spoons');
@@ -116,10 +119,11 @@ export const LISTENING: Readonly<Record<string, (scene: Scene) => Promise<void>>
   async 'play a selected song, and play it next'({ screen }) {
     await screen.go('/liked');
     await screen.hold('main .song-title', 'Harbour Light');
+    await screen.choose('Select');
     await screen.tap('.selection button', 'Play');
     await screen.hears('Harbour Light');
     await screen.tap('.selection button', 'Play next');
-    await screen.go('/playing');
+    await screen.go('/playing?view=queue');
     await queueBecomes(screen, 'Harbour Light', 'Harbour Light');
     await screen.tap('.queue button', 'Clear');
     await queueBecomes(screen, 'Harbour Light');

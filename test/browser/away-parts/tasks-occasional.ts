@@ -17,7 +17,7 @@ export const OCCASIONAL: Rows = {
     async atHome({ screen, library }) {
       await screen.go(`/songs/${library.songId('Hum 1')}`);
       await screen.tap('main .song [aria-haspopup=menu]');
-      await screen.choose('Details and rating');
+      await screen.choose('Details');
       await screen.tap('.sheet button', 'Split or merge');
       for (const title of ['Hum 2', 'Hum 1']) await plays(screen, '.versions button', `Play ${title}`, title);
       await screen.tap('.sheet button', 'Close');

@@ -29,7 +29,7 @@ export const secondOf = ({ driver }: Screen): Promise<number> => driver.evaluate
 
 /** Waits until the queue passes `isWanted` and its current song is audible. */
 export async function playsQueue(screen: Screen, isWanted: (queue: string[]) => boolean): Promise<void> {
-  await screen.go('/playing');
+  await screen.go('/playing?view=queue');
   await screen.until(
     'the right queue and its first song',
     async () => ({ queue: await screen.queue(), heard: await screen.driver.heard() }),
@@ -38,7 +38,7 @@ export async function playsQueue(screen: Screen, isWanted: (queue: string[]) => 
 }
 
 async function playsNext(screen: Screen, songs: readonly string[]): Promise<void> {
-  await screen.go('/playing');
+  await screen.go('/playing?view=queue');
   await screen.sees('.queue h3', 'Next in queue');
   const queue = await screen.until(
     `${songs} to follow`,
@@ -77,7 +77,7 @@ export async function press(scene: Scene, route: string, control: Control): Prom
   const { at, name, isInMenu, held, outcome } = control;
   const { screen, library } = scene;
   // Starting in silence proves that the control made the sound. The player's own Shuffle only reorders.
-  if (route !== '/playing' || name !== 'Shuffle') await screen.pause();
+  if (route !== '/playing?view=queue' || name !== 'Shuffle') await screen.pause();
   await screen.go(library.pathOf(route));
   let title = await currentTitle(screen);
   if (isInMenu) {

@@ -125,6 +125,7 @@ export const songDetails = {
   title: 'Song details',
   rating: 'Your rating',
   stars: (count: number): string => plural(count, { one: '1 star', other: `${count} stars` }),
+  playingAs: (format: string): string => `Playing as ${format}`,
   credits: 'Credits',
   artist: 'Artist',
   albumArtist: 'Album artist',

@@ -28,7 +28,6 @@ export const player = {
   afterSong: 'End of song',
   afterMinutes: (minutes: string): string => `${minutes} minutes`,
   stopsAt: (time: string): string => `Playback will stop at ${time}.`,
-  showLyrics: 'Show lyrics',
   noLyrics: 'No lyrics available',
   comesNext: 'Up next',
   nothingNext: 'Your queue is empty. Choose “Play next” or “Add to queue” in a song’s menu.',

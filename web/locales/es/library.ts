@@ -112,6 +112,7 @@ export const songDetails: Texts['songDetails'] = {
   title: 'Detalles de la canción',
   rating: 'Tu valoración',
   stars: (count) => plural(count, { one: '1 estrella', other: `${count} estrellas` }),
+  playingAs: (format) => `Sonando en ${format}`,
   credits: 'Créditos',
   artist: 'Artista',
   albumArtist: 'Artista del álbum',

@@ -28,7 +28,6 @@ export const player: Texts['player'] = {
   afterSong: 'Al terminar la canción',
   afterMinutes: (minutes) => `${minutes} minutos`,
   stopsAt: (time) => `Hora de apagado: ${time}.`,
-  showLyrics: 'Mostrar letra',
   noLyrics: 'No hay letra disponible',
   comesNext: 'A continuación',
   nothingNext: 'La cola está vacía. Elige «Reproducir a continuación» o «Añadir a la cola» en el menú de una canción.',

@@ -1,4 +1,7 @@
 // The Now playing page: cover, lyrics and queue.
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { openDevices } from '../../widgets/devices/open-devices.ts';
 import { common, devices, player as words, songMenu } from '../../locales/texts.ts';
@@ -7,7 +10,7 @@ import { computers, nameOf } from '../../api/status.ts';
 import { isGuest } from '../../api/session.ts';
 import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
-import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
+import { addToPlaylist, songMenuOf } from '../../widgets/song-list/song-menu.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
@@ -16,27 +19,25 @@ import { goBack } from '../../components/navigate.ts';
 import { number } from '../../locales/format.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { SongLyrics } from '../../widgets/player/lyrics.tsx';
-import { isStreaming } from '../../widgets/player/source.tsx';
+import { isStreaming, useIsDemo } from '../../widgets/player/source.tsx';
 import './playing.css';
-import { Controls } from '../../widgets/player/player-controls.tsx';
-import { conversion, current, queue } from '../../state/player/now.ts';
+import './phone.css';
+import { Controls, SKIP_SWIPES } from '../../widgets/player/player-controls.tsx';
+import { current, queue } from '../../state/player/now.ts';
 import { QueueList } from '../../widgets/player/queue-list.tsx';
 import { SeekBar } from '../../widgets/player/seek-bar.tsx';
 import { SleepButton } from '../../widgets/player/sleep-button.tsx';
 import { elsewhere } from '../../state/player/devices.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
-import { formatOf } from '../../widgets/song-details/formats.tsx';
-import { Rating } from '../../widgets/song-details/rating.tsx';
 import { followSwipe } from '../../components/swipe.ts';
-import { next, previous } from '../../state/player/player.ts';
 import { placeInSource } from '../../state/player/queue.ts';
 
-/** The queue is below the lyrics on a phone. */
-const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
+/** A phone shows one of these at a time, and a larger screen shows all three. */
+type View = 'cover' | 'lyrics' | 'queue';
 
-/** Names the other computers that could continue the song. */
+/** In the demo, names the other computers that could continue the song. */
 function Safety({ song }: { readonly song: SongJson }) {
-  if (!isStreaming.value) return null;
+  if (!useIsDemo() || !isStreaming.value) return null;
   const [serving] = machines.value;
   const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOnline);
   const others = song.providers.filter((id) => isOn(id) && nameOf(id) !== serving?.name).map(nameOf);
@@ -50,22 +51,15 @@ function Safety({ song }: { readonly song: SongJson }) {
   );
 }
 
-function heardFormat(song: SongJson): string {
-  const { codec, kbps = 0 } = conversion.value ?? {};
-  return formatOf(codec === undefined ? song : { codec, bitrate: kbps * 1_000 });
-}
-
 function swipeCover(event: PointerEvent): void {
-  if ((event.target as Element).closest('.cover'))
-    followSwipe(event, { left: next, right: previous, ...(scrollY <= 0 && { down: goBack }) });
+  followSwipe(event, { ...SKIP_SWIPES, ...(scrollY <= 0 && { down: { icon: 'down', act: goBack } }) });
 }
 
-const Song = ({ song }: { readonly song: SongJson }) => (
-  <section class="playing-disc" onPointerDown={swipeCover}>
-    <Cover id={song.cover} name={song.album || song.title} pixels={800} />
-    <div class="line">
-      <div class="playing-names">
-        <h1 dir="auto">{titleOf(song)}</h1>
+const Title = ({ song }: { readonly song: SongJson }): VNode => (
+  <div class="line playing-title">
+    <div class="playing-names">
+      <h1 dir="auto">{titleOf(song)}</h1>
+      <div class="cut">
         {(song.artists?.length ?? 0) > 0 ? (
           song.artists?.map(({ id, name }, i) => (
             <span key={id}>
@@ -81,33 +75,62 @@ const Song = ({ song }: { readonly song: SongJson }) => (
           </span>
         )}
       </div>
-      <span class="line push">
-        {!isGuest.value && !song.isStation && <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
-        <IconButton
-          icon="more"
-          label={songMenu.moreAbout(titleOf(song))}
-          aria-haspopup="menu"
-          onClick={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}
-        />
-      </span>
+      {playsHere.value
+        ? !song.isStation && <Safety song={song} />
+        : elsewhere.value && <p class="soft small cut">{words.playingWhere(elsewhere.value)}</p>}
     </div>
-    {!song.isStation && (
-      <div class="line playing-facts">
-        {!isGuest.value && <Rating key={song.id} song={song.id} />}
-        <span class="soft small push">{heardFormat(song)}</span>
-      </div>
-    )}
-    <div class="playing-deck slim">
-      <SeekBar />
-      <Controls />
-    </div>
-    {playsHere.value
-      ? !song.isStation && <Safety song={song} />
-      : elsewhere.value && <p class="soft small">{words.playingWhere(elsewhere.value)}</p>}
-  </section>
+    <span class="line push">
+      {!isGuest.value && !song.isStation && <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
+      <IconButton
+        icon="more"
+        label={songMenu.moreAbout(titleOf(song))}
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}
+      />
+    </span>
+  </div>
 );
 
+interface DeckProps {
+  readonly song: SongJson;
+  readonly view: View;
+  readonly onView: (view: View) => void;
+}
+
+/** A phone's controls, which replace the player bar. */
+function Deck({ song, view, onView }: DeckProps): VNode {
+  const toggle = (wanted: View): void => onView(view === wanted ? 'cover' : wanted);
+  return (
+    <div class="playing-deck">
+      <SeekBar />
+      <Controls />
+      <div class="line">
+        <IconButton
+          icon="speaker"
+          label={devices.title}
+          aria-pressed={elsewhere.value !== undefined}
+          onClick={openDevices}
+        />
+        <SleepButton />
+        {!isGuest.value && !song.isStation && (
+          <IconButton icon="list" label={words.addToPlaylist} onClick={() => void addToPlaylist([song])} />
+        )}
+        {!song.isStation && (
+          <IconButton
+            icon="words"
+            label={words.lyrics}
+            aria-pressed={view === 'lyrics'}
+            onClick={() => toggle('lyrics')}
+          />
+        )}
+        <IconButton icon="queue" label={words.queue} aria-pressed={view === 'queue'} onClick={() => toggle('queue')} />
+      </div>
+    </div>
+  );
+}
+
 export function Playing() {
+  const [chosen, setView] = useState<View>(useLocation().query['view'] === 'queue' ? 'queue' : 'cover');
   const song = current.value;
   const { source, index, entries } = queue.value;
   const place = placeInSource(queue.value);
@@ -121,10 +144,11 @@ export function Playing() {
       </section>
     );
   }
+  const view = song.isStation && chosen === 'lyrics' ? 'cover' : chosen;
   const light = coverColor(song.cover, song.album || song.title);
   const isOfSource = entries[index]?.isAdded === false;
   return (
-    <div class="playing-page" style={{ '--light': light }}>
+    <div class="playing-page" data-view={view} style={{ '--light': light }}>
       <div class="line playing-top">
         <IconButton icon="down" label={common.close} onClick={goBack} />
         <span class="soft small cut">
@@ -141,20 +165,17 @@ export function Playing() {
             words.fromQueue
           )}
         </span>
-        <span class="line push slim">
-          <IconButton
-            icon="speaker"
-            label={devices.title}
-            aria-pressed={elsewhere.value !== undefined}
-            onClick={openDevices}
-          />
-          <IconButton icon="queue" label={words.queue} onClick={showQueue} />
-          <SleepButton />
-        </span>
       </div>
-      <Song song={song} />
-      <section aria-label={song.isStation ? undefined : words.lyrics}>
-        {!song.isStation && <SongLyrics song={song} />}
+      <section class="playing-disc">
+        <div class="playing-cover" onPointerDown={swipeCover}>
+          <Cover id={song.cover} name={song.album || song.title} pixels={800} />
+        </div>
+        <Title song={song} />
+        <Deck song={song} view={view} onView={setView} />
+      </section>
+      <section class="playing-lyrics" aria-label={song.isStation ? undefined : words.lyrics}>
+        {/* Hidden lyrics can't scroll, so the key makes them find the current line when they appear. */}
+        {!song.isStation && <SongLyrics key={view} song={song} />}
       </section>
       <QueueList />
     </div>

@@ -4,13 +4,10 @@ import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { LyricsJson } from '../../../lib/api/artwork.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { type QueryResult, useQuery } from '../../api/use-query.ts';
-import { Button } from '../../components/controls.tsx';
+import { useQuery } from '../../api/use-query.ts';
 import { useRowKeys } from '../../components/lists/row-keys.ts';
-import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { titleOf } from '../../components/names.ts';
 import './lyrics.css';
-import { current, position } from '../../state/player/now.ts';
+import { position } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
 import { player as words } from '../../locales/texts.ts';
 
@@ -26,11 +23,9 @@ function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
   useEffect(() => {
     const [list, line] = [box.current, box.current?.children[at]];
     if (list === null || !(line instanceof HTMLElement)) return;
-    // Only the top of a phone's preview may be on screen, so the current line comes first there.
-    const above = getComputedStyle(list).overflowY === 'hidden' ? 0 : list.clientHeight / 3;
     const averageLineMs = ((lines.at(-1)?.startMs ?? 0) - (lines[0]?.startMs ?? 0)) / (lines.length - 1);
     const behavior = averageLineMs < SMOOTH_LINE_MS_MIN ? 'instant' : 'smooth';
-    list.scrollTo({ top: line.offsetTop - list.offsetTop - above, behavior });
+    list.scrollTo({ top: line.offsetTop - list.offsetTop - list.clientHeight / 3, behavior });
   }, [at]);
   return (
     <ol class="lyrics" ref={box}>
@@ -50,42 +45,13 @@ function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
   );
 }
 
-function useLyrics(song: SongJson): QueryResult<LyricsJson> {
-  return useQuery('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
-}
-
-function Lyrics({ value: lyrics, error }: QueryResult<LyricsJson>): VNode {
+export function SongLyrics({ song }: { readonly song: SongJson }): VNode {
+  const { value: lyrics, error } = useQuery('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
   if (lyrics === undefined) return error === undefined ? <div /> : <p class="soft">{words.noLyrics}</p>;
   if (lyrics.synced) return <TimedLines lines={lyrics.lines} />;
   return (
     <div class="lyrics plain" tabIndex={0} dir="auto">
       {lyrics.lines.map(({ text }) => text).join('\n')}
     </div>
-  );
-}
-
-const LyricsOf = ({ song }: { readonly song: SongJson }): VNode => <Lyrics {...useLyrics(song)} />;
-
-/** Fills a phone's screen, and stays open when the next song starts. */
-function LyricsSheet(): VNode {
-  const song = current.value;
-  return (
-    <Sheet worksOffline title={song === undefined ? words.lyrics : titleOf(song)} onClose={closeSheet}>
-      <div class="full-lyrics">{song && <LyricsOf key={song.id} song={song} />}</div>
-    </Sheet>
-  );
-}
-
-export function SongLyrics({ song }: { readonly song: SongJson }): VNode {
-  const answer = useLyrics(song);
-  return (
-    <>
-      {answer.value !== undefined && (
-        <Button icon="words" class="show-lyrics" onClick={() => openSheet(<LyricsSheet />)}>
-          {words.showLyrics}
-        </Button>
-      )}
-      <Lyrics {...answer} />
-    </>
   );
 }

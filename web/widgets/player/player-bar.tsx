@@ -16,20 +16,26 @@ import { AlbumLink, ArtistLinks } from '../song-list/links.tsx';
 import { titleOf } from '../../components/names.ts';
 import { hasMusic } from '../../state/player/any-music.ts';
 import './player-bar.css';
-import { Controls } from './player-controls.tsx';
+import { Controls, SKIP_SWIPES } from './player-controls.tsx';
 import { current } from '../../state/player/now.ts';
 import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
 import { SeekBar } from './seek-bar.tsx';
 import { SleepButton } from './sleep-button.tsx';
-import { NewSource, SourceAnnouncement, Source } from './source.tsx';
+import { NewSource, SourceAnnouncement, Source, useIsDemo } from './source.tsx';
 import { followSwipe } from '../../components/swipe.ts';
-import { next, previous } from '../../state/player/player.ts';
+import { afterLongPress } from '../../components/long-press.ts';
+import { machines } from '../../api/machines.ts';
 
-const Playing = ({ song }: { readonly song: SongJson }) => (
+const openSongMenu = (event: Event, song: SongJson): void => openMenu(event, titleOf(song), songMenuOf([song]));
+
+const Playing = ({ song, isDemo }: { readonly song: SongJson; readonly isDemo: boolean }) => (
   <div
     class="playing-song"
-    onPointerDown={(event) => followSwipe(event, { left: next, right: previous })}
-    onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}
+    onPointerDown={(event) => {
+      followSwipe(event, SKIP_SWIPES);
+      if (event.pointerType === 'touch') afterLongPress(() => openSongMenu(event, song));
+    }}
+    onContextMenu={(event) => openSongMenu(event, song)}
   >
     <a href="/playing" aria-label={words.open}>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
@@ -42,7 +48,7 @@ const Playing = ({ song }: { readonly song: SongJson }) => (
       <span class="soft small cut" dir="auto">
         <ArtistLinks song={song} />
       </span>
-      <NewSource />
+      <NewSource isDemo={isDemo} />
     </div>
     {!isGuest.value && !song.isStation && (
       <span class="line wide">
@@ -65,13 +71,14 @@ const Nothing = () => (
 
 export function PlayerBar() {
   const song = current.value;
+  const isDemo = useIsDemo();
   const isEmpty = song === undefined;
   const { path } = useLocation();
   const isLarge = path === '/playing';
   return (
-    <footer class="player night" aria-label={words.player}>
-      {isEmpty ? <Nothing /> : <Playing song={song} />}
-      <SourceAnnouncement />
+    <footer class="player night" aria-label={words.player} data-computer={machines.value[0]?.name}>
+      {isEmpty ? <Nothing /> : <Playing song={song} isDemo={isDemo} />}
+      {isDemo && <SourceAnnouncement />}
       <IconButton
         icon="speaker"
         class="slim"
@@ -84,7 +91,7 @@ export function PlayerBar() {
         <SeekBar />
       </div>
       <div class="player-more wide">
-        {!isEmpty && <Source />}
+        {!isEmpty && <Source isDemo={isDemo} />}
         <IconButton
           icon="speaker"
           label={devices.title}

@@ -9,6 +9,8 @@ import { next, previous } from '../../state/player/player.ts';
 
 const REPEAT_LABELS = { off: words.repeatOff, all: words.repeatAll, one: words.repeatOne };
 
+export const SKIP_SWIPES = { left: { icon: 'next', act: next }, right: { icon: 'prev', act: previous } } as const;
+
 export function Controls() {
   const song = current.value;
   const isEmpty = song === undefined;

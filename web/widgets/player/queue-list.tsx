@@ -112,8 +112,8 @@ export function QueueList({ children }: { readonly children?: ComponentChildren 
           <SongGrid list={listOf(entries.slice(0, index), words.history)} />
         </details>
       )}
-      {entries.length > 0 && <h3>{words.nowPlaying}</h3>}
-      <SongGrid list={listOf(entries.slice(index, index + 1), words.nowPlaying)} />
+      {entries.length > 0 && <h3 class="queue-current">{words.nowPlaying}</h3>}
+      <SongGrid list={listOf(entries.slice(index, index + 1), words.nowPlaying)} class="queue-current" />
       <UpNext />
       {isMine(shown.value) && !entries.at(-1)?.song.isStation && <AutoplaySwitch />}
     </section>

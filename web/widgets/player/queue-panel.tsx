@@ -25,7 +25,8 @@ export const isQueueShown = (path: string): boolean => path === '/playing' || (i
 export const toggleLarge = (): void => (currentAddress().pathname === '/playing' ? goBack() : navigate('/playing'));
 
 export function toggleQueue(): void {
-  if (!isWide.peek() || currentAddress().pathname === '/playing') return toggleLarge();
+  if (currentAddress().pathname === '/playing') return toggleLarge();
+  if (!isWide.peek()) return navigate('/playing?view=queue');
   isOpen.value = !isOpen.peek();
   store(STORED, isOpen.peek() ? 'open' : 'closed');
 }

@@ -1,7 +1,8 @@
-// The computer from which the music comes. When another one takes over, this place tells it for some seconds.
+// Names the other devices that are playing. The demo also names the computer that the song comes from.
 import { computed, effect, signal } from '@preact/signals';
 import { isConnected } from '../../api/connection.ts';
 import { isStored } from '../../api/offline.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { current } from '../../state/player/now.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { elsewhere, speakerProblem } from '../../state/player/devices.ts';
@@ -15,6 +16,11 @@ const TOLD_MS = 6_000;
 
 /** Whether the music comes from a computer, rather than from this browser's storage. */
 export const isStreaming = computed(() => isConnected.value && !(playsHere.value && isStored(current.value?.id ?? '')));
+
+export function useIsDemo(): boolean {
+  const { value } = useQuery('GET /api/demo', isConnected.value && current.value ? {} : null, []).value;
+  return (value?.computers.length ?? 0) > 0;
+}
 
 const told = signal<Handover | null>(null);
 
@@ -42,9 +48,10 @@ const Problem = () => (
 );
 
 /** The place on a large screen. */
-export function Source() {
+export function Source({ isDemo }: { readonly isDemo: boolean }) {
   if (speakerProblem.value !== undefined) return <Problem />;
-  return elsewhere.value === undefined ? isStreaming.value ? <Machine /> : null : <Elsewhere />;
+  if (elsewhere.value !== undefined) return <Elsewhere />;
+  return isDemo && isStreaming.value ? <Machine /> : null;
 }
 
 const Machine = () => (
@@ -58,12 +65,13 @@ const Machine = () => (
 );
 
 /** On a phone, the line under the title tells it instead of the artist. */
-export const NewSource = () =>
+export const NewSource = ({ isDemo }: { readonly isDemo: boolean }) =>
   speakerProblem.value !== undefined ? (
     <span class="new-source has-problem small cut slim">{speakerProblem.value}</span>
   ) : elsewhere.value !== undefined ? (
     <span class="new-source small cut slim">{elsewhere.value}</span>
   ) : (
+    isDemo &&
     told.value && (
       <span class="new-source small cut slim">
         {words.nowFrom} {told.value.to.name}: {words.wentOff(told.value.from.name)}

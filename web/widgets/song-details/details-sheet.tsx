@@ -1,4 +1,4 @@
-// The dialog with a song's rating, credits and formats.
+// The dialog with a song's rating, credits, formats and less common actions.
 import { Fragment, type VNode } from 'preact';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
@@ -8,12 +8,23 @@ import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { clock } from '../../locales/format.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import './details-sheet.css';
-import { Formats } from './formats.tsx';
+import { Button } from '../../components/controls.tsx';
+import { runOrExplain } from '../../components/needs-computer.tsx';
+import { showError } from '../../components/toast.tsx';
+import type { MenuItem } from '../../components/menu.tsx';
+import { conversion, current } from '../../state/player/now.ts';
+import { playsHere } from '../../state/player/shared-queue.ts';
+import { formatOf, Formats } from './formats.tsx';
 import { Rating } from './rating.tsx';
 import { albumPage, songDetails as words } from '../../locales/later-texts.ts';
 import { openVersions } from './versions-sheet.tsx';
 
-export const songDetailsSheet = (song: SongJson): VNode => <SongDetailsSheet key={song.id} listed={song} />;
+/** A function, because the actions change while the dialog is open: Hide turns into Unhide. */
+type GetActions = () => readonly MenuItem[];
+
+export const songDetailsSheet = (song: SongJson, getActions: GetActions): VNode => (
+  <SongDetailsSheet key={song.id} listed={song} getActions={getActions} />
+);
 
 type Fact = readonly [label: string, values: readonly (string | number | undefined)[]];
 
@@ -64,7 +75,24 @@ function Facts({ title, facts }: { readonly title: string; readonly facts: reado
   );
 }
 
-function SongDetailsSheet({ listed }: { readonly listed: SongJson }) {
+const Actions = ({ getActions }: { readonly getActions: GetActions }): VNode => (
+  <section class="song-details-actions">
+    {getActions().map((item, index) => (
+      <Button key={index} icon={item.icon} onClick={() => void Promise.resolve(runOrExplain(item)).catch(showError)}>
+        {item.text}
+      </Button>
+    ))}
+  </section>
+);
+
+function HeardFormat({ song }: { readonly song: SongJson }): VNode | null {
+  if (!playsHere.value || current.value?.id !== song.id) return null;
+  const { codec, kbps = 0 } = conversion.value ?? {};
+  const format = formatOf(codec === undefined ? song : { codec, bitrate: kbps * 1_000 });
+  return <p class="heard-format soft small">{words.playingAs(format)}</p>;
+}
+
+function SongDetailsSheet({ listed, getActions }: { readonly listed: SongJson; readonly getActions: GetActions }) {
   // A song in the queue may have been loaded long ago, before it was copied to other computers.
   const { value: song = listed } = useQuery('GET /api/songs/:id', { params: { id: listed.id } }).value;
   return (
@@ -80,8 +108,10 @@ function SongDetailsSheet({ listed }: { readonly listed: SongJson }) {
             {!isGuest.value && <Rating song={song.id} />}
           </div>
         </div>
+        <Actions getActions={getActions} />
         <section>
           <h3>{words.formats}</h3>
+          <HeardFormat song={song} />
           <Formats song={song} />
           {!isGuest.value && (
             <button type="button" class="link" onClick={() => openVersions({ id: song.id, name: song.title })}>

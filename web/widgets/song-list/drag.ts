@@ -9,6 +9,7 @@ import { common } from '../../locales/texts.ts';
 import { setLiked, recordingOf } from '../../state/library/marks.ts';
 import { addToQueue } from './song-menu.ts';
 import { titleOf } from '../../components/names.ts';
+import './drag.css';
 
 const making = lazyModule(() => import('../../state/playlists/edit-playlists.ts'));
 
@@ -59,9 +60,12 @@ function targetAt(x: number, y: number, { songs, grid, onGap }: Dragged): Target
 
 function scrollNearEdges(grid: HTMLElement, x: number, y: number): void {
   const { left, right } = grid.getBoundingClientRect();
-  const bottom = document.querySelector('.player')?.getBoundingClientRect().top || innerHeight;
-  const direction = y < EDGE_PIXELS ? -1 : y > bottom - EDGE_PIXELS ? 1 : 0;
-  if (x >= left && x <= right) (grid.closest('.queue-panel') ?? window).scrollBy(0, direction * SCROLL_PIXELS);
+  const queue = grid.closest('.queue-panel') ?? grid.closest('.queue');
+  const pane = queue && getComputedStyle(queue).overflowY === 'auto' ? queue : undefined;
+  const playerTop = document.querySelector('.player')?.getBoundingClientRect().top || innerHeight;
+  const { top, bottom } = pane?.getBoundingClientRect() ?? { top: 0, bottom: playerTop };
+  const direction = y < top + EDGE_PIXELS ? -1 : y > bottom - EDGE_PIXELS ? 1 : 0;
+  if (x >= left && x <= right) (pane ?? window).scrollBy(0, direction * SCROLL_PIXELS);
 }
 
 /** Follows the pointer until it is released, wherever that happens. @param begin called once it has moved far enough */

@@ -1,5 +1,5 @@
 // How a row reacts to a mouse and to a finger. A click selects and a double-click plays. A tap plays, a long press
-// selects and enables the drag handles, and a swipe to the right adds to the queue.
+// opens the menu, the handle reorders, and a swipe to the right adds to the queue.
 import type { HTMLAttributes } from 'preact';
 import { showError } from '../../components/toast.tsx';
 import { drag } from './drag.ts';
@@ -11,7 +11,7 @@ import { followSwipe } from '../../components/swipe.ts';
 import { addToQueue } from './song-menu.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
-let press = { isTouch: false, isLong: false };
+let isTouch = false;
 
 const isOnControl = ({ target }: Event, controls = 'a, button'): boolean =>
   (target as Element).closest(controls) !== null;
@@ -20,20 +20,15 @@ export function pointerHandlers<T>(
   row: Picked<T>,
   { list, selection, title, play }: { list: List<T>; selection: Selection<T>; title: string; play: () => void },
 ): HTMLAttributes<HTMLDivElement> {
-  const selectByTouch = (): void => {
-    if (press.isLong) return;
-    press.isLong = true;
-    selection.isByTouch.value = true;
-    selection.toggle(list, row);
-  };
+  const showMenu = (event: MouseEvent): void => openRowMenu(event, row, { list, selection, title });
   return {
     onPointerDown(event) {
-      press = { isTouch: event.pointerType === 'touch', isLong: false };
-      const isGrip = isOnControl(event, '.grip') && (!press.isTouch || selection.isByTouch.peek());
+      isTouch = event.pointerType === 'touch';
+      const isGrip = isOnControl(event, '.grip');
       const song = list.songOf(row.item);
-      if (song && !isGrip) followSwipe(event, { right: () => press.isLong || addToQueue([song]) });
+      if (song && !isGrip) followSwipe(event, { right: { icon: 'addToQueue', act: () => addToQueue([song]) } });
+      if (isTouch && !isGrip) return afterLongPress(() => showMenu(event));
       if (event.button !== 0 || (!isGrip && isOnControl(event, 'button'))) return;
-      if (press.isTouch && !isGrip) return afterLongPress(selectByTouch);
       const grid = event.currentTarget.closest('.song-grid') as HTMLElement;
       drag(event, () => {
         const picked = selection.around(list, row);
@@ -42,21 +37,20 @@ export function pointerHandlers<T>(
       });
     },
     onClick(event) {
-      if (press.isLong || isOnControl(event)) return;
+      if (isOnControl(event)) return;
       if (event.shiftKey) selection.range(list, row.index).catch(showError);
       else if (event.ctrlKey || event.metaKey || selection.isByTouch.peek()) selection.toggle(list, row);
-      else if (!press.isTouch) selection.only(list, row);
+      else if (!isTouch) selection.only(list, row);
       else if (event.detail < 2) play();
     },
     onDblClick(event) {
-      if (!press.isTouch && !isOnControl(event) && !event.ctrlKey && !event.metaKey && !event.shiftKey) play();
+      if (!isTouch && !isOnControl(event) && !event.ctrlKey && !event.metaKey && !event.shiftKey) play();
     },
     onContextMenu(event) {
       event.preventDefault();
-      if (press.isTouch) return isOnControl(event) ? undefined : selectByTouch();
-      const picked = selection.around(list, row);
-      if (picked.length === 1) selection.only(list, row);
-      openRowMenu(event, title, list, picked);
+      if (isTouch && isOnControl(event, '.grip')) return;
+      if (!isTouch && selection.around(list, row).length === 1) selection.only(list, row);
+      showMenu(event);
     },
   };
 }

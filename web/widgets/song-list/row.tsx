@@ -116,15 +116,10 @@ export function Row<T>({
           icon="more"
           label={songMenu.moreAbout(title)}
           aria-haspopup="menu"
-          onClick={(event) => openRowMenu(event, title, list, selection.around(list, row))}
+          onClick={(event) => openRowMenu(event, row, { list, selection, title })}
         />
         {list.onMove && !lacksComputer(list) && (
-          <IconButton
-            icon="grip"
-            class={`grip ${selection.isByTouch.value ? 'touchable' : ''}`}
-            label={words.move(title)}
-            title={words.moveHow}
-          />
+          <IconButton icon="grip" class="grip" label={words.move(title)} title={words.moveHow} />
         )}
       </span>
     </div>

@@ -14,7 +14,7 @@ let active: { clear(): void } | undefined;
 export class Selection<T> {
   /** By key, since rows shift when the library changes. */
   readonly rows = signal<ReadonlyMap<string, Picked<T>>>(new Map());
-  /** True after a long press: taps then select, until nothing is selected. */
+  /** True after Select in a song's menu: taps then select, until nothing is selected. */
   readonly isByTouch = signal(false);
   /** The row that the keyboard is on. */
   readonly focused = signal(0);

@@ -198,7 +198,7 @@ export function App() {
       </a>
       <div class="frame">
         <Sidebar />
-        <div>
+        <div class="page-column">
           <Header />
           <Page />
         </div>

@@ -68,6 +68,7 @@ export const search = {
   hint: 'Use the arrow keys to select, Enter to play and Esc to go back.',
   artist: 'Artist',
   album: 'Album',
+  all: 'All',
   allOf: (count: string): string => `See all ${count}`,
   playlists: 'Playlists and mixes',
   type: 'What do you want to play?',

@@ -67,6 +67,7 @@ export const search: Texts['search'] = {
   hint: 'Usa las flechas para seleccionar, Intro para reproducir y Esc para volver.',
   artist: 'Artista',
   album: 'Álbum',
+  all: 'Todo',
   allOf: (count) => `Ver las ${count}`,
   playlists: 'Listas y mixes',
   type: '¿Qué quieres escuchar?',

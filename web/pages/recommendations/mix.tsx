@@ -26,6 +26,7 @@ import { downloader } from '../../state/downloads/downloads.ts';
 import { storedMix } from '../../state/downloads/library/mixes.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { headingClass } from '../../components/names.ts';
+import { usePageTint } from '../../widgets/library/cover-color.ts';
 
 const Basis = ({ mix, described }: MixJson) => (
   <section class="basis">
@@ -56,6 +57,7 @@ export function Mix() {
   ).value;
   // A download outlasts the day of its mix.
   const page = isNotFound(error) ? storedMix(downloader.value?.lists.value ?? [], id) : value;
+  usePageTint(page?.mix.covers[0]);
   if (error !== undefined && page === undefined)
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
   if (page === undefined) return <Waiting />;

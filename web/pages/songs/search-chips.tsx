@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Output } from '../../../lib/api/request.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { common, songs as words } from '../../locales/texts.ts';
+import { common, search, songs as words } from '../../locales/texts.ts';
 import { type SearchKind, searchKind } from '../../widgets/layout/search-query.ts';
 import type { FoundLists } from './found-lists.tsx';
 
@@ -10,7 +10,7 @@ export type Found = Output<'GET /api/search'>;
 
 const RESULTS_MAX = 100;
 const KINDS: readonly (readonly [SearchKind, string])[] = [
-  ['all', words.all],
+  ['all', search.all],
   ['songs', common.songsPage],
   ['albums', common.albumsPage],
   ['artists', common.artistsPage],

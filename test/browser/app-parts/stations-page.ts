@@ -14,7 +14,7 @@ appTest('stations are added, found, imported, edited and removed, on all devices
   const peer = await startPeerOf(t, await home(t), { internet });
   const [page, phone] = [await watch.open(), await watch.open(PHONE)];
   for (const each of [page, phone]) {
-    await visit(each, `${peer.httpUrl}/genres`, 'Anna');
+    await visit(each, `${peer.httpUrl}/albums`, 'Anna');
     await each.getByRole('link', { name: labels.frame.stations }).click();
   }
   const button = (name: string, on = page) => on.getByRole('button', { name, exact: true });

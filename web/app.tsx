@@ -156,7 +156,7 @@ function Page() {
           <Route path="/party/screen" component={PartyScreen} />
           <Route path="/house" component={House} />
           <Route path="/settings" component={Settings} />
-          <Route path="/settings/house" component={Settings} />
+          <Route path="/settings/house" component={House} />
           <Route path="/settings/advanced" component={Settings} />
           <Route path="/music-app" component={MusicApp} />
           <Route path="/recovery" component={Recovery} />

@@ -154,7 +154,7 @@ export async function openPhoneAbroad(t: Test, name: string) {
 
     await page.getByRole('button', { name: `Open it on ${left.name}` }).tap();
     await page.waitForURL(({ origin }) => origin === fallback);
-    await page.goto(`${fallback}/settings/house#add`);
+    await page.goto(`${fallback}/house#add`);
     t.equal(await page.locator('.add-phone code').first().innerText(), fallback, 'the login and the QR code move too');
     await page.close();
     await start(killed);

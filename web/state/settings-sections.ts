@@ -1,9 +1,9 @@
-// Which page of Settings holds each section.
+// Which page holds each section of the settings.
 import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { useLinkedId } from '../components/forms/linked-section.ts';
 
-export const SETTINGS_PAGES = { you: '/settings', house: '/settings/house', advanced: '/settings/advanced' } as const;
+export const SETTINGS_PAGES = { you: '/settings', house: '/house', advanced: '/settings/advanced' } as const;
 
 const HOUSE = new Set(['people', 'add', 'network-speakers', 'music', 'recovery']);
 const ONCE_IN_RECOVERY = new Set(['damaged', 'copy-only', 'computers', 'backups']);
@@ -15,11 +15,12 @@ export function sectionAddress(id: string): string {
   return `${SETTINGS_PAGES[ADVANCED.has(id) ? 'advanced' : HOUSE.has(id) ? 'house' : 'you']}#${id}`;
 }
 
-/** Sends links from release 0.4 and earlier, such as /settings#network, to where the section is now. */
+/** Sends links from earlier releases, such as /settings#network, to where the section is now. */
 export function useMovedSections(): void {
   const { path, route } = useLocation();
   const id = useLinkedId();
   useEffect(() => {
+    if (path === '/settings/house') return route(id === '' ? '/house' : `/house#${id}`, true);
     const mayHaveMoved = path === '/settings' ? id !== '' : path === '/recovery' && ONCE_IN_RECOVERY.has(id);
     if (mayHaveMoved && sectionAddress(id) !== `${path}#${id}`) route(sectionAddress(id), true);
   }, [path, id]);

@@ -24,7 +24,7 @@ appTest('explicit songs are marked, and the browser never loads one once they ar
     await logIn(each, name);
   }
   const own = { name: 'Allow explicit songs', exact: true };
-  await page.locator('a[href="/settings/house"]').click();
+  await page.locator('.side-house').click();
   await page.getByRole('button', { name: /^More.*: Gast/ }).click();
   await page.getByRole('menuitem', { name: 'Turn off explicit songs' }).click();
   await guest.getByText('An owner has turned this off').waitFor();

@@ -67,7 +67,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await page.getByText('Hello, Anna').waitFor();
   await shows(page, 'Morning');
   await heardTo(page, 1);
-  await page.getByText('Add another computer').waitFor();
+  t.equal(await page.locator('.first-steps > li').count(), 3, 'the setup ends with listening');
   await button(page, 'Go to my library').click();
   // The file has no album tag, so Home lists the song itself.
   await page.locator('main section', { hasText: 'Recently added' }).getByText('Morning').waitFor();
@@ -96,7 +96,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   watch.expect(REFUSED);
   await visit(other, link, 'Ben');
   await other.getByText('That link has expired or was already used').waitFor();
-  await other.goto(`${peer.httpUrl}/settings/house#music`);
+  await other.goto(`${peer.httpUrl}/house#music`);
   await other.locator('#music li', { hasText: '1 file' }).waitFor();
   t.equal(await button(other, 'Add folder').count(), 0);
   t.notMatch(await other.locator('main').textContent(), first);

@@ -28,7 +28,7 @@ appTest('going private ends with an owner, and the laptop joins without the join
   const [page, other] = [await watch.open(), await watch.open()];
   const [dialog, otherDialog] = [page.getByRole('dialog'), other.getByRole('dialog')];
   await visit(page, kitchen.loginLink(), 'Ana');
-  await page.goto(`${kitchen.httpUrl}/settings/house`);
+  await page.goto(`${kitchen.httpUrl}/house`);
   await button(page, 'Invite a person').click();
   await dialog.getByText(/^http:\/\/[\d.]+:\d+$/).waitFor();
   await page.keyboard.press('Escape');
@@ -73,7 +73,7 @@ appTest('going private ends with an owner, and the laptop joins without the join
     await tab.locator('main').getByRole('link', { name: 'Road trip' }).waitFor();
     t.strictSame(await tab.locator('.network-banner').allTextContents(), [], 'no banner urges going private again');
   }
-  await page.goto(`${kitchen.httpUrl}/settings/house`);
+  await page.goto(`${kitchen.httpUrl}/house`);
   await page.getByText('Open to everyone again.').waitFor();
 });
 
@@ -105,7 +105,7 @@ appTest('what an unnamed browser saved belongs to the owner afterwards', async (
   await visit(page, peer.loginLink());
   const activity = JSON.stringify({ actions: [{ route: 'POST /api/playlists', id }] });
   await page.evaluate(`localStorage.setItem('guest-activity', '${activity}')`);
-  await page.goto(`${peer.httpUrl}/settings/house`);
+  await page.goto(`${peer.httpUrl}/house`);
   await button(page, 'Make private').click();
   await page.getByRole('dialog').getByLabel('Name').fill('Ida');
   await page.getByRole('dialog').getByLabel('Password').fill(PASSWORD);
@@ -166,7 +166,7 @@ appTest('a phone removes a mistyped name in an open house, but not a person with
   await peer.core.people(({ privacy, profiles }) => privacy.set(profiles.named('Aan'), 'listening', false));
   const page = await watch.open(SMALL_PHONE);
   await visit(page, peer.httpUrl, 'Ana');
-  await page.goto(`${peer.httpUrl}/settings/house`);
+  await page.goto(`${peer.httpUrl}/house`);
   const remove = async (name: string): Promise<void> => {
     await button(page, `${common.more}: ${name}`).click();
     await page.getByRole('menuitem', { name: people.remove(name) }).click();

@@ -51,7 +51,7 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   await button('Rename or hide Bedroom TV').click();
   await button('Hide this speaker').click();
   await page.locator('.toast', { hasText: 'Bedroom TV is hidden' }).waitFor();
-  await page.goto(`${peer.httpUrl}/settings/house#network-speakers`);
+  await page.goto(`${peer.httpUrl}/house#network-speakers`);
   await button('Unhide Bedroom TV').click();
   await button('Unhide Bedroom TV').waitFor({ state: 'detached' });
   await page.getByRole('switch', { name: 'Look for speakers', checked: true }).click();

@@ -47,7 +47,7 @@ appTest('an owner makes a playlist and her listening private, and is warned abou
   await saved;
   t.ok(await peer.core.people(({ privacy }) => privacy.isListeningPrivate(profileNamed('Ida').profile)));
 
-  await page.goto(`${peer.httpUrl}/settings/house`);
+  await page.goto(`${peer.httpUrl}/house`);
   await press('Invite a person');
   await dialog.getByLabel('Name').fill('bo');
   await dialog

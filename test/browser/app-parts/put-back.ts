@@ -8,6 +8,7 @@ import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
+import { labels } from './labels.ts';
 import { PHONE, REFUSED, visit } from './visitor.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
@@ -96,7 +97,7 @@ appTest('in an open house, only the browser that uploaded an album can undo that
   t.strictSame(await hashesIn(music), {});
 
   await namesake.goto(`${peer.httpUrl}/recovery`);
-  await namesake.getByText('only a device that manages attic can put songs back').waitFor();
+  await namesake.getByText(labels.recovery.noOwnerYet).waitFor();
   await link(namesake, 'Allow this device').tap();
   await namesake.getByText('You need it to put songs back').waitFor();
 });

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 
 /** Switches tabs from any page of Settings. */
-export const openTab = (page: Page, name: 'You' | 'House' | 'Advanced'): Promise<void> =>
+export const openTab = (page: Page, name: 'You' | 'Advanced'): Promise<void> =>
   page.locator('.settings-tabs').getByRole('link', { name }).click();
 
 /** Expands a section of the current page, unless it is expanded already. */

@@ -1,4 +1,4 @@
-// The three pages of Settings: their length, who sees what, and links from earlier releases.
+// Settings and the sections of House: their length, who sees what, and links from earlier releases.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -12,7 +12,7 @@ import { machineWith, WINDOW } from './house.ts';
 import { expand, expandAll, openTab } from './sections.ts';
 import { becomesTrue, drawn, PHONE, visit } from './visitor.ts';
 
-const PAGES = ['/settings', '/settings/house', '/settings/advanced'] as const;
+const PAGES = ['/settings', '/house', '/settings/advanced'] as const;
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
 
 const sectionsOf = (page: Page): Promise<string[]> =>
@@ -63,7 +63,10 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
     for (const opener of await page.locator('.setting-opener[aria-expanded]').all()) {
       await opener.click();
       await settled();
-      const height = await page.evaluate<number>('document.documentElement.scrollHeight');
+      // The house's picture comes on top of its sections.
+      const height = await page.evaluate<number>(
+        "document.documentElement.scrollHeight - (document.querySelector('.house-page')?.offsetHeight ?? 0)",
+      );
       if (height > 3 * SMALL_PHONE.viewport.height) tooLong.push(`${path}, ${await opener.innerText()}: ${height}`);
       await opener.click();
     }
@@ -96,7 +99,7 @@ appTest('Settings shows people only what they can use and the house has', async 
 
   await logInAs(page, peer, 'Ben');
   t.strictSame(await seenOn('/settings'), [...forEveryone, 'scrobbling', 'apps', 'export', 'import']);
-  t.strictSame(await seenOn('/settings/house'), ['people', 'add', 'network-speakers', 'music', 'recovery']);
+  t.strictSame(await seenOn('/house'), ['people', 'add', 'network-speakers', 'music']);
   t.strictSame(await seenOn('/settings/advanced'), ['logins']);
 
   await logInAs(page, peer, 'Nora');
@@ -118,7 +121,7 @@ appTest('the computer’s login is explained once, and with the app menu only if
   await visit(page, `${peer.httpUrl}/settings`, 'Ben');
   await page.locator('#keys').waitFor();
   const explainedOn: string[] = [];
-  for (const path of [...PAGES, '/recovery', '/upload', '/import', '/house']) {
+  for (const path of [...PAGES, '/recovery', '/upload', '/import']) {
     await go(page, path);
     await settled();
     await expandAll(page);
@@ -147,9 +150,10 @@ appTest('links to the old places of sections open the right page, with the secti
     '/settings#history': '/settings#history',
     '/settings#network': '/settings/advanced#network',
     '/settings#apps': '/settings#apps',
-    '/settings#add': '/settings/house#add',
+    '/settings#add': '/house#add',
+    '/settings/house#music': '/house#music',
     '/settings#uploads': '/settings/advanced#folders',
-    '/settings#network-speakers': '/settings/house#network-speakers',
+    '/settings#network-speakers': '/house#network-speakers',
     '/recovery#damaged': '/settings/advanced#damaged',
     '/settings#copies': '/settings/advanced#copies',
     '/recovery#computers': '/settings/advanced#computers',
@@ -165,7 +169,7 @@ appTest('links to the old places of sections open the right page, with the secti
   await page.goBack();
   await page.waitForURL(`${peer.httpUrl}/settings/advanced#copies`);
 
-  await openTab(page, 'House');
+  await openTab(page, 'You');
   await openTab(page, 'Advanced');
   await expand(page, 'computer');
   await page.getByLabel('Computer name').fill('Living room');

@@ -18,7 +18,7 @@ appTest('someone becomes the owner of a private house that has none, and lets a 
 
   const { url } = (await asMachine(peer, '/api/login-link', {})).json;
   await visit(page, peer.httpUrl + url);
-  await page.goto(`${peer.httpUrl}/settings/house`);
+  await page.goto(`${peer.httpUrl}/house`);
   await press('Become the owner');
   await dialog.getByLabel('Name').fill('Ida');
   await dialog.getByLabel('Password').fill(PASSWORD);
@@ -53,7 +53,7 @@ appTest('someone becomes the owner of a private house that has none, and lets a 
   await page.goto(peer.httpUrl + link);
   await page.getByText(password).waitFor();
   t.notMatch(page.url(), password, 'a phone sees the login without one of its own, and not in the address');
-  await visit(page, `${peer.httpUrl}/settings/house`);
+  await visit(page, `${peer.httpUrl}/house`);
   await page.locator('[name=name]').fill('Bo');
   await page.locator('[type=password]').fill(PASSWORD);
   await page.keyboard.press('Enter');

@@ -3,6 +3,7 @@ import type { Locator } from 'playwright-core';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
+import { labels } from './labels.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { drawn, shows, visit } from './visitor.ts';
 
@@ -52,15 +53,21 @@ appTest("an album's tile and a playlist in the sidebar have the menus of their p
     const more = page.locator('.actions').getByRole('button', { name: `More options for ${name}` });
     t.strictSame(items, await itemsOf(more, 'left'), name);
   }
-  const chooseInSidebar = async (name: RegExp): Promise<void> => {
+  const chooseInSidebar = async (name: RegExp | string): Promise<void> => {
     await page.locator('.side-nav a[href="/albums"]').click();
     await tile.waitFor();
     await playlist.click({ button: 'right' });
     await page.getByRole('menuitem', { name }).click();
   };
-  await chooseInSidebar(/^Rename/);
-  await page.locator('#playlist-name:focus').waitFor();
+  await chooseInSidebar(labels.playlists.editDetails);
+  await page.getByLabel(labels.playlists.nameOfPlaylist).fill('Chill out');
+  await page.keyboard.press('Enter');
+  await page.locator('.side-lists', { hasText: 'Chill out' }).waitFor();
   await chooseInSidebar(/^Delete/);
   await page.getByText('Deleted Chill').waitFor();
   t.match(page.url(), /\/albums$/, 'deleting from the sidebar stays on the page');
+  await page.locator('.side-house').click();
+  await page.getByRole('link', { name: labels.house.trash }).click();
+  await page.getByRole('button', { name: `${labels.playlists.restore} Chill out` }).click();
+  await page.getByRole('heading', { name: 'Chill out' }).waitFor();
 });

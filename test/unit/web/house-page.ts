@@ -95,7 +95,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [{ disk: 'full' }, /disk on desk is full/, { kind: 'advice' }],
     [{ network: { finding: { id: 'host-firewall' } } }, /^desk has a network .* firewall/, { command: /doctor$/ }],
     [{ unreachable: [{ ...LAPTOP, cause: 'local' }] }, /^desk can’t reach laptop/, { text: /firewall/ }],
-    [{ network: { joining } }, /but laptop is still open/, { path: '/settings/house#people' }],
+    [{ network: { joining } }, /but laptop is still open/, { path: '/house#people' }],
   ];
   for (const [changes, text, action] of cases) {
     const { items } = assess(statusWith({ ...changes }));

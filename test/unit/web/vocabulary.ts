@@ -58,7 +58,7 @@ const RETIRED: readonly Rule[] = [
   { use: 'trash', en: /\brecovery\b|recently deleted/i, es: /recuperación|eliminad[oa]s recientemente/i },
   {
     use: 'a link to Settings > Advanced',
-    en: /computer(’s)? login|login link|join code|trusted network|backup file|coordinator/i,
+    en: /computer(’s)? login|login link|device that manages|shared address|join code|trusted network|backup file|coordinator/i,
     es: /código de acceso|enlace de (acceso|inicio)|red(es)? de confianza|coordinador/i,
     // A computer with an older release, or in another location, can only join with the code.
     except: ['goPrivate'],
@@ -66,7 +66,7 @@ const RETIRED: readonly Rule[] = [
 ];
 
 /** Groups and texts that only Settings > Advanced shows, or the technical details of Your house. */
-const ADVANCED = ['jobs', 'logins', 'network', 'backups.backups', 'errors.BAD_CODE'];
+const ADVANCED = ['settings.sharedAddress', 'jobs', 'logins', 'network', 'backups.backups', 'errors.BAD_CODE'];
 
 const isIn = (path: string, prefixes: readonly string[] = []): boolean =>
   prefixes.some((prefix) => `${path}.`.startsWith(`${prefix}.`));

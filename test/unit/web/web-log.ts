@@ -123,11 +123,16 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   );
 });
 
+t.test('skips are left out', async (t) => {
+  speaks('en');
+  const { entriesOf } = await webModule('widgets/log/entries.ts');
+  t.strictSame(entriesOf([event('skip', { ...song('Tide'), ...ANNA })]), []);
+});
+
 t.test('no sentence has an empty place, in either language', async (t) => {
   const kinds = {
     ...{
       play: {},
-      skip: {},
       star: {},
       rating: { rating: 4 },
       hidden: {},

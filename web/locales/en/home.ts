@@ -36,7 +36,7 @@ export const login = {
   enter: 'Log in',
   before: 'These people have logged in on this device. Your password works on every computer in the house.',
   new: 'Your password works on every computer in the house.',
-  forgotten: 'Forgot it? An owner can reset it in Settings.',
+  forgotten: 'Forgot it? An owner can reset it on the House page.',
   noAccount: 'New here? Ask an owner to invite you.',
   isYours: 'Setting up spotify-peer?',
   useLink: 'Run this command on the computer, and open the link it prints:',

@@ -40,7 +40,6 @@ export const log = {
   theArtist: '{artist}',
 
   heard: '{who} listened to {what}',
-  skipped: '{who} skipped {what}',
   loves: '{who} liked {what}',
   lovesNoMore: '{who} unliked {what}',
   rated: (stars: number): string => `{who} rated {what} ${stars} out of 5`,

@@ -63,7 +63,6 @@ export const playlists = {
   gone: 'Playlist not found',
   goneMore: 'It may have been deleted, or the link may be wrong.',
   allPlaylists: 'All playlists',
-  rename: 'Rename',
   notAdded: (song: string, name: string): string =>
     `Couldn’t add ${song} to ${name}. The song or playlist was changed or deleted while you were offline.`,
   renamed: (name: string): string => `Playlist renamed to ${name}`,
@@ -72,7 +71,7 @@ export const playlists = {
   deleteTitle: (name: string): string => `Delete ${name}?`,
   deleteMore: (owner: string): string =>
     `This playlist belongs to ${owner} and will be deleted for everyone. It stays in the trash for 30 days.`,
-  recentlyDeleted: 'Trash',
+  recentlyDeleted: 'Deleted playlists',
   recentlyDeletedMore: 'Kept for 30 days',
   deletedBy: (date: string, person: string | null): string =>
     `Deleted ${date}${person === null ? '' : ` by ${person}`}`,

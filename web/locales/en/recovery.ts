@@ -26,8 +26,7 @@ export const recovery = {
     `Put back ${common.songs(songs)}.${missing > 0 ? ` No copy was found of ${common.songs(missing)}.` : ''}`,
   notInTrash: 'These songs are no longer in the trash.',
   ownersOnly: 'Ask an owner to put songs back.',
-  noOwnerYet: (computer: string): string =>
-    `Anyone can use an open house, so only a device that manages ${computer} can put songs back.`,
+  noOwnerYet: 'Anyone can use an open house, so putting songs back has to be allowed first.',
   allowDevice: 'Allow this device',
   obstacles: {
     offline: (computer) => `${computer} is offline. Switch it on and try again.`,
@@ -51,7 +50,6 @@ export const recovery = {
   emptyTitle: 'Empty the trash?',
   emptyMore: (songs: number): string =>
     `${common.songs(songs)} will be permanently deleted from all your computers. This can’t be undone.`,
-  playlists: 'Deleted playlists are at the bottom of Playlists.',
 
   files: (files: number): string => plural(files, { one: '1 file', other: `${number(files)} files` }),
 

@@ -29,12 +29,12 @@ export const settings = {
   never: 'Hidden music',
   hiddenKinds: { song: 'Song', artist: 'Artist', album: 'Album', genre: 'Genre' },
   playAgain: 'Unhide',
-  pages: { you: 'You', house: 'House', advanced: 'Advanced' },
+  pages: { you: 'You', advanced: 'Advanced' },
+  sharedAddress: 'Shared address',
+  sharedAddressMore: 'This address works whichever computer is on, so bookmark it if your phone can open it.',
   name: 'Your name',
   nameAndPassword: 'Name and password',
   ownData: 'Your data',
-  uploads: 'Uploads',
-  trash: 'Trash',
   log: 'Activity',
 };
 

@@ -11,7 +11,7 @@ export const welcome = {
   privateMore: 'If it’s yours, join it with an owner’s name and password.',
   folder: 'Where is your music?',
   folderMore: 'Your files are never modified, and your other computers keep copies of them.',
-  isOpen: 'Anyone on your Wi-Fi can listen until you make your house private in Settings.',
+  isOpen: 'Anyone on your Wi-Fi can listen until you make your house private on the House page.',
   noSongs: 'No songs have been found in these folders yet.',
   name: 'What’s your name?',
   nameMore: 'Everyone in the house gets their own likes and playlists.',
@@ -31,9 +31,7 @@ export const addDevices = {
   phone: 'Add your phone',
   phoneMore: 'Connect it to the same Wi-Fi, then scan this code or open:',
   phoneVpn: 'Connect it to the same VPN, then scan this code or open:',
-  orName:
-    'Most phones can also use the address below. It’s the one to bookmark, because it works whichever computer is on:',
-  needsAccount: 'Your house is private, so first add yourself under People in Settings.',
+  needsAccount: 'Your house is private, so first add yourself under People.',
   noAddress: (computer: string): string =>
     `Other devices can’t reach ${computer} at the moment. Check that it’s connected to your home network.`,
   qrCode: 'QR code with the address of your library',

@@ -93,8 +93,6 @@ export const uploads = {
 
 export const inbox = {
   title: 'Uploads',
-  step: 'Upload from any device (optional)',
-  about: 'With a music folder for uploads, people can add music from their phones and laptops.',
   offer: (computer: string, quota: string): string => `${computer} can store up to ${quota} of uploads in:`,
   accepts: (computer: string): string => `${computer} stores uploads in:`,
   forAnyone: 'Anyone on your home network can upload.',

@@ -37,7 +37,7 @@ export const login: Texts['login'] = {
   before:
     'Estas personas ya han iniciado sesión en este dispositivo. Tu contraseña sirve en todos los ordenadores de la casa.',
   new: 'Tu contraseña sirve en todos los ordenadores de la casa.',
-  forgotten: '¿La has olvidado? Un propietario puede restablecerla en Ajustes.',
+  forgotten: '¿La has olvidado? Un propietario puede restablecerla en la página Casa.',
   noAccount: '¿Es tu primera vez? Pide a un propietario que te invite.',
   isYours: '¿Estás configurando spotify-peer?',
   useLink: 'Ejecuta este comando en el ordenador y abre el enlace que aparece:',

@@ -39,7 +39,6 @@ export const log: Texts['log'] = {
   theArtist: 'la música de {artist}',
 
   heard: '{who} escuchó {what}',
-  skipped: '{who} saltó {what}',
   loves: '{who} marcó {what} con «Me gusta»',
   lovesNoMore: '{who} desmarcó {what}',
   rated: (stars) => `{who} valoró {what} con ${stars} de 5 estrellas`,

@@ -67,7 +67,6 @@ export const playlists: Texts['playlists'] = {
   gone: 'Lista no encontrada',
   goneMore: 'Puede que se haya eliminado o que el enlace sea incorrecto.',
   allPlaylists: 'Todas las listas',
-  rename: 'Cambiar nombre',
   notAdded: (song, name) =>
     `No se ha podido añadir ${song} a ${name}. La canción o la lista cambió o se eliminó mientras estabas sin conexión.`,
   renamed: (name) => `La lista ahora se llama ${name}`,
@@ -75,7 +74,7 @@ export const playlists: Texts['playlists'] = {
   deleted: (name) => `Se ha eliminado ${name}`,
   deleteTitle: (name) => `¿Eliminar ${name}?`,
   deleteMore: (owner) => `Esta lista es de ${owner} y se eliminará para todos. Estará en la papelera durante 30 días.`,
-  recentlyDeleted: 'Papelera',
+  recentlyDeleted: 'Listas eliminadas',
   recentlyDeletedMore: 'Se guardan 30 días',
   deletedBy: (date, person) => `Eliminada el ${date}${person === null ? '' : ` por ${person}`}`,
   restore: 'Recuperar',

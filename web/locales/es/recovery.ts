@@ -25,8 +25,7 @@ export const recovery: Texts['recovery'] = {
     `Has recuperado ${common.songs(songs)}.${missing > 0 ? ` No hay copia de ${common.songs(missing)}.` : ''}`,
   notInTrash: 'Estas canciones ya no están en la papelera.',
   ownersOnly: 'Pide a un propietario que recupere las canciones.',
-  noOwnerYet: (computer) =>
-    `Cualquiera puede usar una casa abierta, así que solo un dispositivo que administre ${computer} puede recuperar canciones.`,
+  noOwnerYet: 'Cualquiera puede usar una casa abierta, así que recuperar canciones requiere autorización.',
   allowDevice: 'Autorizar este dispositivo',
   obstacles: {
     offline: (computer) => `${computer} está sin conexión. Enciéndelo y vuelve a intentarlo.`,
@@ -54,7 +53,6 @@ export const recovery: Texts['recovery'] = {
   emptyTitle: '¿Vaciar la papelera?',
   emptyMore: (songs) =>
     `Vas a eliminar definitivamente ${common.songs(songs)} de todos tus ordenadores. No se puede deshacer.`,
-  playlists: 'Las listas eliminadas están al final de la página Listas.',
 
   files: (files) => plural(files, { one: '1 archivo', other: `${number(files)} archivos` }),
 

@@ -31,12 +31,13 @@ export const settings: Texts['settings'] = {
   never: 'Música oculta',
   hiddenKinds: { song: 'Canción', artist: 'Artista', album: 'Álbum', genre: 'Género' },
   playAgain: 'Dejar de ocultar',
-  pages: { you: 'Tú', house: 'Casa', advanced: 'Avanzado' },
+  pages: { you: 'Tú', advanced: 'Avanzado' },
+  sharedAddress: 'Dirección compartida',
+  sharedAddressMore:
+    'Funciona con cualquier ordenador encendido, así que guárdala en favoritos si tu móvil puede abrirla.',
   name: 'Tu nombre',
   nameAndPassword: 'Nombre y contraseña',
   ownData: 'Tus datos',
-  uploads: 'Subidas',
-  trash: 'Papelera',
   log: 'Actividad',
 };
 

@@ -11,7 +11,7 @@ export const welcome: Texts['welcome'] = {
   privateMore: 'Si es tuya, únete con el nombre y la contraseña de un propietario.',
   folder: '¿Dónde está tu música?',
   folderMore: 'Tus archivos nunca se modifican, y tus otros ordenadores guardan copias.',
-  isOpen: 'Cualquiera en tu wifi puede escuchar hasta que hagas privada tu casa en Ajustes.',
+  isOpen: 'Cualquiera en tu wifi puede escuchar hasta que hagas privada tu casa en la página Casa.',
   noSongs: 'Aún no se han encontrado canciones en estas carpetas.',
   name: '¿Cómo te llamas?',
   nameMore: 'Cada persona de la casa tiene sus propios favoritos y listas.',
@@ -31,9 +31,7 @@ export const addDevices: Texts['addDevices'] = {
   phone: 'Añade tu móvil',
   phoneMore: 'Conéctalo a la misma wifi y escanea este código o abre:',
   phoneVpn: 'Conéctalo a la misma VPN y escanea este código o abre:',
-  orName:
-    'La mayoría de los móviles también admiten la siguiente dirección. Guárdala en favoritos, porque funciona con cualquier ordenador encendido:',
-  needsAccount: 'Tu casa es privada, así que primero añádete en Ajustes, en la sección Personas.',
+  needsAccount: 'Tu casa es privada, así que primero añádete en la sección Personas.',
   noAddress: (computer) =>
     `Ahora mismo otros dispositivos no pueden acceder a «${computer}». Comprueba que está en la red de casa.`,
   qrCode: 'Código QR con la dirección de tu biblioteca',

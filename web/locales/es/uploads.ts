@@ -94,8 +94,6 @@ export const uploads: Texts['uploads'] = {
 
 export const inbox: Texts['inbox'] = {
   title: 'Subidas',
-  step: 'Sube desde cualquier dispositivo (opcional)',
-  about: 'Con una carpeta de música para las subidas, se puede añadir música desde móviles y portátiles.',
   offer: (computer, quota) => `${computer} puede guardar hasta ${quota} de subidas en:`,
   accepts: (computer) => `${computer} guarda las subidas en:`,
   forAnyone: 'Cualquier persona de tu red doméstica puede subir música.',

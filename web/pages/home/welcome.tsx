@@ -1,4 +1,4 @@
-// The first run: choose folders, enter a name, play, and add more devices.
+// The first run: choose folders, enter a name, and play.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -15,14 +15,11 @@ import { number } from '../../locales/format.ts';
 import { openJoinNearby } from '../../widgets/accounts/join-sheets.tsx';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
-import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
-import { UploadLink } from '../../widgets/library/upload-link.tsx';
-import { InboxSetting } from '../../widgets/setup/inbox-setting.tsx';
 import { openRestoreDisk } from '../../widgets/backup-disks/restore-disk-sheet.tsx';
 import './welcome.css';
-import { addDevices as devices, inbox, backups, welcome as words } from '../../locales/later-texts.ts';
+import { backups, welcome as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { currentAddress } from '../../storage/address.ts';
@@ -158,20 +155,6 @@ export function Welcome(): VNode {
           <li>
             <b>{words.listen}</b>
             <Listen songs={songs} />
-          </li>
-          <li>
-            <b>{devices.phone}</b>
-            <AddPhone />
-          </li>
-          <li>
-            <b>{devices.computer}</b>
-            <AddComputer />
-          </li>
-          <li>
-            <b>{inbox.step}</b>
-            <span class="soft">{inbox.about}</span>
-            {session.value?.machine && <InboxSetting />}
-            <UploadLink />
           </li>
         </ol>
         {songs > 0 && (

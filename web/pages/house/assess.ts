@@ -161,7 +161,7 @@ function* missingCopies({ copies, peer }: StatusJson): Iterable<Item> {
 function* connections({ network, peer, unreachable: cutOff = [] }: StatusJson): Iterable<Item> {
   const stillOpen = network.joining?.filter(({ state }) => state === 'open').map(({ name }) => name) ?? [];
   if (stillOpen.length > 0) {
-    const action: Action = { kind: 'page', label: words.finishPrivate, path: '/settings/house#people' };
+    const action: Action = { kind: 'page', label: words.finishPrivate, path: '/house#people' };
     yield { text: words.stillOpen(stillOpen), action };
   }
   if (network.finding) {

@@ -9,11 +9,6 @@ import { house as words } from '../../locales/later-texts.ts';
 /** From so many computers on, the windows are small. */
 const MANY = 9;
 
-const addressOfHouse = (): string | null => {
-  const name = status.value?.gatewayName;
-  return name == null ? null : `${name}:7700`;
-};
-
 const touches = (wire: Wire, id: string): boolean => wire.from === id || wire.to === id;
 
 export function Facade({
@@ -36,7 +31,6 @@ export function Facade({
     <div class={`facade night ${isMany ? 'many' : ''}`} style={{ '--rows': rowsOf(rooms.length, isMany) }}>
       <div class="roof">
         <b dir="auto">{status.value?.network.name}</b>
-        <span class="small soft">{addressOfHouse()}</span>
       </div>
       <div class="floors" role="radiogroup" aria-label={words.rooms}>
         {rooms.map((room: Room) => (

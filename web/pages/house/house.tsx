@@ -1,10 +1,11 @@
-// The Your house page: whether the music is safe, what needs attention, and which computers may be switched off.
+// The House page: whether the music is safe, which computers may be switched off, and the house's people and devices.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useActivityPolling } from '../../api/activity.ts';
 import { type Room, rooms, wires } from '../../api/rooms.ts';
+import { isGuest } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Person } from '../../components/person.tsx';
@@ -16,6 +17,7 @@ import { Demo, useDemo } from './demo.tsx';
 import { Facade } from './facade.tsx';
 import { HouseDetails } from './house-details.tsx';
 import { HouseLinks } from './house-links.tsx';
+import { HouseSections } from './house-sections.tsx';
 import './house.css';
 import { SwitchOff, useOutage } from './switch-off.tsx';
 
@@ -72,8 +74,8 @@ function Scene({ now, serving }: { readonly now: StatusJson; readonly serving: R
   }, []);
   return (
     <div class="house-page">
-      {demo.length > 0 && <Demo computers={demo} />}
       <section class="house-scene">
+        {demo.length > 0 && <Demo computers={demo} />}
         <div class="house-say">
           <Safety now={now} />
           <HouseLinks />
@@ -89,5 +91,10 @@ function Scene({ now, serving }: { readonly now: StatusJson; readonly serving: R
 
 export function House(): VNode {
   const serving = rooms.value.find(({ isLocal }) => isLocal);
-  return status.value && serving ? <Scene now={status.value} serving={serving} /> : <h1>{common.housePage}</h1>;
+  return (
+    <>
+      {status.value && serving ? <Scene now={status.value} serving={serving} /> : <h1>{common.housePage}</h1>}
+      {!isGuest.value && <HouseSections />}
+    </>
+  );
 }

@@ -1,11 +1,9 @@
 // A playlist's name, edited in place. Enter saves and Escape cancels.
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { playlists as words } from '../../locales/later-texts.ts';
-import { navigate } from '../../components/navigate.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
-import { currentAddress } from '../../storage/address.ts';
 
 interface NameProps {
   readonly name: string;
@@ -14,17 +12,6 @@ interface NameProps {
 }
 
 const NAME_ID = 'playlist-name';
-
-/** The playlist page whose name field is focused once it has loaded. */
-let pathToEdit: string | undefined;
-
-/** Puts the cursor into a playlist's name, opening its page if necessary. */
-export function editName(id: string): void {
-  const path = `/playlists/${id}`;
-  if (currentAddress().pathname === path) return selectName();
-  pathToEdit = path;
-  navigate(path);
-}
 
 export function selectName(): void {
   const field = document.getElementById(NAME_ID);
@@ -47,10 +34,6 @@ export function Name({ name, canEdit, onRename }: NameProps) {
   useLayoutEffect(() => {
     if (document.activeElement !== field.current) show();
   }, [name, canEdit]);
-  useEffect(() => {
-    if (pathToEdit === currentAddress().pathname) selectName();
-    pathToEdit = undefined;
-  }, []);
   if (!canEdit) return <span dir="auto">{name}</span>;
   const save = (): void => {
     const typed = field.current?.textContent?.trim() ?? '';

@@ -11,9 +11,7 @@ import { navigate } from '../../components/navigate.ts';
 import { openSheet } from '../../components/sheet.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
-import { lastUsed, setLastUsed } from '../../state/playlists/last-used.ts';
-import { canEdit, removePlaylist, restorePlaylist } from '../../state/playlists/edit-playlists.ts';
-import { editName } from './name.tsx';
+import { canEdit, removePlaylist, renamePlaylist, restorePlaylist } from '../../state/playlists/edit-playlists.ts';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
 import { session } from '../../api/session.ts';
@@ -24,12 +22,9 @@ import { isMine } from '../../state/playlists/your-library.ts';
 import { currentAddress } from '../../storage/address.ts';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
-  const save = (text: string): Promise<unknown> =>
-    api('POST /api/playlists/:id/rename', { params: { id }, body: { name: text } });
   try {
-    await save(wanted);
-    if (lastUsed.peek()?.id === id) setLastUsed({ id, name: wanted });
-    showToast(words.renamed(wanted), () => save(name));
+    await renamePlaylist(id, wanted);
+    showToast(words.renamed(wanted), () => renamePlaylist(id, name));
   } catch (error) {
     showError(error);
   }
@@ -63,10 +58,7 @@ function askToRemove(playlist: PlaylistJson): Promise<void> | void {
 
 export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
   const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
-  const own: MenuItem[] = [
-    { icon: 'pen', text: words.rename, act: () => editName(playlist.id) },
-    { icon: 'info', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) },
-  ];
+  const own: MenuItem[] = [{ icon: 'pen', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) }];
   if (isMine(playlist) || session.value?.owner)
     own.push({ icon: 'close', text: words.delete, act: () => askToRemove(playlist) });
   return [

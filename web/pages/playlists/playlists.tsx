@@ -12,7 +12,6 @@ import { imports, playlists as words } from '../../locales/later-texts.ts';
 import { common, frame, home } from '../../locales/texts.ts';
 import { ArchedTile } from '../../widgets/playlists/arched-tile.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
-import { DeletedPlaylists } from './deleted.tsx';
 import { isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import { newSheet } from '../../widgets/playlists/new-sheet.tsx';
 import './playlists.css';
@@ -182,7 +181,6 @@ export function Playlists() {
       {all !== undefined && (
         <>
           <YourLibrary all={all} filter={filter} />
-          <DeletedPlaylists />
         </>
       )}
     </>

@@ -5,7 +5,7 @@ import type { DeletedSongJson, TrashJson } from '../../../lib/api/recovery.ts';
 import { readTrash } from '../../../lib/api/trash-client.ts';
 import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
-import { computerName, houseDisks } from '../../api/status.ts';
+import { houseDisks } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
@@ -88,7 +88,7 @@ function WhoMayPutBack(): VNode {
   if (!session.value?.open) return <p>{words.ownersOnly}</p>;
   return (
     <p>
-      {words.noOwnerYet(computerName())} <SettingsLink section="logins" text={words.allowDevice} />
+      {words.noOwnerYet} <SettingsLink section="logins" text={words.allowDevice} />
     </p>
   );
 }
@@ -136,9 +136,6 @@ export function DeletedSongs(): VNode {
           )}
         </>
       )}
-      <p class="soft small">
-        <a href="/playlists">{words.playlists}</a>
-      </p>
     </section>
   );
 }

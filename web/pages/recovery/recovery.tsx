@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
 import { recovery as words } from '../../locales/later-texts.ts';
 import '../../components/forms/forms.css';
+import { DeletedPlaylists } from './deleted-playlists.tsx';
 import { DeletedSongs } from './deleted-songs.tsx';
 import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
 import './trash.css';
@@ -14,6 +15,7 @@ export function Recovery(): VNode {
       <div class="settings trash">
         {session.value?.machine && <RestoreProgress />}
         <DeletedSongs />
+        <DeletedPlaylists />
       </div>
     </>
   );

@@ -1,7 +1,8 @@
 // Settings > Advanced: the settings of the computer that serves this page, under the only explanation of its login.
 import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
-import { LinkSection } from '../../components/forms/section.tsx';
+import { status } from '../../api/status.ts';
+import { CollapsedSection, LinkSection } from '../../components/forms/section.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
 import { Backups } from './backups.tsx';
@@ -15,6 +16,7 @@ import { ThisComputer } from './this-computer.tsx';
 
 export function AdvancedPage(): VNode {
   const { owner, machine } = session.value ?? {};
+  const gatewayName = status.value?.gatewayName;
   return (
     <>
       {machine && <RestoreProgress />}
@@ -32,6 +34,11 @@ export function AdvancedPage(): VNode {
       <CopyOnlySongs />
       {machine && <LostComputers />}
       {machine && <Backups />}
+      {gatewayName && (
+        <CollapsedSection id="address" title={words.sharedAddress} about={words.sharedAddressMore}>
+          <code>{`http://${gatewayName}:7700`}</code>
+        </CollapsedSection>
+      )}
       <LinkSection title={words.log} href="/log" />
     </>
   );

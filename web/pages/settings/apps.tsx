@@ -3,7 +3,7 @@ import { profile, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { AppCard } from '../../widgets/accounts/app-card.tsx';
 import { LINKED_PAGE } from '../../state/app-login.ts';
-import { AppList } from './app-list.tsx';
+import { AppList } from '../../widgets/accounts/app-list.tsx';
 import { NewApp } from '../../widgets/accounts/new-app.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { useUsers } from '../../state/users.ts';

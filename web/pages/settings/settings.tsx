@@ -10,16 +10,14 @@ import { settings as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { SETTINGS_PAGES } from '../../state/settings-sections.ts';
 import { AdvancedPage } from './advanced-page.tsx';
-import { HousePage } from './house-page.tsx';
 import './settings.css';
 import { YouPage } from './you-page.tsx';
 
-const PAGES = { you: YouPage, house: HousePage, advanced: AdvancedPage };
+const PAGES = { you: YouPage, advanced: AdvancedPage };
 
 function useTabs(): readonly (keyof typeof PAGES)[] {
   if (!useHasConnected()) return ['you'];
-  if (!isGuest.value) return ['you', 'house', 'advanced'];
-  return session.value?.machine ? ['you', 'advanced'] : ['you'];
+  return !isGuest.value || session.value?.machine ? ['you', 'advanced'] : ['you'];
 }
 
 export function Settings(): VNode {

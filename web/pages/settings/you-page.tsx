@@ -9,7 +9,7 @@ import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
 import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
 import { Appearance, Keys } from './appearance.tsx';
 import { Apps } from './apps.tsx';
-import { Me } from './me.tsx';
+import { Me } from '../../widgets/accounts/me.tsx';
 import { NeverPlayed } from './never-played.tsx';
 import { OwnName } from './own-name.tsx';
 import { Playback } from './playback.tsx';

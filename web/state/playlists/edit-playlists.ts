@@ -102,6 +102,11 @@ export async function createPlaylist({ name, songs = [], rules, visibility }: Ne
   return id;
 }
 
+export async function renamePlaylist(id: string, name: string): Promise<void> {
+  await api('POST /api/playlists/:id/rename', { params: { id }, body: { name } });
+  if (lastUsed.peek()?.id === id) setLastUsed({ id, name });
+}
+
 export const removePlaylist = (id: string): Promise<unknown> =>
   api('POST /api/playlists/:id/delete', { params: { id }, body: { profile: profile.value } });
 

@@ -43,7 +43,7 @@ export function NetworkBanner(): VNode | null {
           <SettingsLink section="network" text={words.changeOn(own.name)} />
         </Banner>
       )}
-      {stillOpen.length > 0 && path !== '/settings/house' && path !== '/house' && (
+      {stillOpen.length > 0 && path !== '/house' && (
         <Banner title={words.stillOpen}>
           {words.stillOpenMore(namesOf(stillOpen))}{' '}
           {session.value?.owner && <SettingsLink section="people" text={words.whatToDo} />}

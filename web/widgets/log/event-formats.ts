@@ -149,7 +149,6 @@ const account = (text: (event: EventJson) => string): EventFormat =>
 
 export const EVENT_FORMATS: Readonly<Record<string, EventFormat>> = {
   play: listening('song', words.heard),
-  skip: listening('next', words.skipped),
   star: marking('heart', () => words.loves, words.lovesNoMore),
   rating: marking('heart', ({ rating }) => words.rated(Number(rating)), words.ratedNoMore),
   hidden: marking('close', () => words.hid, words.hidNoMore),

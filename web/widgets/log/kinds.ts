@@ -5,7 +5,7 @@ const logged = (...names: readonly KindName[]): string[] => names.flatMap((name)
 
 export const CHOICES = {
   playlists: logged('playlists'),
-  listening: logged('plays'),
+  listening: logged('plays').filter((kind) => kind !== 'skip'),
   loved: logged('stars', 'ratings', 'hidden'),
   corrections: logged('corrections'),
   jobs: ['election', 'handover', 'forget'],

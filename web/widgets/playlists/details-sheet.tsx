@@ -1,4 +1,4 @@
-// The dialog that edits a playlist's cover and description, and who can see and edit the playlist.
+// The dialog that edits a playlist's name, cover and description, and who can see and edit the playlist.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PlaylistJson, Visibility } from '../../../lib/api/playlists.ts';
@@ -8,6 +8,7 @@ import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { isSameName } from '../../state/player/shared-queue.ts';
+import { renamePlaylist } from '../../state/playlists/edit-playlists.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { ExposingComputers, usePrivacy } from '../accounts/privacy.tsx';
 import { playlists as words, privacy } from '../../locales/later-texts.ts';
@@ -50,12 +51,15 @@ export function VisibilityField({ value, onChange }: VisibilityProps) {
 
 function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
   const { id, owner, comment: oldComment = '', visibility: oldVisibility = 'collaborative' } = playlist;
+  const name = useSignal(playlist.name);
   const comment = useSignal(oldComment);
   const visibility = useSignal(oldVisibility);
   const cover = useSignal<CoverChange>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
   const save = async (): Promise<void> => {
     const params = { id };
+    // The name comes first, so that nothing is saved if it is taken.
+    if (name.value !== playlist.name) await renamePlaylist(id, name.value);
     if (visibility.value !== oldVisibility)
       await api('POST /api/playlists/:id/visibility', {
         params,
@@ -80,6 +84,18 @@ function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
         }}
       >
         <CoverChoice playlist={playlist} change={cover.value} onChange={(change) => (cover.value = change)} />
+        <label class="setting-field">
+          {words.nameOfPlaylist}
+          <span class="field">
+            <input
+              type="text"
+              dir="auto"
+              required
+              value={name.value}
+              onInput={(event) => (name.value = event.currentTarget.value)}
+            />
+          </span>
+        </label>
         <label class="setting-field">
           {words.description}
           <span class="field">

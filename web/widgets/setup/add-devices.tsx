@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { isOverTunnel, isRemote, lanAddress, server } from '../../state/app-login.ts';
+import { isOverTunnel, isRemote, lanAddress } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import './setup.css';
 import { addDevices as words } from '../../locales/later-texts.ts';
@@ -21,12 +21,6 @@ export function AddPhone(): VNode | null {
         {!session.value?.open && !session.value?.user && <span>{words.needsAccount}</span>}
         <span class="soft">{isOverTunnel.value ? words.phoneVpn : words.phoneMore}</span>
         <code>{url}</code>
-        {status.value?.gatewayName && server.value !== url && (
-          <>
-            <span class="soft">{words.orName}</span>
-            <code>{server.value}</code>
-          </>
-        )}
       </div>
     </div>
   );

@@ -39,7 +39,7 @@ export const devicePicker: Texts['devicePicker'] = {
   rename: (device) => `Cambiar el nombre de ${device}`,
   renameOrHide: (device) => `Cambiar el nombre u ocultar ${device}`,
   hide: 'Ocultar este altavoz',
-  isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en Ajustes > Casa.`,
+  isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en Casa > Altavoces.`,
   noSync: 'Los altavoces UPnP, DLNA y Google Cast no pueden sonar sincronizados con otras habitaciones.',
   networkSpeakers: 'Altavoces',
   networkSpeakersMore:

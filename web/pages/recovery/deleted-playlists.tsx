@@ -18,7 +18,7 @@ export function DeletedPlaylists(): VNode | null {
   if (deleted.length === 0 || lacksComputer()) return null;
   return (
     <section>
-      <div class="heading playlists-heading">
+      <div class="heading">
         <h2>{words.recentlyDeleted}</h2>
         <span class="soft small">{words.recentlyDeletedMore}</span>
       </div>

@@ -9,8 +9,8 @@ import { showError } from '../../components/toast.tsx';
 import { date } from '../../locales/format.ts';
 import { people as words } from '../../locales/later-texts.ts';
 import { useUsers } from '../../state/users.ts';
-import { openPassword } from '../../widgets/accounts/person-sheets.tsx';
-import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
+import { openPassword } from './person-sheets.tsx';
+import { openRename } from '../profiles/rename-sheet.tsx';
 
 export const rankOf = ({ rank, endsAtMs }: UserJson): string =>
   `${words.ranks[rank]}${endsAtMs === null ? '' : ` ${words.until(date(endsAtMs))}`}`;

@@ -1,9 +1,12 @@
-// Settings > House: its people, devices and music.
+// The sections below the house: its people, devices and music folders.
 import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { CollapsedSection, LinkSection } from '../../components/forms/section.tsx';
-import { addDevices, backups, folders, logins, settings as words } from '../../locales/later-texts.ts';
+import '../../components/forms/forms.css';
+import { useScrollToLinked } from '../../components/forms/linked-section.ts';
+import { CollapsedSection } from '../../components/forms/section.tsx';
+import { addDevices, backups, folders, logins } from '../../locales/later-texts.ts';
 import { computerName, status } from '../../api/status.ts';
 import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
@@ -40,19 +43,21 @@ function MusicFolders(): VNode {
   );
 }
 
-export const HousePage = (): VNode => (
-  <>
-    <People />
-    <CollapsedSection id="add" title={addDevices.title}>
-      <AddPhone />
-      <h3>{addDevices.computer}</h3>
-      <AddComputer />
-    </CollapsedSection>
-    <NetworkSpeakers />
-    <CollapsedSection id="music" title={folders.title}>
-      <MusicFolders />
-    </CollapsedSection>
-    <LinkSection title={words.uploads} href="/upload" />
-    <LinkSection id="recovery" title={words.trash} href="/recovery" />
-  </>
-);
+export function HouseSections(): VNode {
+  const sections = useRef<HTMLDivElement>(null);
+  useScrollToLinked(sections);
+  return (
+    <div class="settings" ref={sections}>
+      <People />
+      <CollapsedSection id="add" title={addDevices.title}>
+        <AddPhone />
+        <h3>{addDevices.computer}</h3>
+        <AddComputer />
+      </CollapsedSection>
+      <NetworkSpeakers />
+      <CollapsedSection id="music" title={folders.title}>
+        <MusicFolders />
+      </CollapsedSection>
+    </div>
+  );
+}

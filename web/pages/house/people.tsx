@@ -26,8 +26,8 @@ import { JoiningComputers, openMakePrivate } from '../../widgets/accounts/make-p
 import { NewApp } from '../../widgets/accounts/new-app.tsx';
 import { openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
-import { AppList } from './app-list.tsx';
-import { rankOf } from './me.tsx';
+import { AppList } from '../../widgets/accounts/app-list.tsx';
+import { rankOf } from '../../widgets/accounts/me.tsx';
 
 interface RowProps {
   readonly name: string;

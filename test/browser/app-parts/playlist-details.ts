@@ -92,7 +92,10 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
   await isAccessible('dialog');
   await button('Save').click();
   await page.getByText('For windy days').waitFor();
-  await page.locator(`.playlist-head img[src*="${(await ask(`playlists/${id}`)).cover}"]`).waitFor();
+  await page
+    .locator(`.playlist-head img[src*="${(await ask(`playlists/${id}`)).cover}"]`)
+    .first()
+    .waitFor();
 
   await page.goto(`${hall.httpUrl}/albums/${landing.albumId}`);
   await choose(STANDARD.album, 'Add to playlist');

@@ -1,0 +1,122 @@
+// Page addresses on a phone over plain HTTP: reopening a tab away from home, Back, the tabs and pull-to-refresh.
+import t from 'tap';
+import { eventually } from '../fixtures/listener.ts';
+import { WINDOW } from './app-parts/house.ts';
+import { labels } from './app-parts/labels.ts';
+import { Phone } from './away-parts/phone.ts';
+import { toneHouse } from './away-parts/phone-music.ts';
+import { withChromium } from './engine-parts/browser.ts';
+
+const { common } = labels;
+const TEST_MS = 240_000;
+const options = { skip: withChromium.skip, timeout: TEST_MS };
+const ALBUM = {
+  ...WINDOW,
+  genre: 'Folk',
+  songs: { Kettle: 200, ...Object.fromEntries(Array.from({ length: 15 }, (_, i) => [`Plate ${i}`, 1])) },
+};
+
+const TAB = { home: '.tabs a >> nth=0', search: '.tabs a >> nth=1', library: '.tabs a >> nth=2' };
+const linkTo = (path: string) => `a[href^="${path}"]:not(.tabs a):visible`;
+const tap = (phone: Phone, selector: string) => phone.page.locator(selector).first().tap();
+const addressOf = (phone: Phone) => phone.page.evaluate<string>('location.href.slice(location.origin.length)');
+const isAt = (phone: Phone, address: string) => eventually(() => addressOf(phone), address);
+
+/** Each page that works offline: its path, a text on it, and the taps that lead there from the previous one. */
+const WALK = [
+  ['/playing', 'Kettle', linkTo('/playing')],
+  ['/artists/', ALBUM.name, `main ${linkTo('/artists/')}`],
+  ['/albums/', 'Plate 1', `main ${linkTo('/albums/')}`],
+  ['/search', 'Folk', TAB.search],
+  ['/genres', 'Folk', 'main a[href="/genres"]'],
+  ['/genres/', ALBUM.name, linkTo('/genres/')],
+  ['/albums', ALBUM.name, TAB.library],
+  ['/artists', ALBUM.artist, linkTo('/artists')],
+  ['/songs', 'Plate 1', linkTo('/songs')],
+  ['/playlists', 'Trip', linkTo('/playlists')],
+  ['/liked', 'Kettle', linkTo('/liked')],
+  ['/playlists/', 'Kettle', TAB.library, `${linkTo('/playlists/')} >> text=Trip`],
+  ['/', 'Trip', `main a[href="/downloads"]`],
+  ['/settings', 'English', '.top .push button', `role=menuitem[name="${common.settingsPage}"]`],
+] as const;
+
+t.setTimeout(2 * TEST_MS);
+
+t.test('every page that works offline reopens after a restart without a network', options, async (t) => {
+  const house = await toneHouse(t, [ALBUM]);
+  const songs = [house.songId('Kettle')];
+  await house.api('stars', { songs, starred: true });
+  const phone = await Phone.start(t, house);
+  await phone.download(`/playlists/${(await house.api('playlists', { name: 'Trip', songs })).id}`);
+  await phone.download(house.albumPath(ALBUM.name));
+  await phone.tap(common.play);
+  await phone.hears('Kettle');
+  const shows = (text: string) => phone.page.locator('main').filter({ hasText: text }).waitFor();
+
+  const tabs = new Map<string, string>();
+  for (const [path, text, ...taps] of WALK) {
+    for (const selector of taps) await tap(phone, selector);
+    await eventually(async () => (await addressOf(phone)).slice(0, `/#at=${path}`.length), `/#at=${path}`);
+    await shows(text);
+    tabs.set(await addressOf(phone), text);
+  }
+  t.equal(tabs.size, WALK.length);
+
+  phone.link.set('refuse');
+  for (const [address, text] of tabs) {
+    await phone.restart(address);
+    await shows(text);
+    t.equal(await addressOf(phone), address, address);
+  }
+
+  const isCancelled = (pixelsDown: number) =>
+    phone.page.evaluate(`{
+      const target = document.querySelector('main');
+      const touch = (type, clientY) => target.dispatchEvent(new TouchEvent(type, {
+        touches: [new Touch({ identifier: 1, target, clientY })], bubbles: true, cancelable: true,
+      }));
+      touch('touchstart', 200);
+      !touch('touchmove', 200 + ${pixelsDown});
+    }`);
+  t.ok(await isCancelled(30), 'pulling down at the top is cancelled');
+  t.notOk(await isCancelled(-30), 'the page still scrolls down');
+  await phone.page.evaluate('scrollTo(0, 100)');
+  t.notOk(await isCancelled(30), 'and up again');
+  t.strictSame(phone.errors, []);
+});
+
+t.test('old addresses, Back and Close work, and each tab remembers its place', options, async (t) => {
+  const house = await toneHouse(t, [ALBUM]);
+  const phone = await Phone.start(t, house);
+  const { page } = phone;
+  const album = `/#at=${house.albumPath(ALBUM.name)}`;
+
+  await phone.open('/settings/advanced#network');
+  t.equal(await addressOf(phone), '/settings/advanced#network', 'a link with its own fragment keeps its form');
+  await phone.open('/#at=/.//albums');
+  t.equal(await addressOf(phone), '/#at=/albums', 'a path never begins like a host');
+  await phone.open(house.albumPath(ALBUM.name));
+  t.equal(await addressOf(phone), album);
+  await page.locator('a[href="#main"]').press('Enter');
+  t.equal(await addressOf(phone), album, 'the skip link leaves the address alone');
+
+  await phone.tap(common.play);
+  await page.evaluate('scrollTo(0, 300)');
+  await tap(phone, TAB.search);
+  await page.locator('.search-page-field input').fill('a & b');
+  await tap(phone, TAB.library);
+  await isAt(phone, album);
+  t.equal(...(await eventually(() => page.evaluate('scrollY'), 300)), 'Library is where it was left');
+  await tap(phone, TAB.library);
+  t.equal(...(await isAt(phone, '/#at=/albums')), 'a second tap goes to its first page');
+
+  await page.goBack();
+  await page.goBack();
+  t.equal(await page.locator('.search-page-field input').inputValue(), 'a & b');
+  await page.goBack();
+  await phone.go('/playing');
+  await phone.go('/playing');
+  await page.keyboard.press('Escape');
+  t.equal(...(await isAt(phone, album)), 'Now playing closes to the page before it, even if it was opened twice');
+  t.strictSame(phone.errors, []);
+});

@@ -36,7 +36,7 @@ const WALK = [
   ['/playlists', 'Trip', linkTo('/playlists')],
   ['/liked', 'Kettle', linkTo('/liked')],
   ['/playlists/', 'Kettle', TAB.library, `${linkTo('/playlists/')} >> text=Trip`],
-  ['/', 'Trip', `main a[href="/downloads"]`],
+  ['/downloads', 'Trip', `main a[href="/downloads"]`],
   ['/settings', 'English', '.top .push button', `role=menuitem[name="${common.settingsPage}"]`],
 ] as const;
 

@@ -1,4 +1,4 @@
-// Upgrades a private house of release 0.4 one computer at a time, with its backup disk, an alarm and a phone's downloads.
+// Upgrades a private house of 0.4 or 0.5 one computer at a time, with its backup disk, an alarm and a phone's downloads.
 import { cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -7,6 +7,7 @@ import { PROGRAM, quickly } from '../fixtures/command.ts';
 import { hashesIn } from '../fixtures/computer.ts';
 import { eventually, Listener } from '../fixtures/listener.ts';
 import {
+  FIFTH,
   FOURTH,
   releasedMissing,
   releasedProgramWithWebApp,
@@ -26,86 +27,87 @@ const ALBUM = { ...WINDOW, songs: { 'Blue Plates': 200, Kettle: 2 } };
 // The release computes password hashes at full cost (see scripts/before-tests.mjs).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
 
-t.setTimeout(TEST_MS);
-t.test(
-  `a private house of ${FOURTH} keeps its backup disk, alarms and downloads through the upgrade`,
-  { skip: withChromium.skip || releasedMissing(), timeout: TEST_MS },
-  async (t) => {
-    const tones = await toneHouse(t, [ALBUM]);
-    const homes = [await home(t), await home(t)] as const;
-    cpSync(tones.music, homes[0].music, { recursive: true });
-    const disk = `${homes[1].data}-disk`;
-    const network = ['--network', networkNamed('upgrade'), '--group', `${GROUP.host}:${GROUP.port}`];
-    const running: Started[] = [];
-    const apiOf = (computer: number) => new Listener(running[computer]!.http, homes[computer]!);
-    const start = async (computer: number, program: string) => {
-      await running[computer]?.stop();
-      const { music, data } = homes[computer]!;
-      running[computer] = await startProgram(t, program, [music, '--data', data, ...network]);
-      await eventually(async () => (await apiOf(computer).get('search')).total, 2);
-    };
+t.setTimeout(2 * TEST_MS);
+for (const release of [FOURTH, FIFTH] as const)
+  t.test(
+    `a private house of ${release} keeps its backup disk, alarms and downloads through the upgrade`,
+    { skip: withChromium.skip || releasedMissing(), timeout: TEST_MS },
+    async (t) => {
+      const tones = await toneHouse(t, [ALBUM]);
+      const homes = [await home(t), await home(t)] as const;
+      cpSync(tones.music, homes[0].music, { recursive: true });
+      const disk = `${homes[1].data}-disk`;
+      const network = ['--network', networkNamed('upgrade'), '--group', `${GROUP.host}:${GROUP.port}`];
+      const running: Started[] = [];
+      const apiOf = (computer: number) => new Listener(running[computer]!.http, homes[computer]!);
+      const start = async (computer: number, program: string) => {
+        await running[computer]?.stop();
+        const { music, data } = homes[computer]!;
+        running[computer] = await startProgram(t, program, [music, '--data', data, ...network]);
+        await eventually(async () => (await apiOf(computer).get('search')).total, 2);
+      };
 
-    for (const computer of homes.keys()) await start(computer, releasedProgramWithWebApp(FOURTH));
-    const phone = await Phone.start(t, tones, running[0]!.http);
-    await phone.page.goto('about:blank');
-    await apiOf(1).post('network/join', { code: (await apiOf(0).post('network/close', {})).code });
-    await apiOf(0).post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
-    await eventually(async () => (await apiOf(1).get('search')).total, 2);
-    const music = `album:${tones.albumPath(ALBUM.name).split('/').at(-1)}`;
-    await apiOf(1).act('alarms', { time: '07:30', timeZone: 'UTC', device: '9'.repeat(32), music });
-    mkdirSync(disk);
-    await apiOf(1).post('storage/folder', { folder: disk });
-    await apiOf(1).post('storage', { fullCopy: true });
-    await phone.page.goto(`${phone.url}/albums`);
-    await logIn(phone.page, 'Anna');
-    await phone.page.locator('.tabs').waitFor();
-    await phone.download(tones.albumPath(ALBUM.name));
-
-    const kept = async () => ({
-      alarms: await Promise.all(
-        [0, 1].map(async (one) => (await apiOf(one).get('alarms?profile=Anna')).map(({ time }: any) => time)),
-      ),
-      songsOnDisk: (await apiOf(1).get('storage')).songsHere,
-      strangers: await Promise.all(running.map(async ({ http }) => (await fetch(`${http}/api/songs`)).ok)),
-    });
-    const everything = { alarms: [['07:30'], ['07:30']], songsOnDisk: 2, strangers: [false, false] };
-    await eventually(kept, everything);
-
-    const fetched: string[] = [];
-    phone.page.on(
-      'request',
-      (request) => /\/play\/|\/audio|\/stream/.test(request.url()) && fetched.push(request.url()),
-    );
-    for (const computer of homes.keys()) {
+      for (const computer of homes.keys()) await start(computer, releasedProgramWithWebApp(release));
+      const phone = await Phone.start(t, tones, running[0]!.http);
       await phone.page.goto('about:blank');
-      await start(computer, PROGRAM);
-      t.strictSame(...(await eventually(kept, everything)), `after upgrading computer ${computer + 1}`);
+      await apiOf(1).post('network/join', { code: (await apiOf(0).post('network/close', {})).code });
+      await apiOf(0).post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
+      await eventually(async () => (await apiOf(1).get('search')).total, 2);
+      const music = `album:${tones.albumPath(ALBUM.name).split('/').at(-1)}`;
+      await apiOf(1).act('alarms', { time: '07:30', timeZone: 'UTC', device: '9'.repeat(32), music });
+      mkdirSync(disk);
+      await apiOf(1).post('storage/folder', { folder: disk });
+      await apiOf(1).post('storage', { fullCopy: true });
+      await phone.page.goto(`${phone.url}/albums`);
+      await logIn(phone.page, 'Anna');
+      await phone.page.locator('.tabs').waitFor();
+      await phone.download(tones.albumPath(ALBUM.name));
+
+      const kept = async () => ({
+        alarms: await Promise.all(
+          [0, 1].map(async (one) => (await apiOf(one).get('alarms?profile=Anna')).map(({ time }: any) => time)),
+        ),
+        songsOnDisk: (await apiOf(1).get('storage')).songsHere,
+        strangers: await Promise.all(running.map(async ({ http }) => (await fetch(`${http}/api/songs`)).ok)),
+      });
+      const everything = { alarms: [['07:30'], ['07:30']], songsOnDisk: 2, strangers: [false, false] };
+      await eventually(kept, everything);
+
+      const fetched: string[] = [];
+      phone.page.on(
+        'request',
+        (request) => /\/play\/|\/audio|\/stream/.test(request.url()) && fetched.push(request.url()),
+      );
+      for (const computer of homes.keys()) {
+        await phone.page.goto('about:blank');
+        await start(computer, PROGRAM);
+        t.strictSame(...(await eventually(kept, everything)), `after upgrading computer ${computer + 1}`);
+        phone.link.set('refuse');
+        phone.link.target = Number(new URL(running[0]!.http).port);
+        phone.link.set('pass');
+        await phone.open('/downloads');
+        await phone.page.getByText('Downloaded · 2 songs').waitFor();
+      }
+
+      const hasNewApp = "JSON.parse(localStorage['offline-player'] ?? '{}').script?.length";
+      const newApp = await (await fetch(`${running[0]!.http}/offline-player.js`)).text();
+      await eventually(() => phone.page.evaluate(hasNewApp), newApp.length);
       phone.link.set('refuse');
-      phone.link.target = Number(new URL(running[0]!.http).port);
-      phone.link.set('pass');
-      await phone.open('/downloads');
-      await phone.page.getByText('Downloaded · 2 songs').waitFor();
-    }
+      await phone.open();
+      await phone.go('/downloads');
+      await phone.tap('Play');
+      await phone.hears('Blue Plates');
+      t.strictSame(fetched, [], 'the phone plays its old downloads offline, and has fetched no song again');
+      t.strictSame(phone.errors, []);
 
-    const hasNewApp = "JSON.parse(localStorage['offline-player'] ?? '{}').script?.length";
-    const newApp = await (await fetch(`${running[0]!.http}/offline-player.js`)).text();
-    await eventually(() => phone.page.evaluate(hasNewApp), newApp.length);
-    phone.link.set('refuse');
-    await phone.open();
-    await phone.go('/downloads');
-    await phone.tap('Play');
-    await phone.hears('Blue Plates');
-    t.strictSame(fetched, [], 'the phone plays its old downloads offline, and has fetched no song again');
-    t.strictSame(phone.errors, []);
-
-    const originals = await hashesIn(tones.music);
-    const onDisk = () => hashesIn(join(disk, 'spotify-peer backup', 'Music')).catch(() => ({}));
-    t.strictSame(...(await eventually(onDisk, originals)), 'the disk now holds ordinary files');
-    const restored = async () => {
-      const to = join(t.testdir(), 'music');
-      await quickly('restore', '--from', disk, '--to', to, '--data', `${disk}-data`);
-      return hashesIn(to).catch(() => ({}));
-    };
-    t.strictSame(...(await eventually(restored, originals)), 'the disk restores the files under their own names');
-  },
-);
+      const originals = await hashesIn(tones.music);
+      const onDisk = () => hashesIn(join(disk, 'spotify-peer backup', 'Music')).catch(() => ({}));
+      t.strictSame(...(await eventually(onDisk, originals)), 'the disk now holds ordinary files');
+      const restored = async () => {
+        const to = join(t.testdir(), 'music');
+        await quickly('restore', '--from', disk, '--to', to, '--data', `${disk}-data`);
+        return hashesIn(to).catch(() => ({}));
+      };
+      t.strictSame(...(await eventually(restored, originals)), 'the disk restores the files under their own names');
+    },
+  );

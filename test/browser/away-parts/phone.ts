@@ -56,7 +56,7 @@ export class Phone {
   async open(path = '/'): Promise<void> {
     await this.page.goto('about:blank');
     await this.page.goto(this.url + path, { waitUntil: 'commit' });
-    await this.page.locator('.tabs').waitFor();
+    await this.page.locator('.tabs').waitFor({ state: 'attached' });
   }
 
   /** Quits the browser, and opens this address in a new one. */

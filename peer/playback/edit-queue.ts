@@ -35,6 +35,11 @@ export const withFeedback = (radio: Radio, { far = radio.far, skip }: NonNullabl
   isStale: true,
 });
 
+/** The rest of a long list may arrive after autoplay has taken its first song for the last. */
+function withoutAutoplayed({ entries, index, source }: Contents): List {
+  return { entries: isEndless(source) ? entries : entries.filter(({ reason }, i) => i <= index || !reason), index };
+}
+
 /** A radio must not choose a removed song again, but keeps the others that it has chosen. */
 function afterRemoval(radio: Radio, { entries }: List, ids: ReadonlySet<number>): Radio {
   const removed = entries.filter(({ id, reason }) => ids.has(id) && reason);
@@ -56,7 +61,7 @@ export function editedContents(
   const { isShuffled } = source;
   const shuffle = isEndless(source) ? isShuffled : (update.shuffle ?? isShuffled);
   const list = updatedList<QueueEntry>(
-    before,
+    update.insert?.place === 'end' ? withoutAutoplayed(before) : before,
     { ...update, shuffle },
     {
       entryOf: (song, listed) => ({ ...listed, song: song as SongId }),

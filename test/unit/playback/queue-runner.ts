@@ -142,6 +142,15 @@ t.test('a queue started in the web app continues, unless its owner has turned au
   t.same(await play({ autoplay: true }), ['[a]', false]);
 });
 
+t.test("the rest of a list replaces autoplay's songs when it arrives late", async (t) => {
+  const { update, wait, order } = running(t);
+  await update({ songs: songs('a'), autoplay: true, ...ON_KITCHEN });
+  await wait(1_000);
+  t.equal(await order(), '[a]012345');
+  await update({ insert: { songs: songs('bc'), place: 'end', isAdded: false } });
+  t.equal(await order(), '[a]bc');
+});
+
 t.test('the sleep timer', async (t) => {
   t.test('pauses on time, even if the music was changed since', async (t) => {
     const { update, wait, queue } = running(t);

@@ -1,4 +1,5 @@
 // Formats numbers, times and dates in the language of the page.
+import { once } from '../../lib/once.ts';
 import { language } from './language.ts';
 import { intlFor } from './shared/intl.ts';
 
@@ -13,21 +14,22 @@ export function clock(seconds: number): string {
   return hours > 0 ? `${hours}:${String(minutes).padStart(2, '0')}:${rest}` : `${minutes}:${rest}`;
 }
 
-const hoursAndMinutes = new Intl.DateTimeFormat(locale, { hour: 'numeric', minute: '2-digit' });
+// Date formats are slow to create, and the first page needs none.
+const hoursAndMinutes = once(() => new Intl.DateTimeFormat(locale, { hour: 'numeric', minute: '2-digit' }));
 /** '22:45', or '10:45 PM'. */
-export const timeOfDay = (atMs: number): string => hoursAndMinutes.format(atMs);
+export const timeOfDay = (atMs: number): string => hoursAndMinutes().format(atMs);
 
 const DAY_MS = 24 * 60 * 60_000;
-const relative = new Intl.RelativeTimeFormat(locale, { numeric: 'auto' });
-const weekday = new Intl.DateTimeFormat(locale, { weekday: 'long' });
-const dayAndMonth = new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'short' });
+const relative = once(() => new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }));
+const weekday = once(() => new Intl.DateTimeFormat(locale, { weekday: 'long' }));
+const dayAndMonth = once(() => new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'short' }));
 
 /** '14 Oct', also for a day to come. */
-export const date = (atMs: number): string => dayAndMonth.format(atMs);
+export const date = (atMs: number): string => dayAndMonth().format(atMs);
 
-const monthAndYear = new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' });
+const monthAndYear = once(() => new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' }));
 /** 'May 2024'. */
-export const month = (atMs: number): string => monthAndYear.format(atMs);
+export const month = (atMs: number): string => monthAndYear().format(atMs);
 
 /** '31.4 GB', or '120 MB'. */
 export function size(bytes: number): string {
@@ -49,10 +51,10 @@ export function day(atMs: number, now = new Date()): string {
   const then = new Date(atMs);
   const midnight = new Date(now.getFullYear(), now.getMonth(), now.getDate()).getTime();
   const daysAgo = Math.ceil((midnight - atMs) / DAY_MS);
-  if (daysAgo <= 1) return relative.format(-Math.max(0, daysAgo), 'day');
-  if (daysAgo < 7) return weekday.format(then);
+  if (daysAgo <= 1) return relative().format(-Math.max(0, daysAgo), 'day');
+  if (daysAgo < 7) return weekday().format(then);
   return then.getFullYear() === now.getFullYear() || daysAgo < 180
-    ? dayAndMonth.format(then)
+    ? dayAndMonth().format(then)
     : String(then.getFullYear());
 }
 

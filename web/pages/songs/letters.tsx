@@ -1,4 +1,5 @@
 // The first letters of the list, at the edge of the screen. A press jumps there.
+import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Input } from '../../../lib/api/request.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -8,13 +9,18 @@ import { songs as words } from '../../locales/texts.ts';
 
 const ORDERS_WITH_LETTERS = ['title', 'artist', 'album'] as const;
 
-/** @param top index of the first song on the screen */
-export function LetterRail({ top, onJump }: { readonly top: number; readonly onJump: (offset: number) => void }) {
+interface LetterRailProps {
+  /** The index of the first song on the screen. As a signal, it doesn't render the page again on each scroll. */
+  readonly top: ReadonlySignal<number>;
+  readonly onJump: (offset: number) => void;
+}
+
+export function LetterRail({ top, onJump }: LetterRailProps) {
   const by = ORDERS_WITH_LETTERS.find((one) => one === order.value.by);
   const hasLetters = by !== undefined;
   const input: Input<'GET /api/songs/letters'> | null = hasLetters ? { query: { ...query.value, order: by } } : null;
   const letters = useQuery('GET /api/songs/letters', input).value.value?.letters ?? [];
-  const current = letters.findLast(({ offset }) => offset <= top);
+  const current = letters.findLast(({ offset }) => offset <= top.value);
   const rail = useRef<HTMLElement>(null);
   useEffect(() => {
     for (const button of rail.current?.querySelectorAll('button') ?? [])

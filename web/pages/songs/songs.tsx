@@ -222,7 +222,7 @@ export function Songs() {
           <p>{hasMusic() ? words.noneMore : words.noMusicMore}</p>
         </section>
       )}
-      {!isFiltered && <LetterRail top={top.value} onJump={jumpTo} />}
+      {!isFiltered && <LetterRail top={top} onJump={jumpTo} />}
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The one list of songs, for albums, playlists, search results, all songs and the queue.
 import { type Signal, useSignal } from '@preact/signals';
 import { type ComponentChildren, Fragment, type VNode } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { LongList } from '../../components/lists/long-list.tsx';
 import { isShort, lengthOf, type List } from './list.ts';
 import { Row, SkeletonRow } from './row.tsx';
@@ -33,11 +33,15 @@ export function SongGrid<T>({ list, class: more = '', head, rowPixels = ROW_PIXE
   const rowAt = (index: number): HTMLElement | null | undefined =>
     grid.current?.querySelector(`[data-index="${index}"]`);
 
-  const focusRow = (index: number): void => {
-    const first = grid.current?.querySelector('.long-list')?.getBoundingClientRect().top;
-    if (first !== undefined && !rowAt(index)) scrollBy(0, first + index * rowPixels - innerHeight / 2);
-    wanted.value = index;
-  };
+  // With the same function each time, scrolling only renders the rows that are new.
+  const focusRow = useCallback(
+    (index: number): void => {
+      const first = grid.current?.querySelector('.long-list')?.getBoundingClientRect().top;
+      if (first !== undefined && !rowAt(index)) scrollBy(0, first + index * rowPixels - innerHeight / 2);
+      wanted.value = index;
+    },
+    [rowPixels],
+  );
   useLayoutEffect(() => {
     const row = wanted.value === undefined ? undefined : rowAt(wanted.value);
     if (!row) return;

@@ -3,6 +3,7 @@ import type { AlbumJson, ArtistJson, GenreJson } from '../../../../lib/api/libra
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import { mostUsed, tally } from '../../../../lib/music/most-used.ts';
 import { plainName, sortText, splitDisc } from '../../../../lib/music/names.ts';
+import { once } from '../../../../lib/once.ts';
 import type { Downloaded, DownloadState } from '../../../api/offline.ts';
 import type { Download } from '../../../storage/downloads.ts';
 import { byName, byYear, inAlbumOrder } from './orders.ts';
@@ -23,11 +24,6 @@ function commonest(texts: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const text of texts) tally(counts, text);
   return mostUsed(counts);
-}
-
-function once<T>(compute: () => T): () => T {
-  let value: T | undefined;
-  return () => (value ??= compute());
 }
 
 const creditsOf = ({ artists = [], albumArtists = [] }: SongJson) => [...artists, ...albumArtists];

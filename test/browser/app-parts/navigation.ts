@@ -54,6 +54,8 @@ appTest('a low window shows five links and six playlists, and Back when it is sc
   await page.evaluate('scrollTo(0, 500)');
   t.equal(await countInReach(page.getByRole('button', { name: 'Go back' })), 1);
   t.equal(await countInReach(page.locator('.side-house')), 1);
+  await page.locator('.side input[type=search]').click();
+  t.equal(await page.evaluate('location.pathname'), '/search', 'the search field leads to the page with the genres');
 });
 
 appTest('a small phone has at most two rows of controls above the first cover, and keeps Back', async (t, watch) => {

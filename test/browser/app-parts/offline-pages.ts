@@ -84,7 +84,7 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await phone.go('/settings');
   await page.getByLabel('Language').selectOption('es');
   await page.locator('.tabs').getByRole('link', { name: 'Biblioteca' }).tap();
-  await page.locator('.top').getByRole('link', { name: 'Descargas' }).tap();
+  await phone.go('/downloads');
   await phone.tap(`Eliminar la descarga de ${WINDOW.name}`);
   await phone.tap('Eliminar');
   await page.getByText('Todavía no hay descargas').waitFor();

@@ -44,7 +44,7 @@ appTest('a collaborator is not offered Delete, and the maker is told of a deleti
   const notice = await page.locator('.toast', { hasText: 'deleted' }).textContent();
   t.match(notice, /^Ben deleted your playlist Chill\./i);
 
-  await page.goto(`${peer.httpUrl}/playlists`);
+  await page.goto(`${peer.httpUrl}/recovery`);
   await page.locator('main .setting').first().waitFor();
   await asMachine(peer, `/api/playlists/${await make('Newest')}/delete`, { profile: 'Cleo' });
   await t.resolves(page.getByText('Cleo deleted your playlist Newest').waitFor(), 'an open page is told at once');

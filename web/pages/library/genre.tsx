@@ -1,6 +1,7 @@
 // The genre page, with its decades, albums and related genres.
 import { useSignal } from '@preact/signals';
 import { useRoute } from 'preact-iso';
+import { headingClass } from '../../components/names.ts';
 import type { AlbumJson, GenreJson } from '../../../lib/api/library.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, isNotFound } from '../../api/client.ts';
@@ -175,7 +176,7 @@ export function Genre() {
   return (
     <>
       <section>
-        <h1 class="huge" dir="auto">
+        <h1 class={`huge ${headingClass(genre.name)}`} dir="auto">
           {genre.name}
         </h1>
         <div class="line wrap actions">

@@ -5,7 +5,7 @@ import type { QueueSourceJson } from '../../../lib/api/playback.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { isLiked, recordingOf, toggleLike } from '../../state/library/marks.ts';
 import { songKeys, songMenuOf } from '../../widgets/song-list/song-menu.ts';
-import { titleOf } from '../../components/names.ts';
+import { titleOf, headingClass } from '../../components/names.ts';
 import { SongNames } from '../../components/song-names.tsx';
 import { Button, IconButton, RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
@@ -90,7 +90,7 @@ function On({ radio, name }: { readonly radio: Radio; readonly name: string }) {
     <>
       <section>
         <p class="soft">{words.from}</p>
-        <h1 class="huge" dir="auto">
+        <h1 class={`huge ${headingClass(name)}`} dir="auto">
           {name}
         </h1>
         <div class="line wrap actions">

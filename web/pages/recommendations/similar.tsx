@@ -9,7 +9,7 @@ import { playNext } from '../../widgets/song-list/song-menu.ts';
 import { Button } from '../../components/controls.tsx';
 import { NotFound, EmptyState } from '../../components/empty-state.tsx';
 import { showError } from '../../components/toast.tsx';
-import { artistOf, titleOf } from '../../components/names.ts';
+import { artistOf, titleOf, headingClass } from '../../components/names.ts';
 import { current } from '../../state/player/now.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { common, near as words, radio } from '../../locales/texts.ts';
@@ -58,7 +58,7 @@ export function Similar() {
     <>
       <section>
         <p class="soft">{words.like}</p>
-        <h1 class="huge" dir="auto">
+        <h1 class={`huge ${headingClass(titleOf(song))}`} dir="auto">
           {titleOf(song)}
         </h1>
         <div class="line wrap actions">

@@ -2,7 +2,8 @@
 import { api } from '../../api/client.ts';
 import { common, search as words } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
-import { goBack } from '../../components/navigate.ts';
+import { goBack, navigate } from '../../components/navigate.ts';
+import { currentAddress } from '../../storage/address.ts';
 import { isFirstWanted, searched, searchFor } from './search-query.ts';
 
 let isWarm = false;
@@ -13,6 +14,11 @@ function warmUp(): void {
   if (isWarm) return;
   isWarm = true;
   api('GET /api/search', { query: { q: 'a', limit: 1, groups: true } }).catch(() => (isWarm = false));
+}
+
+/** On a wide screen, the field is also the way to the genres. */
+function openSearch(): void {
+  if (currentAddress().pathname !== '/search') navigate('/search');
 }
 
 const press = (event: KeyboardEvent): void => {
@@ -41,6 +47,7 @@ export const SearchField = ({ class: more = '' }: { readonly class?: string }) =
       spellcheck={false}
       onInput={({ currentTarget }) => searchFor(currentTarget.value)}
       onFocus={warmUp}
+      onClick={openSearch}
       onKeyDown={press}
     />
     <kbd>{searched.value === '' ? '/' : 'Esc'}</kbd>

@@ -18,7 +18,13 @@ interface Place {
   readonly scrollY: number;
 }
 
-const FIRST_PAGES: Readonly<Record<string, Tab>> = { '/': 'home', '/search': 'search', '/house': 'house' };
+const OWN_PAGES: Readonly<Record<string, Tab>> = {
+  '/': 'home',
+  '/search': 'search',
+  '/genres': 'search',
+  '/house': 'house',
+  '/recovery': 'house',
+};
 
 const leftAt = new Map<Tab, Place>();
 let lastTab: Tab | undefined;
@@ -26,7 +32,7 @@ let lastTab: Tab | undefined;
 /** An album or any other page belongs to the tab from which it was opened. */
 function tabOf(path: string): Tab {
   if (isLibraryPage(path)) return 'library';
-  return FIRST_PAGES[path] ?? history.state?.tab ?? lastTab ?? (isInLibrary(path) ? 'library' : 'home');
+  return OWN_PAGES[path] ?? history.state?.tab ?? lastTab ?? (isInLibrary(path) ? 'library' : 'home');
 }
 
 export function Tabs(): VNode {

@@ -8,5 +8,4 @@ import './app-parts/explicit.ts';
 import './app-parts/hidden-genres.ts';
 import './app-parts/artist-pictures.ts';
 import './app-parts/downloads.ts';
-import './app-parts/offline-edits.ts';
 import './app-parts/offline-pages.ts';

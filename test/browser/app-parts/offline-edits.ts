@@ -47,6 +47,12 @@ void tap.test('songs that are added to playlists offline show at once, and sync 
     const saved = async () => (await read(house, `playlists/${id}`)).items.map(({ song }: any) => song.title);
     await titlesBecome(saved, ['Low Tide', 'Kettle']);
   }
+
+  await phone.go('/downloads');
+  await house.api(`playlists/${trip}/delete`, {});
+  const restored = await house.api(`playlists/${trip}/restore`, {});
+  await phone.page.locator(`main a[href="/playlists/${restored.id}"]`).first().waitFor();
+  t.equal(await phone.page.locator('.downloads li').count(), 2, 'a download follows its playlist out of the trash');
   t.strictSame(phone.errors, []);
 });
 

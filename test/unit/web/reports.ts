@@ -127,7 +127,7 @@ t.test('a playlist addition is repeated with the same item until it is confirmed
   const attempts: unknown[] = [];
   computer.refuse = ({ body }) => (attempts.push(body) === 1 ? errorResponse(500, 'INTERNAL') : undefined);
   for (let i = 0; i < 3; i++) await pass(RETRY_MS);
-  const body = { profile: 'Anna', networkTag: 'home', songs: ['heron'], items: ['a'], addedAtMs: [1] };
+  const body = { profile: 'Anna', networkTag: 'home', songs: ['heron'], items: ['a'] };
   t.strictSame(attempts, [body, body]);
   t.strictSame(waiting(), []);
 });

@@ -11,7 +11,7 @@ import { BITRATES } from '../engine/quality.ts';
 import { current, isPlaying } from '../player/now.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
-import { currentList, rememberListener } from './lists.ts';
+import { currentList, followRestore, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 
 /** One song arrives while another is being written. */
@@ -159,15 +159,17 @@ export class Downloader {
     this.#isStale = false;
     if (!this.lists.peek()?.length) return;
     const hidden = await rememberListener(this.owner);
+    const remembered = await store.get('remembered', '');
     for (const list of this.lists.peek() ?? []) {
-      const now = await currentList(list, hidden).catch((error: Error) =>
+      const now = await currentList(followRestore(list, remembered?.playlists), hidden).catch((error: Error) =>
         error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
           ? { ...list, isGone: true }
           : list,
       );
       if (JSON.stringify(now) === JSON.stringify(list)) continue;
       if (!(await isAtHome(this.owner))) return;
-      if (await store.get('list', list.href)) await store.set('list', list.href, now);
+      if (await store.get('list', list.href)) await store.set('list', now.href, now);
+      if (now.href !== list.href) await store.delete('list', [list.href]);
     }
     await this.#listsChanged();
   });

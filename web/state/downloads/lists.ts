@@ -1,5 +1,6 @@
 // Fetches a download's current songs. They must come from a computer, since songs missing from the list are deleted.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX as limit } from '../../../lib/limits.ts';
 import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
@@ -43,6 +44,16 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
   }
   const { album, tracks } = await askComputer('GET /api/albums/:id', { params: { id } });
   return { about: { name: album.name, album }, rows: tracks.slice(offset, offset + limit).map((song) => ({ song })) };
+}
+
+/** A playlist that was put back from the trash has a new id, but the same name, owner and time of creation. */
+export function followRestore(download: Download, playlists: readonly PlaylistJson[] = []): Download {
+  const { playlist: old } = download;
+  if (!old || playlists.some(({ id }) => id === old.id)) return download;
+  const restored = playlists.find(
+    ({ name, owner, createdAtMs }) => name === old.name && owner === old.owner && createdAtMs === old.createdAtMs,
+  );
+  return restored ? { ...download, href: `/playlists/${restored.id}` } : download;
 }
 
 /** A stored song that has left the library stays while the list names it, because this may be its last copy. */

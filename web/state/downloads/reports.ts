@@ -22,7 +22,7 @@ function send(report: Report, { networkTag }: Owner, isLate: boolean): Promise<u
   if (report.kind === 'addition')
     return api('POST /api/playlists/:id/add', {
       params: { id: report.playlist.id },
-      body: { ...common, songs: [report.track.id], items: [report.item], addedAtMs: [at] },
+      body: { ...common, songs: [report.track.id], items: [report.item] },
     });
   return 'song' in report
     ? api(`POST /api/${report.kind}`, {

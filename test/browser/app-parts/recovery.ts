@@ -51,6 +51,8 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
     .getByRole('dialog')
     .getByRole('button', { name: /^Delete/ })
     .click();
+  await page.waitForURL('**/playlists');
+  await page.goto(new URL('/recovery', page.url()).href);
   await page.getByText(/Anna · 5 songs · Deleted .* by ben/i).waitFor();
   await button('Put back Kites').click();
   await page.locator('.song', { hasText: 'Spare Reel' }).waitFor();

@@ -54,7 +54,7 @@ appTest('a low window shows five links and six playlists, and Back when it is sc
   await page.evaluate('scrollTo(0, 500)');
   t.equal(await countInReach(page.getByRole('button', { name: 'Go back' })), 1);
   t.equal(await countInReach(page.locator('.side-house')), 1);
-  await page.locator('.side input[type=search]').click();
+  await page.locator('.side > .field input').click();
   t.equal(await page.evaluate('location.pathname'), '/search', 'the search field leads to the page with the genres');
 });
 

@@ -39,7 +39,7 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
   };
 
   await visit(page, `${peer.httpUrl}/albums/${song?.albumId}`, 'Anna');
-  await page.locator('.actions').getByRole('button', { name: 'Play', exact: true }).click();
+  await page.locator('.actions').getByRole('button', { name: labels.common.play, exact: true }).click();
   await heardTo(page, 2);
   await becomes('level.value.toFixed(1)', '0.5', 'volume levelling is on by default');
   await becomes('element.duration >= 5 && !element.paused', true, 'an element holds the audio focus');
@@ -140,7 +140,7 @@ appTest('an album fades into the song that autoplay chose, and each counts as on
       return ramp.call(this, level, at);
     };
   }`);
-  await page.locator('.actions').getByRole('button', { name: 'Play', exact: true }).click();
+  await page.locator('.actions').getByRole('button', { name: labels.common.play, exact: true }).click();
   await shows(page, 'Otter');
   t.ok(await page.evaluate('hasFadedOut'), 'the setting has survived a reload');
   t.same(...(await eventually(async () => (await api.get('queues'))[0].song.title, 'Otter')));

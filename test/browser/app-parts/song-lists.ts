@@ -5,6 +5,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
+import { labels } from './labels.ts';
 import { machineWith } from './house.ts';
 import { following, heardTo, PHONE, shows, visit } from './visitor.ts';
 
@@ -131,16 +132,16 @@ appTest('song lists', async (t, watch) => {
     await title('Tide B').tap();
     await shows(phone, 'Tide B');
     await title('Tide A').dispatchEvent('pointerdown', { pointerType: 'touch', button: 0 });
-    await phone.getByRole('menuitem', { name: 'Select' }).tap();
+    await phone.getByRole('menuitem', { name: labels.songList.select }).tap();
     await phone.getByRole('toolbar', { name: 'Actions for 1 song' }).waitFor();
     await title('Tide B').tap();
     await phone.getByRole('toolbar', { name: 'Actions for 2 songs' }).waitFor();
     await title('Tide C').locator('xpath=../..').locator('.song-play').tap();
-    await phone.getByRole('button', { name: 'Clear selection' }).tap();
+    await phone.getByRole('button', { name: labels.songList.clear }).tap();
     await shows(phone, 'Tide B');
-    await phone.getByRole('link', { name: 'Open Now playing' }).tap();
+    await phone.getByRole('link', { name: labels.player.open }).tap();
     await phone.locator('.playing-title [aria-haspopup=menu]').tap();
-    await phone.getByRole('menuitem', { name: 'Details' }).tap();
+    await phone.getByRole('menuitem', { name: labels.songMenu.details }).tap();
     await phone.getByText(/^Playing as MP3 · /).waitFor();
     await phone.getByRole('button', { name: '4 stars' }).tap();
     const rating = () => peer.core.people(({ ratings }) => ratings.ratingOf(profileNamed('Ben').profile, songs[1]!.id));

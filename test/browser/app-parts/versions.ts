@@ -1,5 +1,6 @@
 // Splitting and merging by hand.
 import { appTest } from './app-test.ts';
+import { labels } from './labels.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { PHONE, visit } from './visitor.ts';
 
@@ -23,7 +24,7 @@ appTest('albums are merged and split by hand, and an album offers its other vers
   await page.locator('main').getByText('Mono').waitFor();
 
   await page.locator('.song [aria-haspopup]').first().click();
-  await page.getByRole('menuitem', { name: 'Details' }).click();
+  await page.getByRole('menuitem', { name: labels.songMenu.details }).click();
   await press('Split or merge');
   await page.getByRole('searchbox', { name: 'Merge with' }).fill('spoons');
   await press('Merge');

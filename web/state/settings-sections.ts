@@ -1,4 +1,4 @@
-// Which page holds each section of the settings.
+// Maps each section of the settings to its page.
 import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { useLinkedId } from '../components/forms/linked-section.ts';

@@ -69,7 +69,7 @@ export interface Stepped {
   readonly silentMs: number;
 }
 
-/** What the listener does during a crossfade. `cancel` turns it off after it was scheduled. */
+/** The listener's action during a crossfade. `cancel` turns it off after it was scheduled. */
 export type FadeAction = 'none' | 'skip' | 'seek' | 'pause' | 'cancel';
 
 export interface Crossfaded extends Pick<Stepped, 'click'> {

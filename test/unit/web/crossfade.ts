@@ -1,4 +1,4 @@
-// Which songs are crossfaded, and how a song that fades out is counted.
+// Tests which songs are crossfaded, and how a song that fades out is counted.
 import t from 'tap';
 import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
 

@@ -49,7 +49,7 @@ async function neverPlay(songs: readonly SongJson[]): Promise<void> {
   removeEntries(queue.peek().entries.flatMap(({ id, song }) => (hidden.has(recordingOf(song)) ? [id] : [])));
 }
 
-/** One song has these actions in its Details, and several have them in their menu. */
+/** The rarer actions, shown in Details for one song and in the menu for several. */
 function editItems(songs: readonly SongJson[]): MenuItem[] {
   if (isGuest.value || songs.length === 0 || songs.some(({ isStation }) => isStation)) return [];
   return [

@@ -19,7 +19,8 @@ const rowOf = ({ phone }: World, title: string): Locator => phone.page.locator('
 
 async function openDownloaded(world: World, album: MadeAlbum): Promise<void> {
   await world.phone.go(world.house.albumPath(album.name));
-  await world.phone.page.getByRole('heading', { name: album.name, level: 1 }).waitFor();
+  // People tap to change pages. Without that, taps on two pages' first rows can form a double tap, which rows ignore.
+  await world.phone.page.getByRole('heading', { name: album.name, level: 1 }).tap();
   for (const title of titlesOf(album)) await rowOf(world, title).locator('.download-mark').waitFor();
 }
 

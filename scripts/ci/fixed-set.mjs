@@ -2,7 +2,7 @@
 import { select, slowFiles } from '../test-runner/suites.mjs';
 
 /** Every integration file that is quicker than this belongs to the set. */
-export const THRESHOLD_SECONDS = 20;
+export const THRESHOLD_SECONDS = 15;
 /** A unit test fails if the set is estimated to take longer. Then shorten a test, or lower the threshold. */
 export const BUDGET_SECONDS = 18 * 60;
 

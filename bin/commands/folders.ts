@@ -24,7 +24,10 @@ function pathOf(typed: string): string {
   return resolve(typed);
 }
 
-const folderLine = ({ label, problem }: FolderJson): string => printable(problem ? `${label} (${problem})` : label);
+function folderLine({ label, problem, isInBackup }: FolderJson): string {
+  const note = problem ?? (isInBackup && 'inside a backup');
+  return printable(note ? `${label} (${note})` : label);
+}
 
 const SCANNING = `New songs appear as they are scanned; to see the progress, run: ${program} status`;
 
@@ -41,15 +44,20 @@ export async function add(typed: string, options: FolderOptions): Promise<void> 
   if (containsHome)
     await confirm('This shares every audio file in your home folder, including private recordings. Continue?', options);
   const folders = await client.api('POST /api/folders/add', { body });
-  print(options.json ? JSON.stringify(folders) : `Added ${printable(label)}. ${SCANNING}`);
+  if (options.json) return print(JSON.stringify(folders));
+  print(`Added ${printable(label)}. ${SCANNING}`);
+  if (folders.at(-1)?.isInBackup) print("This folder is inside a backup, which isn't updated while you share it.");
 }
 
 export async function remove(typed: string, options: FolderOptions): Promise<void> {
   const path = pathOf(typed);
   const client = await Client.local(dataFolder(options));
+  const before = await client.api('GET /api/folders');
   const folders = await client.api('POST /api/folders/remove', { body: { path } });
   if (options.json) return print(JSON.stringify(folders));
   print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
+  const removed = before.find((folder) => !folders.some((other) => other.path === folder.path));
+  if (removed?.isInBackup) return print('Its songs stay in the backup, from which you can restore them.');
   print(`Its songs go to the trash, and other computers keep their copies for up to 30 days.`);
   print(`To delete those copies now, search for their title, artist or album with: ${program} empty-trash WORDS`);
 }

@@ -30,7 +30,7 @@ function stateText(disk: DiskJson): string {
     complete: 'is up to date.',
     waiting: `is waiting for ${left} that can't be fetched right now.`,
     full: `is full, and needs ${formatBytes(disk.neededBytes)} more. Free up space on it, or add a larger disk.`,
-    paused: `is paused. To resume, ${run}`,
+    paused: disk.sharedBy?.length ? 'is paused.' : `is paused. To resume, ${run}`,
     failing: `can't be updated: ${printable(disk.error ?? 'check the disk')}`,
     unrecognised: `is a clone, or from a previous house, so it is left alone. To use it, ${run}`,
     unplugged: `${absenceText(disk)}${disk.songsLeft > 0 ? ` Connect it to back up ${left}.` : ''}`,
@@ -55,14 +55,30 @@ const cannotTellLines = ({ name, computer }: DiskJson): string[] => [
   printable(`  If they are, run this on ${computer.name}: ${program} storage --separate ${quoted(name)}`),
 ];
 
+/** Explains a music folder inside a backup. */
+function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson): string[] {
+  if (sharedBy.length === 0) return [];
+  const sharers = sharedBy.join(' and ');
+  return [
+    `A music folder on ${sharers} is inside the backup on ${name}, so that backup doesn't make its songs safe.`,
+    cannotPause
+      ? `${computer.name} runs release 0.6, which can move and erase those songs. Update it now, and don't empty the trash until then.`
+      : `The backup stays unchanged until you stop sharing that folder. On ${sharers}, run: ${program} folders remove DIR`,
+  ].map(printable);
+}
+
 function diskLines(disk: DiskJson, all: readonly DiskJson[], warn: Paint): string[] {
   const name = printable(disk.name);
   const state = `The backup disk ${all.length > 1 ? `${name} ` : ''}${stateText(disk)}`;
+  const shared = sharedLines(disk);
   const sameDisk = all.length > 1 ? `${name}: ${SAME_DISK}` : SAME_DISK;
   return [
-    ...(disk.isSameDisk ? (disk.mayBeSeparate ? cannotTellLines(disk) : [sameDisk]).map((line) => warn(line)) : []),
+    ...(disk.isSameDisk && shared.length === 0
+      ? (disk.mayBeSeparate ? cannotTellLines(disk) : [sameDisk]).map((line) => warn(line))
+      : []),
     NEEDS_HELP.has(disk.state) ? warn(state) : state,
     `  ${name} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
+    ...shared.map((line) => warn(`  ${line}`)),
     ...(disk.onlyThere > 0 ? [warn(`  ${onlyThereText(disk.onlyThere, 'It')}`)] : []),
     ...(disk.heldSongs > 0 ? heldLines(disk.heldSongs).map((line) => warn(line)) : []),
   ];

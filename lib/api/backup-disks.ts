@@ -15,29 +15,38 @@ export const DISK_STATES = [
   'overdue',
 ] as const;
 
-const DiskSchema = object({
-  id,
-  name: text,
-  computer: { ...object({ id, name: text }), description: 'The computer that it is or was last connected to' },
-  state: {
-    ...oneOf(DISK_STATES),
-    description:
-      'It is waiting for songs that no computer can send now. A clone, or a disk of a previous house, is unrecognised until it is chosen. It also counts as unplugged while its computer is offline, and is overdue after 30 days.',
+const DiskSchema = object(
+  {
+    id,
+    name: text,
+    computer: { ...object({ id, name: text }), description: 'The computer that it is or was last connected to' },
+    state: {
+      ...oneOf(DISK_STATES),
+      description:
+        'It is waiting for songs that no computer can send now. A clone, or a disk of a previous house, is unrecognised until it is chosen. It also counts as unplugged while its computer is offline, and is overdue after 30 days.',
+    },
+    error: { ...nullable(text), description: 'Why it is failing' },
+    songs: { ...count, description: "The library's songs that it has" },
+    songsLeft: count,
+    bytesLeft: count,
+    neededBytes: { ...count, description: 'How much more free space it needs for the rest' },
+    heldSongs: { ...count, description: 'Songs of a mass deletion, which stay on it until the trash is emptied' },
+    onlyThere: { ...count, description: 'Songs that no remaining computer has' },
+    isSameDisk: { ...flag, description: "Whether it isn't known to be separate from the disk of its computer's music" },
+    mayBeSeparate: { ...flag, description: "Whether that is only because the system can't tell" },
+    canUnplug: { ...flag, description: 'Whether it is connected, and nothing is being written to it' },
+    withData: { ...flag, description: 'Whether it gets unencrypted backups of user data' },
+    seenAtMs: { ...nullable(count), description: 'When it was last seen; null if it is connected, or that is unknown' },
+    completeAtMs: { ...nullable(count), description: 'When it last had every song' },
   },
-  error: { ...nullable(text), description: 'Why it is failing' },
-  songs: { ...count, description: "The library's songs that it has" },
-  songsLeft: count,
-  bytesLeft: count,
-  neededBytes: { ...count, description: 'How much more free space it needs for the rest' },
-  heldSongs: { ...count, description: 'Songs of a mass deletion, which stay on it until the trash is emptied' },
-  onlyThere: { ...count, description: 'Songs that no remaining computer has' },
-  isSameDisk: { ...flag, description: "Whether it isn't known to be separate from the disk of its computer's music" },
-  mayBeSeparate: { ...flag, description: "Whether that is only because the system can't tell" },
-  canUnplug: { ...flag, description: 'Whether it is connected, and nothing is being written to it' },
-  withData: { ...flag, description: 'Whether it gets unencrypted backups of user data' },
-  seenAtMs: { ...nullable(count), description: 'When it was last seen; null if it is connected, or that is unknown' },
-  completeAtMs: { ...nullable(count), description: 'When it last had every song' },
-});
+  {
+    sharedBy: array(text, { description: 'The computers with a music folder inside this backup, which pauses it' }),
+    cannotPause: {
+      ...flag,
+      description: 'Whether its computer runs release 0.6, which writes to it despite `sharedBy`',
+    },
+  },
+);
 export type DiskJson = Infer<typeof DiskSchema>;
 
 export const backupDisks = array(DiskSchema, { description: 'All backup disks of the house' });

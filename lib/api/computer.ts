@@ -18,6 +18,7 @@ const FoldersSchema = array(
       leftOut: array(object({ path, label, reason: text }), {
         description: 'Folders inside it that are left out. Adding one shares it.',
       }),
+      isInBackup: { ...flag, description: 'Whether it is inside a backup, which is paused while it is shared' },
       heldSongs: { ...count, description: 'Songs that match an ignore file, but stay shared until that is confirmed' },
     },
   ),

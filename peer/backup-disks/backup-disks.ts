@@ -6,7 +6,7 @@ import type { ProtectionJson } from '../../lib/api/protection.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Task } from '../../lib/async/task.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { PayloadId, SongId } from '../../lib/ids.ts';
+import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
 import { parseCopyKey, parseDescriptionKey } from '../../lib/music/song.ts';
 import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
@@ -28,6 +28,7 @@ import { KnownDisks } from './known-disks.ts';
 import { KnownNames, type KnownNamesOptions } from './known-names.ts';
 import { LibrarySource, type LibrarySourceOptions } from './library-source.ts';
 import { DiskReports, type DiskReportsOptions } from './reports.ts';
+import { SharedBackups, type SharedBackupsOptions } from './shared-backups.ts';
 
 /** Nothing announces that a disk was plugged in, pulled or swapped. */
 const LOOK_MS: Millis = 5_000;
@@ -42,11 +43,12 @@ type Parts = ConnectedDiskOptions &
   LibrarySourceOptions &
   KnownNamesOptions &
   DiskCopiesOptions &
-  DiskReportsOptions;
+  DiskReportsOptions &
+  SharedBackupsOptions;
 
 export type BackupDisksOptions = Omit<
   Parts,
-  'known' | 'names' | 'source' | 'onProgress' | 'oldCaches' | 'onAway' | 'connected' | 'unusable'
+  'known' | 'shared' | 'names' | 'source' | 'onProgress' | 'oldCaches' | 'onAway' | 'connected' | 'unusable'
 > & {
   readonly members: Members;
   readonly storedNames: StoredNames;
@@ -68,6 +70,7 @@ interface Events {
 
 export class BackupDisks extends EventEmitter<Events> {
   readonly known: KnownDisks;
+  readonly shared: SharedBackups;
   readonly copies: DiskCopies;
   readonly reports: DiskReports;
   readonly #options: BackupDisksOptions;
@@ -80,20 +83,24 @@ export class BackupDisks extends EventEmitter<Events> {
   #isStarted = false;
   #hadRoom = false;
   #consents = '';
+  #sharers = '';
 
   constructor(options: BackupDisksOptions) {
     super();
     this.#options = options;
     const { tasks, trouble, shutdown } = options;
-    const known = new KnownDisks(options, () => {
+    const onChange = (): void => {
       this.#looking.request();
       this.#changed();
-    });
+    };
+    const known = new KnownDisks(options, onChange);
+    const shared = new SharedBackups(options, onChange);
     const names = new KnownNames(options);
     this.known = known;
+    this.shared = shared;
     this.copies = new DiskCopies({ ...options, known });
-    this.reports = new DiskReports({ ...options, known, connected: this.#connected, unusable: this.#unusable });
-    this.#finder = new DiskFinder({ ...options, known });
+    this.reports = new DiskReports({ ...options, known, shared, connected: this.#connected, unusable: this.#unusable });
+    this.#finder = new DiskFinder({ ...options, known, shared });
     this.#source = new LibrarySource({ ...options, names });
     const onError = trouble('cannot keep track of the backup disks');
     this.#looking = tasks.add('looking for disks', { retryMs: LOOK_MS, mayHang: true, onError }, () => this.#look());
@@ -155,9 +162,20 @@ export class BackupDisks extends EventEmitter<Events> {
     );
   }
 
+  /** The computers whose originals another one may still announce as copies, because it is off or runs release 0.6. */
+  sharersUnknownTo(peer: PeerId): PeerId[] {
+    const { self, members } = this.#options;
+    if (peer === self || this.shared.isEmpty) return [];
+    return this.known.all
+      .filter(({ computer, report }) => computer === peer && isConnectedState(report.state))
+      .filter(({ report: { sharedBy } }) => !sharedBy || (sharedBy.length === 0 && !members.isOnline(peer)))
+      .flatMap(({ id }) => this.reports.sharersOf(id));
+  }
+
   /** Call this before going online. It doesn't wait for a disk that hangs. */
   async load(): Promise<void> {
     await this.known.load();
+    await this.shared.load();
     for (const disk of this.known.stored) await this.reports.inventories.load(disk);
     await unlessStalled(this.#looking.runNow());
     await this.copies.resume(this.connected);
@@ -166,6 +184,7 @@ export class BackupDisks extends EventEmitter<Events> {
   /** Call this after the library has begun to load. */
   start(): void {
     this.#isStarted = true;
+    void this.shared.announce();
     for (const disk of this.connected) disk.review();
     this.#changed();
   }
@@ -288,6 +307,9 @@ export class BackupDisks extends EventEmitter<Events> {
 
   async #look(): Promise<void> {
     await this.#dropMissing();
+    const sharers = this.connected.flatMap((disk) => disk.sharers.map((peer) => `${disk.id} ${peer}`)).join();
+    if (sharers !== this.#sharers && this.#isStarted) this.#reviewAll();
+    this.#sharers = sharers;
     const unusable = new Map<string, Partial<DiskReport>>();
     await this.#lookForFormerCopy(unusable);
     for (const root of await this.#finder.places(this.connected)) {
@@ -331,7 +353,8 @@ export class BackupDisks extends EventEmitter<Events> {
 
   async #dropMissing(): Promise<void> {
     for (const disk of this.connected) {
-      if (!this.known.get(disk.id)?.isForgotten && (await disk.isThere())) await this.#identify(disk);
+      const needsClaim = disk.connection.wasShared && disk.sharers.length === 0;
+      if (!this.known.get(disk.id)?.isForgotten && !needsClaim && (await disk.isThere())) await this.#identify(disk);
       else await this.#disconnect(disk);
     }
   }
@@ -362,10 +385,12 @@ export class BackupDisks extends EventEmitter<Events> {
       this.#looking.request();
       this.#changed();
     };
+    await this.#options.machine.foldersInBackups.checkAll();
     const connection = await this.#finder.claim(found);
     const disk: ConnectedDisk = new ConnectedDisk(connection, {
       ...this.#options,
       known: this.known,
+      shared: this.shared,
       source: this.#source,
       oldCaches: () => this.#finder.oldCachesOf(found.root),
       onProgress,

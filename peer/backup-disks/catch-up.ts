@@ -7,7 +7,7 @@ import { isDiskFull, roomIn } from '../../storage/disks/room.ts';
 import { statfs } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Trash } from '../copies/trash/trash.ts';
-import type { LibrarySource } from './library-source.ts';
+import type { Differences, LibrarySource } from './library-source.ts';
 import { batchesOf, hasSidecars, type Placement, Placer, type Workbench } from './placer.ts';
 import { Tidier } from './tidy.ts';
 
@@ -32,13 +32,12 @@ export interface CatchUpOptions {
 }
 
 export async function catchUp(
-  songs: readonly SongId[],
+  { placements, surplus }: Differences,
   bench: Workbench,
   { catalog, trash, source }: CatchUpOptions,
 ): Promise<CatchUpResult> {
   const { backup, clock, signal } = bench;
   const result: CatchUpResult = { lacking: new Map(), incomplete: new Set(), error: undefined };
-  const { placements, surplus } = await source.compare(songs, bench);
   const placer = new Placer(bench, placements, (placement) => source.supply(placement, signal));
   const tidier = new Tidier(bench, trash);
   const { bsize } = await statfs(backup.root);

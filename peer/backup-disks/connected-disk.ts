@@ -3,8 +3,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
-import { codeOf } from '../../lib/errors.ts';
-import type { SongId } from '../../lib/ids.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { Backup } from '../../storage/backup-disk/backup.ts';
@@ -28,6 +28,8 @@ import type { Library } from '../../storage/library/library.ts';
 import { catchUp, type CatchUpOptions } from './catch-up.ts';
 import { Conversion } from './convert.ts';
 import type { KnownDisks } from './known-disks.ts';
+import { returningAmong } from './returning-files.ts';
+import type { SharedBackups } from './shared-backups.ts';
 
 const DELAY_MS: Millis = 200;
 /** Nothing announces that a disk has space again. */
@@ -44,6 +46,7 @@ export interface ConnectedDiskOptions extends CatchUpOptions {
   readonly tasks: Tasks;
   readonly log: Log;
   readonly known: KnownDisks;
+  readonly shared: SharedBackups;
   readonly machine: { readonly scanning: () => boolean };
   /** Called when its files have been checked, and after each catch-up. */
   readonly onProgress: (disk: ConnectedDisk) => void;
@@ -60,6 +63,8 @@ export interface Connection extends DiskIdentity {
   readonly writer: DiskWriter | undefined;
   /** Why this computer couldn't become its writer. Its songs play all the same. */
   readonly claimError: unknown;
+  /** Whether it wasn't claimed because of a music folder inside it. Writing to it then takes a new connection. */
+  readonly wasShared: boolean;
 }
 
 export class ConnectedDisk {
@@ -79,6 +84,8 @@ export class ConnectedDisk {
   readonly #suspects = new Set<string>();
   readonly #lacking = new Map<SongId, number>();
   readonly #incomplete = new Set<SongId>();
+  /** The songs whose files keep returning from a music folder, with that folder's computer. */
+  #returning = new Map<SongId, PeerId>();
   #inspection: Promise<void> | undefined;
   #inspectedAt: Millis = -Infinity;
   #recheckedAt: Millis = 0;
@@ -115,8 +122,18 @@ export class ConnectedDisk {
     return this.#options.known.isPaused;
   }
 
+  /** The computers that have a music folder inside this backup. */
+  get sharers(): PeerId[] {
+    const { shared, known } = this.#options;
+    return [...new Set([...shared.sharersOf(this.id, known.here(this.id)?.birthMs), ...this.#returning.values()])];
+  }
+
+  get isShared(): boolean {
+    return this.connection.wasShared || this.sharers.length > 0;
+  }
+
   get state(): DiskJson['state'] {
-    if (this.isPaused) return 'paused';
+    if (this.isPaused || this.isShared) return 'paused';
     if (this.error !== null) return 'failing';
     if (this.neededBytes > 0) return 'full';
     if (this.#isWorking || this.#isAllChanged || this.#changed.size + this.#suspects.size > 0) return 'copying';
@@ -145,6 +162,7 @@ export class ConnectedDisk {
   /** Call this before writing. @throws DiskAway, or the reason why the disk can't be written to */
   async check(): Promise<void> {
     if (!(await this.isThere()) || this.#task.isStopped) throw new DiskAway(this.root);
+    if (this.isShared) throw new PeerError('BAD_USAGE', 'the backup is paused, because a music folder is inside it');
     if (this.connection.claimError) throw this.connection.claimError;
   }
 
@@ -234,7 +252,12 @@ export class ConnectedDisk {
     if (await this.backup.inspect(suspects, { isThorough: true })) this.#isAllChanged = true;
     // In the middle of a scan, a moved file looks like a second one.
     if (machine.scanning()) return this.#task.request();
-    if (!this.isPaused) {
+    if (this.#returning.size > 0) {
+      const { backup } = this;
+      const { placements } = await this.#options.source.compare([...this.#returning.keys()], { backup, signal });
+      this.#returning = returningAmong(placements, backup);
+    }
+    if (this.state !== 'paused') {
       this.#isWorking = true;
       await this.#catchUp(signal).finally(() => (this.#isWorking = false));
     }
@@ -261,8 +284,10 @@ export class ConnectedDisk {
     }
     this.#isConverted = unconvertedBytes === 0 && !conversionError;
 
-    const songs = this.#takeSongs(library, isRetry);
-    const { lacking, incomplete, error = conversionError } = await catchUp(songs, bench, this.#options);
+    const differences = await this.#options.source.compare(this.#takeSongs(library, isRetry), bench);
+    this.#returning = returningAmong(differences.placements, this.backup);
+    if (this.isShared) return this.review();
+    const { lacking, incomplete, error = conversionError } = await catchUp(differences, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
     if (error) this.#report(error);
@@ -302,7 +327,7 @@ export class ConnectedDisk {
     this.#isStrict = undefined;
     this.#isAllChanged = true;
     if (isDiskFull(error)) this.neededBytes ||= Math.max(1, -this.roomBytes);
-    else if (!(error instanceof DiskAway) && codeOf(error) !== 'CLOSED') this.#report(error);
+    else if (!(error instanceof DiskAway) && codeOf(error) !== 'CLOSED' && !this.isShared) this.#report(error);
     this.#options.onAway();
   }
 

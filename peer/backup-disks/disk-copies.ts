@@ -3,8 +3,9 @@
 // Other computers take all of a computer's copies to be on one disk. So a backup disk is only named as that disk while
 // it has every one of them. Otherwise they are told that a copy may be on any of the disks.
 import { isDeepStrictEqual } from 'node:util';
-import type { FileId, PayloadId } from '../../lib/ids.ts';
+import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
 import { parseCopyKey } from '../../lib/music/song.ts';
+import type { BackupReader } from '../../storage/backup-disk/reader.ts';
 import type { StoredSongs } from '../../storage/backup-disk/stored-songs.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { type CopyVerdict, worstOf } from '../../storage/cache/verify-copy.ts';
@@ -33,6 +34,8 @@ export class DiskCopies {
   readonly #announced = new Map<PayloadId, readonly FileId[]>();
   /** The disks that have every announced song of the library. */
   #complete: readonly ConnectedDisk[] = [];
+  /** The computers with a music folder inside each disk, as of its last update. */
+  readonly #sharers = new WeakMap<BackupReader, readonly PeerId[]>();
 
   constructor(options: DiskCopiesOptions) {
     this.#options = options;
@@ -81,8 +84,10 @@ export class DiskCopies {
     if (!library) return;
     const isNew = !this.#disks.has(disk);
     if (isNew) this.#add(disk);
+    const isOrWasShared = disk.isShared || Boolean(this.#sharers.get(disk.reader)?.length);
+    this.#sharers.set(disk.reader, disk.sharers);
     for (const { payload } of disk.backup.index.songs)
-      if (isNew || !this.#announced.has(payload)) this.#announce(payload);
+      if (isNew || isOrWasShared || !this.#announced.has(payload)) this.#announce(payload);
     const all = [...cache.chunks.completed(), ...this.payloads];
     const isInLibrary = (payload: PayloadId): boolean =>
       library.holders.audiosOf(payload).some((song) => library.holders.filesOf(song).length > 0);
@@ -130,7 +135,16 @@ export class DiskCopies {
   }
 
   #stored(payload: PayloadId): FileId[] {
-    return [...new Set([...this.#options.storedSongs.backups].flatMap((reader) => reader.filesOf(payload)))].sort();
+    const readers = [...this.#options.storedSongs.backups].filter((reader) => !this.#mayBeOriginal(payload, reader));
+    return [...new Set(readers.flatMap((reader) => reader.filesOf(payload)))].sort();
+  }
+
+  /** A file that a computer shares as its original isn't a copy too. */
+  #mayBeOriginal(payload: PayloadId, reader: BackupReader): boolean {
+    const holders = this.#options.catalog.current?.holders;
+    const isOwner = (peer: PeerId): boolean | undefined =>
+      holders?.audiosOf(payload).some((song) => holders.filesOf(song).some(({ origin }) => origin === peer));
+    return this.#sharers.get(reader)?.some(isOwner) ?? false;
   }
 
   #announce(payload: PayloadId): void {

@@ -35,10 +35,12 @@ import { isWithin } from '../recovery/writable-folder.ts';
 import type { Connection } from './connected-disk.ts';
 import { diskNameOf, type DiskRecord, isConnectedState } from './disk-record.ts';
 import type { KnownDisks, KnownDisksOptions } from './known-disks.ts';
+import type { SharedBackups } from './shared-backups.ts';
 
 export interface FinderOptions extends KnownDisksOptions {
   readonly name: string;
   readonly known: KnownDisks;
+  readonly shared: SharedBackups;
   readonly catalog: Pick<Catalog, 'complete' | 'isForgotten' | 'leaves' | 'library'>;
   readonly members: Pick<Members, 'all' | 'isOnline' | 'knows' | 'nameOf'>;
   readonly machine: {
@@ -129,7 +131,7 @@ export class DiskFinder {
           id: randomId(),
           library: before?.library ?? known.all[0]?.library ?? libraries[0] ?? randomId(),
         });
-    await this.#setUp({ ...identity, root }, ours);
+    if (!isKnown || !(await this.#isShared({ ...identity, root }))) await this.#setUp({ ...identity, root }, ours);
     return { ...identity, root };
   }
 
@@ -156,13 +158,14 @@ export class DiskFinder {
     return found;
   }
 
-  /** Makes this computer the disk's writer. */
+  /** Makes this computer the disk's writer, unless it has a music folder inside. */
   async claim({ id, library, root }: FoundDisk): Promise<Connection> {
     const { self, clock, keys, known, machine } = this.#options;
     const before = await readWriter(root);
     const turn = Math.max(before?.turn ?? 0, known.get(id)?.turn ?? 0) + 1;
     const claim = { computer: self, name: this.#options.name, turn, atMs: Math.round(clock.wall()) };
-    const claimError: unknown = await writeWriter(root, claim).catch((error: unknown) => error);
+    const isShared = await this.#isShared({ id, library, root });
+    const claimError: unknown = isShared ? undefined : await writeWriter(root, claim).catch((error: unknown) => error);
     const writer = await readWriter(root);
     const drives = (await machine.listDrives()).filter((drive) => root.startsWith(join(drive, sep)));
     const pathOnDrive = relative(drives.sort().at(-1) ?? dirname(root), root).replaceAll(sep, '/');
@@ -177,7 +180,7 @@ export class DiskFinder {
       house: keys.current.store,
     });
     this.#strangers.delete(id);
-    return { id, library, root, writer, claimError, drive: await machine.diskOf(root) };
+    return { id, library, root, writer, claimError, wasShared: isShared, drive: await machine.diskOf(root) };
   }
 
   /** The folders that a disk has to convert. A person may have moved the cache back into one since. */
@@ -218,6 +221,10 @@ export class DiskFinder {
     return isWithin(folder, [
       expandHome(this.#options.settings.copies.folder ?? cachesFolder(this.#options.machine.caches)),
     ]);
+  }
+
+  async #isShared({ id, root }: FoundDisk): Promise<boolean> {
+    return this.#options.shared.sharersOf(id, await birthOf(root)).length > 0;
   }
 
   async #isClone({ id, root }: FoundDisk): Promise<boolean> {

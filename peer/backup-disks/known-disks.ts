@@ -24,6 +24,13 @@ import {
 const TIME_ZONE_STEP_MS: Millis = 900_000;
 const BIRTH_PRECISION_MS: Millis = 20;
 
+/** Compares the creation times of two backups. A time of 0 is unknown. */
+export function wereCreatedApart(oneMs: number, otherMs: number): boolean {
+  if (oneMs <= 0 || otherMs <= 0) return false;
+  const offMs = Math.abs(oneMs - otherMs) % TIME_ZONE_STEP_MS;
+  return Math.min(offMs, TIME_ZONE_STEP_MS - offMs) > BIRTH_PRECISION_MS;
+}
+
 export interface DiskSettings {
   readonly disks?: readonly StoredDisk[] | undefined;
   /** The id of the disk that was last chosen or plugged in. */
@@ -116,10 +123,7 @@ export class KnownDisks {
 
   /** Whether a backup with this id was created at another time than the one that this computer knows. */
   isCopy(id: string, birthMs: number): boolean {
-    const knownMs = this.here(id)?.birthMs;
-    if (!knownMs || birthMs <= 0) return false;
-    const offMs = Math.abs(birthMs - knownMs) % TIME_ZONE_STEP_MS;
-    return Math.min(offMs, TIME_ZONE_STEP_MS - offMs) > BIRTH_PRECISION_MS;
+    return wereCreatedApart(this.here(id)?.birthMs ?? 0, birthMs);
   }
 
   save(id: string, changed: Partial<StoredDisk>): Promise<void> {

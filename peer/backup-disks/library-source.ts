@@ -47,7 +47,10 @@ export class LibrarySource {
     this.#options = options;
   }
 
-  async compare(songs: readonly SongId[], { backup: { index }, signal }: Workbench): Promise<Differences> {
+  async compare(
+    songs: readonly SongId[],
+    { backup: { index }, signal }: Pick<Workbench, 'backup' | 'signal'>,
+  ): Promise<Differences> {
     const library = await this.#options.catalog.library();
     const namesOf = await this.#options.names.lookUp(songs.length, signal);
     const differences: Differences = { placements: [], surplus: [] };

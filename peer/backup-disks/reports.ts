@@ -19,12 +19,14 @@ import { type DiskReport, NO_REPORT } from './disk-record.ts';
 import { Inventories, whileAway } from './inventory.ts';
 import type { KnownDisks } from './known-disks.ts';
 import { separationOf } from './separation.ts';
+import type { SharedBackups } from './shared-backups.ts';
 
 export interface DiskReportsOptions {
   readonly self: PeerId;
   readonly clock: Clock;
   readonly database: Database;
   readonly known: KnownDisks;
+  readonly shared: Pick<SharedBackups, 'sharersOf'>;
   readonly catalog: Pick<Catalog, 'complete' | 'counts' | 'encodings' | 'leaves' | 'library'>;
   readonly members: Pick<Members, 'isOnline' | 'nameOf'>;
   readonly places: Pick<Places, 'measured' | 'recent' | 'seenAt'>;
@@ -82,6 +84,7 @@ export class DiskReports {
           ...base,
           ...report,
           completeAtMs,
+          ...this.#sharingElsewhere(id, report),
           ...((report.state === 'unplugged' || !isOnline) && this.#unplugged(seenAtMs)),
         };
       });
@@ -90,7 +93,7 @@ export class DiskReports {
 
   /** This computer's view of a disk, as of the last `count`. */
   of(id: string): DiskReport {
-    const { connected, unusable } = this.#options;
+    const { connected, unusable, members } = this.#options;
     const { seenAtMs = null, completeAtMs = null, separation = 'separate' } = this.inventories.get(id) ?? {};
     const report = {
       ...NO_REPORT,
@@ -98,6 +101,7 @@ export class DiskReports {
       completeAtMs,
       isSameDisk: separation !== 'separate',
       mayBeSeparate: separation === 'unknown',
+      sharedBy: this.sharersOf(id).map(members.nameOf),
     };
     const disk = connected.get(id);
     if (!disk) return { ...report, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
@@ -113,12 +117,19 @@ export class DiskReports {
     };
   }
 
+  /** The computers that have a music folder inside a backup. */
+  sharersOf(id: string): PeerId[] {
+    const { connected, shared, known } = this.#options;
+    return connected.get(id)?.sharers ?? shared.sharersOf(id, known.here(id)?.birthMs);
+  }
+
   /** How many songs with these holders are safe thanks to the disks, as of the last `count`. */
   protectedAmong(holders: Holders): number {
     const { self, clock, places, connected } = this.#options;
     const placeOf = (id: string): Place[] => {
       const inventory = this.inventories.get(id);
       if (!inventory || !places.recent.includes(self)) return [];
+      if (this.sharersOf(id).some((peer) => holders.owners.includes(peer))) return [];
       const disk = connected.get(id);
       if (disk) return [{ peer: self, disk: opaqueDisk(separationOf(disk, this.#options).drive) }];
       const isCounted = isRecent(inventory.seenAtMs, clock.wall()) && inventory.separation === 'separate';
@@ -214,6 +225,12 @@ export class DiskReports {
       .get(id)
       ?.backup.index.songs.filter(({ state, song }) => state === 'held' && holders.deletedFilesOf(song).length > 0);
     return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere, heldSongs: new Set(held?.map(({ song }) => song)).size };
+  }
+
+  /** Release 0.6 knows nothing of music folders inside a backup, so its reports have no `sharedBy`. */
+  #sharingElsewhere(id: string, { sharedBy }: DiskReport): Partial<DiskReport> {
+    const sharers = sharedBy ? [] : this.sharersOf(id);
+    return sharers.length > 0 ? { sharedBy: sharers.map(this.#options.members.nameOf), cannotPause: true } : {};
   }
 
   #unplugged(seenAtMs: WallClock | null): Pick<DiskReport, 'state' | 'seenAtMs' | 'canUnplug'> {

@@ -6,14 +6,13 @@ import type { WallClock } from '../../lib/time.ts';
 import { COPIES_FOLDER } from '../cache/disk-note.ts';
 import { fieldsOf } from '../cache/file-name.ts';
 import { CACHE_NAME } from '../cache/move-caches.ts';
+import { BACKUP_ROOT, hasBackupName, MUSIC } from '../disks/backup-root.ts';
 import { exists, makeFolder, saveFile, syncFile } from '../files/durable.ts';
 import { constants, lstat, open, readdir, readFile } from '../gate/fs.ts';
 
-export const BACKUP_ROOT = 'spotify-peer backup';
-const ROOT_NAME = /^spotify-peer backup(?: \(\d+\))?$/;
+export { BACKUP_ROOT, MUSIC };
 
 /** These paths are relative to a backup's root. */
-export const MUSIC = 'Music';
 export const DELETED = 'Deleted';
 export const OURS = '.spotify-peer';
 export const INCOMING = `${OURS}/incoming`;
@@ -80,9 +79,9 @@ async function readFields(path: string): Promise<Readonly<Record<string, unknown
 export async function backupRootsIn(folder: string): Promise<string[]> {
   const entries = (await readdir(folder, { withFileTypes: true }).catch(ignoreMissing)) ?? [];
   const names = entries.flatMap((entry) => (entry.isDirectory() ? entry.name : []));
-  if (names.includes(MUSIC) && ROOT_NAME.test(basename(folder))) return [folder];
+  if (names.includes(MUSIC) && hasBackupName(folder)) return [folder];
   if (names.includes(OURS) && (await readIdentity(folder))) return [folder];
-  return names.sort().flatMap((name) => (ROOT_NAME.test(name) ? join(folder, name) : []));
+  return names.sort().flatMap((name) => (hasBackupName(name) ? join(folder, name) : []));
 }
 
 export async function unusedRootIn(folder: string): Promise<string> {

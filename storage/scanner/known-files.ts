@@ -31,6 +31,8 @@ export interface Acceptance {
 export interface LossCause {
   /** The file was not deleted, but a rule now leaves it out. */
   readonly isLeftOut?: boolean;
+  /** The file still exists, in a backup or in a folder that is too deep, and must stay out of the trash. */
+  readonly isKept?: boolean;
 }
 
 export interface FileListener {

@@ -30,6 +30,8 @@ export interface PlacesOptions {
   readonly machine: { readonly layout: () => Promise<Layout> };
   /** The disk that stands for all of this computer's copies, given that of its cache. */
   readonly diskOfCopies: (cacheDisk: Disk) => Disk;
+  /** The computers whose originals this peer may be announcing as its copies. */
+  readonly sharersUnknownTo: (peer: PeerId) => readonly PeerId[];
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: Pick<Replica, 'listen' | 'write'>;
   readonly catalog: Pick<Catalog, 'counts' | 'leaves' | 'onChange'>;
@@ -65,7 +67,13 @@ export class Places extends EventEmitter<{ change: [] }> {
       this.#measured = await options.machine.layout();
       if (!signal.aborted) await this.publish();
     });
-    const layoutOf: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
+    const stated: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
+    const layoutOf: View['layoutOf'] = (peer) => {
+      const layout = stated(peer);
+      const others = options.sharersUnknownTo(peer).flatMap((sharer) => stated(sharer)?.music ?? []);
+      if (!layout || others.length === 0) return layout;
+      return { ...layout, spares: { ...layout.spares, ids: [layout.spares, ...others].flatMap(({ ids }) => ids) } };
+    };
     const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
     this.present = { layoutOf, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
     this.recent = { layoutOf, includes: (peer) => wasSeen(peer) && !catalog.leaves(peer) };

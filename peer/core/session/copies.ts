@@ -83,7 +83,11 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   });
   outdatedCopies.start();
 
-  const places: Places = new Places({ ...context, diskOfCopies: (disk) => backupDisks.copies.diskOfCopies(disk) });
+  const places: Places = new Places({
+    ...context,
+    diskOfCopies: (disk) => backupDisks.copies.diskOfCopies(disk),
+    sharersUnknownTo: (peer) => backupDisks.sharersUnknownTo(peer),
+  });
   const storedNames = new StoredNames(context);
   neighbours.serve(storedNames.handlers());
   const copies: Copies = new Copies({

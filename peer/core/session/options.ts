@@ -16,6 +16,7 @@ import type { DiskOf } from '../../../storage/disks/disk.ts';
 import type { ListDrives } from '../../../storage/disks/drives.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import type { LocalFiles } from '../../../storage/local-files.ts';
+import type { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
 import type { CopiesMachine } from '../../copies/copies.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
 import type { Internet } from '../../internet/internet.ts';
@@ -37,6 +38,7 @@ export interface MachineMusic extends CopiesMachine {
   readonly files: FileStore;
   readonly local: LocalFiles;
   readonly originals: Originals;
+  readonly foldersInBackups: FoldersInBackups;
   readonly caches: NetworkCacheOptions;
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;

@@ -16,6 +16,7 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
 import { Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
+import { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
 import { OwnDisks } from '../../copies/protection/own-disks.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
 import { FileAnnouncer, type ScanChange } from '../../replication/file-announcer.ts';
@@ -57,6 +58,7 @@ export class OwnMusic implements MachineMusic {
   readonly files: FileStore;
   readonly local: LocalFiles;
   readonly originals: Originals;
+  readonly foldersInBackups: FoldersInBackups;
   readonly caches: NetworkCacheOptions;
   readonly guard: PlaybackGuard;
   readonly background: Background;
@@ -117,20 +119,31 @@ export class OwnMusic implements MachineMusic {
       dateAdded: (path, file) => dates.of(path, file),
       onFound: (file) => this.#share({ after: file }),
       onChanged: (before, after) => this.#share({ before, after }),
-      onLost: (file, cause) => this.#share({ before: file, ...cause }),
+      onLost: (file, cause) =>
+        this.#share({ before: file, ...(this.foldersInBackups.stillHas(file.path, cause) ? { isKept: true } : cause) }),
+      onEntrance: (folder) => this.foldersInBackups.check(folder),
       onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
       onHeld: (songs) => log('held-songs', { songs }),
       onFolderProblems: () => {
         this.#tellUnreadable();
         this.onLook(undefined);
       },
-      onLook: (looked) => this.onLook(looked),
+      onLook: (looked) => {
+        void this.foldersInBackups.prune();
+        this.onLook(looked);
+      },
       onProgress: (progress) => {
         this.#announcer.setScanning(progress.scanning);
         log('scan', { ...progress });
         onChange('scan');
       },
       onTrouble: (line) => log('trouble', { what: line }),
+    });
+    this.foldersInBackups = new FoldersInBackups({
+      database,
+      scanner: this.#scanner,
+      onChange: () => latest()?.backupDisks.shared.announce(),
+      onError: (error) => this.#cannotRead(error),
     });
     this.originals = new Originals(this.files, this.#scanner);
     this.originals.onChange(() => onChange('scan'));

@@ -20,7 +20,13 @@ export interface MusicFoldersOptions {
   readonly settings: Pick<Settings, 'changeStart' | 'start'>;
   readonly music: Pick<
     OwnMusic,
-    'applyIgnoreFiles' | 'excludedFolders' | 'folderProblems' | 'heldSongs' | 'setFolders' | 'sharedAs'
+    | 'applyIgnoreFiles'
+    | 'excludedFolders'
+    | 'folderProblems'
+    | 'foldersInBackups'
+    | 'heldSongs'
+    | 'setFolders'
+    | 'sharedAs'
   >;
   readonly onChange: () => void;
 }
@@ -46,7 +52,7 @@ export class MusicFolders {
   }
 
   async list(): Promise<FolderJson[]> {
-    const { folderProblems, excludedFolders, heldSongs } = this.#options.music;
+    const { folderProblems, excludedFolders, heldSongs, foldersInBackups } = this.#options.music;
     const folders = await this.#resolve(this.#paths);
     const innermostFirst = folders.map(({ realPath }) => realPath).sort((a, b) => b.length - a.length);
     const parentOf = (path: string): string | undefined => innermostFirst.find((folder) => isBelow(path, folder));
@@ -60,6 +66,7 @@ export class MusicFolders {
       label: displayPath(path),
       problem: folderProblems.find((problem) => problem.path === realPath)?.reason ?? null,
       leftOut: leftOut.filter(({ parent }) => parent === realPath).map(({ json }) => json),
+      ...(foldersInBackups.has(realPath) && { isInBackup: true }),
       ...(heldIn.includes(realPath) && { heldSongs: heldIn.filter((parent) => parent === realPath).length }),
     }));
   }

@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
+import { hasBackupName, MUSIC } from '../../disks/backup-root.ts';
 import { gateOf } from '../../gate/gates.ts';
 import { isDeadMount, isDiskFault, probe } from '../../gate/presence.ts';
 import { type GuestFiles, withArtistFiles, withInherited } from './artist-files.ts';
@@ -18,7 +19,7 @@ import { areSameRules, everythingBy, type IgnoreFile, ignorerOf, type IgnoreRule
 import { ignoredReason, withoutIgnored } from './ignored.ts';
 import { isBelow } from './is-below.ts';
 import { FolderLister } from './folder-lister.ts';
-import type { LeftOut } from './left-out.ts';
+import { type LeftOut, stampOf } from './left-out.ts';
 
 export type { Problem } from './folder.ts';
 
@@ -97,6 +98,16 @@ function withoutContent(path: string, listing: Listing, exclusion: string | unde
   return { ...listing, ...nothing, leftOut };
 }
 
+/** The listing of a folder that is too deep. It is still walked, because a song that was moved into it wasn't deleted. */
+function tooDeep(path: string, listing: Listing, { isLast }: { readonly isLast: boolean }): Listing {
+  const reason = `is left out because it is more than ${FOLDER_DEPTH_MAX} folders deep`;
+  const leftOut: LeftOut[] = listing.files.length > 0 || isLast ? [{ kind: 'folder', path, reason, stamps: listing.files.map(stampOf) }] : [];
+  return { ...withoutContent(path, listing, undefined), folders: isLast ? [] : listing.folders, leftOut };
+}
+
+/** Ends the walk in a loop that the file system's numbers don't reveal. */
+const WALK_DEPTH_MAX = 4 * FOLDER_DEPTH_MAX;
+
 const ROOT_AWAY = 'is empty; its songs are kept in case its disk is not mounted';
 
 interface Contents {
@@ -112,7 +123,6 @@ interface Sifted {
 }
 
 interface Visit {
-  readonly depth: number;
   /** The folder around it is new or back again, and so is everything in it. */
   readonly isParentNew: boolean;
   readonly isAsked: boolean;
@@ -198,7 +208,7 @@ export class FolderLook {
     } catch (error) {
       return this.#failPlace(root, reasonOf(error));
     }
-    await this.#visit({ path: root, identity, disk: '' }, { depth: 0, isParentNew: false, isAsked, isTreeTop: true });
+    await this.#visit({ path: root, identity, disk: '' }, { isParentNew: false, isAsked, isTreeTop: true });
   }
 
   /** Visits the folder, or the nearest one around it that is what it was: that one tells what became of the folder. */
@@ -209,15 +219,15 @@ export class FolderLook {
     while (path !== root && !(await this.#folders.isUnchanged(path))) path = dirname(path);
     const known = this.#folders.get(path);
     if (path === root || known === undefined) await this.#visitRoot(root, true);
-    else await this.#visit(known, { depth: path.slice(root.length).split(sep).length - 1, isParentNew: false, isAsked: true, isTreeTop: false });
+    else await this.#visit(known, { isParentNew: false, isAsked: true, isTreeTop: false });
   }
 
   /** Lists a folder that is new or back again, or asked for, and the same below it. */
-  async #visit(place: Place, { depth, isParentNew, isAsked, isTreeTop }: Visit): Promise<void> {
+  async #visit(place: Place, { isParentNew, isAsked, isTreeTop }: Visit): Promise<void> {
     const { path, identity } = place;
     // A disk that is mounted again has lost all its watches. It may have other numbers, or the same.
     const isNew = isParentNew || this.#folders.missing.has(path) || this.#folders.get(path)?.identity !== identity;
-    if (!(isNew || isAsked) || this.#listed.has(path) || depth > FOLDER_DEPTH_MAX) return;
+    if (!(isNew || isAsked) || this.#listed.has(path)) return;
     this.#options.closing?.throwIfAborted();
     if (isWithin(path, this.#away)) return;
     this.#listed.add(path);
@@ -234,7 +244,7 @@ export class FolderLook {
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
     this.#problems.push(...listing.loneSheets);
-    const below = { depth: depth + 1, isParentNew: isNew || hasSwitched, isAsked: this.#isFull || hasOtherPictures };
+    const below = { isParentNew: isNew || hasSwitched, isAsked: this.#isFull || hasOtherPictures };
     for (const folder of listing.folders) {
       if (await this.#isElsewhere(folder)) continue;
       const disk = diskOf(folder, place);
@@ -252,11 +262,19 @@ export class FolderLook {
     const ignorer = isNamed ? undefined : ignorerOf(path, ignoreFiles, inherited);
     const isOnlyAWay = nested.length > 0 && (this.#folders.isExcluded(dirname(path)) || isSkippedName(path));
     if (!isNamed && (listing.exclusion !== undefined || isOnlyAWay || (ignorer && !this.#hasHeldSongs(path)))) {
+      // People are pointed at a backup's Music folder, so that its deleted songs stay out.
+      if (hasBackupName(path)) {
+        const reason = nested.includes(join(path, MUSIC)) ? undefined : 'is left out because it is part of a backup';
+        return { isExcluded: true, rules: [], listing: withoutContent(join(path, MUSIC), listing, reason) };
+      }
       const reason = listing.exclusion ?? (ignorer && ignoredReason(path, ignorer));
       return { isExcluded: true, rules: [], listing: withoutContent(path, listing, reason) };
     }
     this.#problems.push(...problemsOf(ignoreFiles));
     const rules = ignorer ? everythingBy(ignorer) : rulesWith(ignoreFiles, inherited);
+    const tops = [...roots, ...nested].filter((top) => isBelow(path, top));
+    const depth = isNamed ? 0 : Math.min(...tops.map((top) => relative(top, path).split(sep).length));
+    if (depth > FOLDER_DEPTH_MAX) return { isExcluded: false, rules, listing: tooDeep(path, listing, { isLast: depth >= WALK_DEPTH_MAX }) };
     const rest = withoutIgnored(path, listing, rules, held);
     const hidden = await hiddenMusicIn(path, listing.hidden, { nested, gates });
     return { isExcluded: false, rules, listing: { ...rest, leftOut: [...rest.leftOut, ...hidden] } };

@@ -52,6 +52,10 @@ export class FolderTree {
     return new Set([...folders, ...albums, ...discs]);
   }
 
+  has(folder: string): boolean {
+    return this.#folders.get(folder) !== undefined;
+  }
+
   foundAs(folder: string): Promise<string | undefined> {
     return this.#stat(folder).then(
       (stats) => this.#folders.ownerOf(identityOf(stats)),

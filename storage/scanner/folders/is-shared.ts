@@ -1,5 +1,6 @@
 // Applies the scanner's rules to a single folder, which need not exist yet.
 import { dirname } from 'node:path';
+import { FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
 import { entriesOf, isSkippedName } from './folder.ts';
 import { type IgnoreRules, ignorerOf, readIgnoreFiles, rulesWith } from './ignore-rules.ts';
 import { exclusionOf } from './left-out.ts';
@@ -12,6 +13,7 @@ export async function isSharedWith(folder: string, { root }: { readonly root: st
     way.unshift(at);
   }
   if (way.length === 0) return true;
+  if (way.length > FOLDER_DEPTH_MAX) return false;
   let rules: IgnoreRules = [];
   for (const at of [root, ...way]) {
     const entries = await entriesOf(at).catch(() => []);

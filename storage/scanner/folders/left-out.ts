@@ -9,7 +9,13 @@ export interface LeftOut {
   readonly path: string;
   /** Continues a sentence that begins with the path. */
   readonly reason: string;
+  /** For a folder that is too deep, the stamps of its files. */
+  readonly stamps?: readonly string[];
 }
+
+/** Stays the same when a file is moved. */
+export const stampOf = ({ sizeBytes, mtimeMs }: { readonly sizeBytes: number; readonly mtimeMs: number }): string =>
+  `${sizeBytes} ${Math.floor(mtimeMs)}`;
 
 /** Case matters, because "The.Band" is an artist. */
 const PROJECTS: ReadonlyMap<string, string> = new Map([

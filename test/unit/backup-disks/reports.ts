@@ -53,6 +53,7 @@ async function laptop(t: Test) {
         recent: { layoutOf: () => layout, includes: () => true },
         seenAt: () => clock.wall(),
       },
+      shared: { sharersOf: () => [] },
       connected: new Map(),
       unusable: new Map(),
     });

@@ -39,6 +39,12 @@ export const backupDisks: Texts['backupDisks'] = {
     `El disco de respaldo ${name} está lleno y necesita ${space} más. Libera espacio o añade un disco más grande.`,
   failing: (name) => `No se puede actualizar el disco de respaldo ${name}.`,
   paused: (name) => `El disco de respaldo ${name} está en pausa y no recibe canciones nuevas.`,
+  shared: (name) =>
+    `La copia de seguridad de ${name} está en pausa porque contiene una carpeta de música. No protege las canciones de esa carpeta.`,
+  cannotPause: (name, computer) =>
+    `La copia de seguridad de ${name} contiene una carpeta de música, y ${computer} usa una versión que puede borrar sus canciones. Actualiza ${computer} antes de vaciar la papelera.`,
+  unshare: (computers) =>
+    `Quita esa carpeta de música en los ajustes de ${computers.join(', ')}. Sus archivos seguirán en el disco. Para conservar sus canciones en tu biblioteca, cópialas antes a otra carpeta de música.`,
   unplugged: (name) => `El disco de respaldo ${name} está desconectado y no recibe canciones nuevas.`,
   overdue: (name) => `Conecta el disco de respaldo ${name}. Lleva tanto tiempo desconectado que ya no cuenta.`,
   connect:

@@ -102,7 +102,10 @@ function absence(text: string, { seenAtMs, onlyThere }: DiskJson): string {
 
 /** A disk in a drawer only needs attention once the house depends on it for something. */
 function diskProblem(disk: DiskJson, hasUnsafeSongs: boolean): Item | undefined {
-  const { name, computer, state } = disk;
+  const { name, computer, state, sharedBy = [] } = disk;
+  if (disk.cannotPause)
+    return { text: backupDisks.cannotPause(name, computer.name), action: advice(backupDisks.unshare(sharedBy)) };
+  if (sharedBy.length > 0) return { text: backupDisks.shared(name), action: advice(backupDisks.unshare(sharedBy)) };
   if (state === 'full') return { text: backupDisks.full(name, size(disk.neededBytes)), action: addDisk(computer) };
   if (state === 'unrecognised') return { text: backupDisks.unrecognised(name), action: addDisk(computer) };
   if (state === 'failing')

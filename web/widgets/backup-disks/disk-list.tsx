@@ -37,7 +37,8 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
   const { name, computer, state, songs, songsLeft, completeAtMs, canUnplug } = disk;
   const isConnected = state !== 'unplugged' && state !== 'overdue';
   const isOurs = state !== 'unrecognised';
-  const canConfirm = isConnected && session.value?.machine && computer.id === status.value?.peer.id;
+  const isShared = Boolean(disk.sharedBy?.length);
+  const canConfirm = !isShared && isConnected && session.value?.machine && computer.id === status.value?.peer.id;
   const facts = [
     isOurs && words.progress(songs, songs + songsLeft),
     state === 'full' && words.needs(size(disk.neededBytes)),
@@ -62,7 +63,12 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
       {isOurs && isConnected && (
         <p class="small">{(canUnplug ? words.canUnplug : words.keepConnected)(computer.name)}</p>
       )}
-      {disk.isSameDisk && (
+      {isShared && (
+        <p class="small setting-fault">
+          {disk.cannotPause ? words.cannotPause(name, computer.name) : words.shared(name)}
+        </p>
+      )}
+      {disk.isSameDisk && !isShared && (
         <p class="small setting-fault">{(disk.mayBeSeparate ? words.cannotTell : words.sameDisk)(name)}</p>
       )}
       {disk.mayBeSeparate && canConfirm && <Button onClick={() => askIfSeparate(disk)}>{words.separate}</Button>}

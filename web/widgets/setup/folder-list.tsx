@@ -12,10 +12,10 @@ import { Meter } from '../../components/forms/meter.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { openFolderPicker } from './folder-picker.tsx';
 
-const remove = ({ path, label }: FolderJson): void =>
+const remove = ({ path, label, isInBackup }: FolderJson): void =>
   askToConfirm({
     title: words.removeTitle,
-    text: words.removeMore(label),
+    text: (isInBackup ? words.removeInBackup : words.removeMore)(label),
     action: words.remove,
     act: () => apiHere('POST /api/folders/remove', { body: { path } }),
   });
@@ -80,6 +80,7 @@ export function FolderList({ children }: { readonly children?: ComponentChildren
               <Icon name="folder" />
               <span class="setting-text">
                 <b dir="auto">{folder.label}</b>
+                {folder.isInBackup && <span class="small soft">{words.inBackup}</span>}
                 {folder.problem !== null && (
                   <span class="small setting-fault">{words.unavailable(folder.problem)}</span>
                 )}

@@ -1,6 +1,7 @@
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { APPLY_IGNORE, heldSongsIn, SHARE_LEFT_OUT } from '../output/left-out.ts';
+import { warnOfLockedPeople } from '../output/locked-people.ts';
 import { statusText } from '../output/status.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
@@ -29,4 +30,5 @@ export async function status({ files, json, ...options }: StatusOptions): Promis
   const addresses = json ? [] : await client.api('GET /api/addresses').catch(() => []);
   const text = json ? JSON.stringify(current) : statusText(current, lookOf(process.stdout), addresses.map(({ url }) => url));
   process.stdout.write(`${text}\n`);
+  if (!json) warnOfLockedPeople(await client.api('GET /api/profiles').catch(() => []));
 }

@@ -5,6 +5,7 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { Passwords } from '../options/passwords.ts';
+import { warnOfLockedPeople } from '../output/locked-people.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
@@ -49,6 +50,7 @@ export async function list({ json, ...options }: UserOptions): Promise<void> {
       `This house is open, so nobody needs a password. To make it private, run: ${program} network close\n`,
     );
   } else process.stdout.write(`Nobody has a password yet. To add the owner, run: ${program} user add NAME --owner\n`);
+  if (!json) warnOfLockedPeople(await client.api('GET /api/profiles'));
 }
 
 function userTable(users: readonly UserJson[]): string {

@@ -63,10 +63,15 @@ const ProfilesSchema = array(
     {
       formerNames: array(text, { description: 'Earlier names, which still mean this person' }),
       wanted: { ...text, description: 'Name that the person chose while someone else took it too' },
+      locked: {
+        ...flag,
+        description:
+          'True if its invitation was used twice, which locks both accounts. Invite or remove the person to clear it.',
+      },
       formerAccount: {
         ...flag,
         description:
-          'True if its account was removed or has expired. A new account with this name inherits its data, including private data.',
+          'True if its account was removed, is locked or has expired. A new account with this name inherits its data, including private data.',
       },
     },
   ),

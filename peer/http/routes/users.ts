@@ -125,9 +125,10 @@ const listed = (people: People): NamedProfile[] =>
 
 export const userHandlers: Handlers<typeof userRoutes> = {
   'GET /api/profiles': ({ core }) =>
-    core.people((people) =>
-      listed(people).map(({ profile, name }) => {
-        const { accounts, profiles } = people;
+    core.people((people) => {
+      const { accounts, profiles } = people;
+      const locked = accounts.lockedProfiles();
+      return listed(people).map(({ profile, name }) => {
         const isFormer = accounts.hadAccount({ profile }) && accounts.named(name) === undefined;
         const formerNames = profiles.namesOf(profile).filter((one) => comparable(one) !== comparable(name));
         const wanted = profiles.wantedBy(profile);
@@ -137,9 +138,10 @@ export const userHandlers: Handlers<typeof userRoutes> = {
           ...(formerNames.length > 0 && { formerNames: [...new Set(formerNames)] }),
           ...(wanted !== undefined && { wanted }),
           ...(isFormer && { formerAccount: true }),
+          ...(locked.has(profile) && { locked: true }),
         };
-      }),
-    ),
+      });
+    }),
 
   'POST /api/profiles/rename': async ({ body: { from, to }, core, access, request }) => {
     const visitor = await access.visitorOf(request);
@@ -242,6 +244,8 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     return written(
       inClosed(core, (people) => {
         if (!manages(visitor, people)) throw forbidden(visitor, people);
+        const profile = people.profiles.idOf(who);
+        if (people.accounts.lockedProfiles().has(profile)) return people.accounts.removeLocked(profile);
         return people.accounts.remove(userNamed(people, who).id);
       }),
     );

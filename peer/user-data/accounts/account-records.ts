@@ -1,6 +1,6 @@
 // The registers of accounts. They exist on closed networks only; on an open one a profile is a name and no secret.
 //
-// `account/<account>`       -> [name, rank, born, created-at wall ms, end wall ms or 0, …]
+// `account/<account>`       -> [name, rank, born, created-at wall ms, end wall ms or 0, invitation or null, …]
 // `password/<account>`      -> [salt and hash 48, name, …]
 // `app/<account>/<app>`     -> [label, sealed password, created-at wall ms, …]: one password for one music app
 // `app-day/<account>/<app>` -> [day of the last use, in days since 1970, …]
@@ -26,6 +26,7 @@ export type AccountId = string & { readonly __brand: 'AccountId' };
 /** A music app's password. */
 export type AppId = string & { readonly __brand: 'AppId' };
 export type LoginId = string & { readonly __brand: 'LoginId' };
+export type InvitationId = string & { readonly __brand: 'InvitationId' };
 
 export type Rank = (typeof RANKS)[number];
 
@@ -38,6 +39,8 @@ export interface AccountRecord {
   readonly createdAt: WallClock;
   /** Time at which a guest's account ends; 0 for one that does not. */
   readonly endsAt: WallClock;
+  /** The invitation that created the account. Releases up to 0.6 don't record it. */
+  readonly invitation?: InvitationId | undefined;
 }
 
 export interface AppRecord {
@@ -76,18 +79,19 @@ export const parserOf =
     return { account: account as string as AccountId, part };
   };
 
-export const encodeAccount = ({ name, rank, born, createdAt, endsAt }: AccountRecord): Value =>
-  encode([name, RANKS.indexOf(rank), born, createdAt, endsAt]);
+export const encodeAccount = ({ name, rank, born, createdAt, endsAt, invitation }: AccountRecord): Value =>
+  encode([name, RANKS.indexOf(rank), born, createdAt, endsAt, invitation ?? null]);
 
 /** @throws PeerError BAD_OPERATION; BAD_USAGE for what is no name */
 export function decodeAccount(value: Value): AccountRecord {
-  const [name, rank, born, createdAt, endsAt] = tuple(value, 5);
+  const [name, rank, born, createdAt, endsAt, invitation] = tuple(value, 5);
   return {
     name: profileNamed(check.text(name, PROFILE_CHARACTERS_MAX)).name,
     rank: RANKS[check.count(rank)] ?? check.fail('a rank'),
     born: check.count(born),
     createdAt: check.count(createdAt),
     endsAt: check.count(endsAt),
+    ...(isHalfId(invitation) && { invitation: invitation as string as InvitationId }),
   };
 }
 

@@ -11,13 +11,14 @@ import {
   decodePassword,
   decodeRemoval,
   decodeResetsOn,
+  type InvitationId,
   type LoginId,
   type AccountKeyParts,
   parseResetKey,
   parserOf,
   RESET_PART,
 } from './account-records.ts';
-import { decodeInvitation, INVITATION_PART, type InvitationId, parseInvitationKey } from './invitation-records.ts';
+import { decodeInvitation, INVITATION_PART, parseInvitationKey } from './invitation-records.ts';
 import { decodeJoinRecord, JOIN_PART, parseJoinKey } from './join-records.ts';
 import { Accounts, type Shown } from './account.ts';
 

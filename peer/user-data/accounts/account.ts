@@ -30,6 +30,7 @@ import {
   encodePassword,
   encodeRemoval,
   encodeResetsOn,
+  type InvitationId,
   type LoginId,
   logoutKey,
   OVER,
@@ -39,8 +40,9 @@ import {
   resetKey,
   type ResetsOn,
 } from './account-records.ts';
-import { type InvitationId, type InvitationRecord } from './invitation-records.ts';
+import type { InvitationRecord } from './invitation-records.ts';
 import { bindingOf, type JoinRecord, newJoinRecord } from './join-records.ts';
+import { lockedAccounts } from './locked-accounts.ts';
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;
@@ -67,6 +69,7 @@ export interface NewAccount {
   readonly rank: Rank;
   readonly password: string;
   readonly endsAt?: WallClock | undefined;
+  readonly invitation?: InvitationId;
   /** Whether an unreachable computer may be creating a namesake. The account then gets a profile of its own, and only
    *  claims the name, so that the two never share any data. */
   readonly mayHaveNamesake?: boolean;
@@ -106,6 +109,8 @@ export interface Shown {
 const nameTaken = (name: string): PeerError =>
   new PeerError('EXISTS', `there is already a person named ${name}; choose another name, or remove them first`);
 
+const noSuchPerson = (): PeerError => new PeerError('NOT_FOUND', 'there is no such person; they may have been removed');
+
 export class Accounts {
   readonly #writer: Writer;
   readonly #shown: () => Shown;
@@ -115,10 +120,21 @@ export class Accounts {
     this.#shown = shown;
   }
 
-  /** Accounts that have not ended, the first one first. */
+  /** Accounts that have neither ended nor been locked, oldest first. Every way of logging in depends on this list. */
   all(): readonly Account[] {
     const now = this.#writer.wall();
-    return this.#everybody().filter(({ endsAt }) => endsAt === 0 || endsAt > now);
+    const locked = lockedAccounts(this.#shown().accounts);
+    return this.#everybody().filter(({ id, endsAt }) => !locked.has(id) && (endsAt === 0 || endsAt > now));
+  }
+
+  /** People who are locked out, until an owner invites them again or removes them. */
+  lockedProfiles(): ReadonlySet<Profile> {
+    const { accounts, removed } = this.#shown();
+    const profiles = new Set(
+      [...lockedAccounts(accounts)].flatMap(([id, profile]) => (removed.has(id) ? [] : profile)),
+    );
+    for (const { profile } of this.all()) profiles.delete(profile);
+    return profiles;
   }
 
   /** Has anybody of this profile an account, or had one that ended or was removed? */
@@ -136,7 +152,7 @@ export class Accounts {
     return { writer: this.#writer, stored: () => this.#shown().invitations };
   }
 
-  /** Accounts that have ended too. */
+  /** Includes accounts that have ended or are locked. */
   #everybody(): readonly Account[] {
     const { accounts: all, removed, successors } = this.#shown();
     const { directory } = this.#writer;
@@ -229,7 +245,7 @@ export class Accounts {
   /** @param admit may refuse the account just before it is written, and returns changes to write with it
    *  @throws PeerError BAD_USAGE, EXISTS */
   async add(
-    { name: typed, rank, password, endsAt = 0, mayHaveNamesake }: NewAccount,
+    { name: typed, rank, password, endsAt = 0, invitation, mayHaveNamesake }: NewAccount,
     admit?: (id: AccountId) => Promise<readonly Change[]>,
   ): Promise<Account> {
     const wanted = profileNamed(typed);
@@ -245,13 +261,13 @@ export class Accounts {
       // Another computer's account may have arrived while the role was being asked.
       await this.#writer.settled();
       this.checkFree(typed);
-      const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt };
+      const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt, invitation };
       return this.#writer.write([
         ...this.#writer.introduce(profileNamed(name)),
         ...(mayHaveNamesake
           ? [aliasChange(profileNamed(name).profile, { name: requested, claimedAt: record.born })]
           : []),
-        ...this.#endedOf(name).map((ended) => this.#removal(ended, name)),
+        ...this.removalsOfUnusable(profileNamed(name).profile),
         { key: accountKey(id), value: encodeAccount(record) },
         { key: passwordKey(id), value: encodePassword({ hash, name }) },
         ...joining,
@@ -282,12 +298,13 @@ export class Accounts {
     return profile === wanted.profile ? wanted.name : (directory.firstNameOf(profile) ?? profile);
   }
 
-  /** Accounts of guests that ended, and would keep the name. */
-  #endedOf(name: string): readonly AccountId[] {
-    const now = this.#writer.wall();
+  /** The changes that remove a profile's expired and locked accounts, which would otherwise keep its name. */
+  removalsOfUnusable(profile: Profile): readonly Change[] {
+    const usable = new Set(this.all().map(({ id }) => id));
+    const locked = lockedAccounts(this.#shown().accounts);
     return this.#everybody()
-      .filter(({ profile, endsAt }) => endsAt !== 0 && endsAt <= now && profile === comparable(name))
-      .map(({ id }) => id);
+      .filter((one) => !usable.has(one.id) && (one.profile === profile || locked.get(one.id) === profile))
+      .map(({ id, name }) => this.#removal(id, name));
   }
 
   /** An account that has the name and is unknown here was made on another machine a moment ago. */
@@ -308,6 +325,14 @@ export class Accounts {
   /** Keeps the person's user data. @throws PeerError NOT_FOUND */
   remove(id: AccountId): Promise<Acknowledgement> {
     return this.#change(id, ({ name }) => [this.#removal(id, name)]);
+  }
+
+  /** Keeps the person's user data. @throws PeerError NOT_FOUND */
+  removeLocked(profile: Profile): Promise<Acknowledgement> {
+    return this.#writer.inTurn('accounts', async () => {
+      if (!this.lockedProfiles().has(profile)) throw noSuchPerson();
+      return this.#writer.write(this.removalsOfUnusable(profile));
+    });
   }
 
   #removal(id: AccountId, name: string): Change {
@@ -385,8 +410,7 @@ export class Accounts {
   #change(id: AccountId, changes: (account: Account) => readonly Change[]): Promise<Acknowledgement> {
     return this.#writer.inTurn('accounts', async () => {
       const account = this.account(id);
-      if (account === undefined)
-        throw new PeerError('NOT_FOUND', 'there is no such person; they may have been removed');
+      if (account === undefined) throw noSuchPerson();
       return this.#writer.write(changes(account));
     });
   }

@@ -12,8 +12,6 @@ import type { WallClock } from '../../../lib/time.ts';
 import { checkProfile, type Profile, profileNamed } from '../base/profile.ts';
 import type { AccountId, AccountKeyParts, Rank } from './account-records.ts';
 
-export type InvitationId = string & { readonly __brand: 'InvitationId' };
-
 export interface InvitationRecord {
   /** The hash of the link's secret, keyed with the network's key. */
   readonly hash: Uint8Array;

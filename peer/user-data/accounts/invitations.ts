@@ -7,15 +7,9 @@ import { hex, randomHalfId } from '../../../lib/ids.ts';
 import { INVITATION_LIFE_MS, INVITATIONS_MAX } from '../../../lib/limits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { encodeResetsOn, type Rank, resetKey } from './account-records.ts';
+import { encodeResetsOn, type InvitationId, type Rank, resetKey } from './account-records.ts';
 import type { Account, Accounts, InvitationStore, StoredInvitation } from './account.ts';
-import {
-  encodeInvitation,
-  INVITATION_HASH_BYTES,
-  type InvitationId,
-  invitationKey,
-  type InvitationRecord,
-} from './invitation-records.ts';
+import { encodeInvitation, INVITATION_HASH_BYTES, invitationKey, type InvitationRecord } from './invitation-records.ts';
 
 export interface Invitation extends StoredInvitation {
   readonly id: InvitationId;
@@ -89,7 +83,12 @@ export class Invitations {
         by: owner.id,
         expiresAt: Math.floor(writer.wall() + INVITATION_LIFE_MS),
       };
-      await writer.write([...replaced.map(deletion), { key: invitationKey(id), value: encodeInvitation(record) }]);
+      await writer.write([
+        // Older releases don't lock accounts, so they would refuse this invitation while those hold the name.
+        ...accounts.removalsOfUnusable(profile),
+        ...replaced.map(deletion),
+        { key: invitationKey(id), value: encodeInvitation(record) },
+      ]);
       await writer.settled();
       return { invitation: { ...record, id, owner, madeOn: writer.self }, secret };
     });
@@ -120,15 +119,11 @@ export class Invitations {
   async accept(secret: string, password: string): Promise<Account> {
     const { writer, accounts } = this.#options;
     const { id, name, rank, days, owner, profile, madeOn } = this.find(secret);
-    // Only one side of a split network has the computer that made the invitation, and only that side gets its profile.
-    const mayHaveNamesake = !writer.isOnline(madeOn);
-    if (mayHaveNamesake && writer.directory.holderOf(profile) !== undefined)
-      throw new PeerError(
-        'ROLE_UNAVAILABLE',
-        'the computer that made this invitation is offline; turn it on, or ask an owner for a new invitation',
-      );
+    // Only one side of a split network has the computer that made the invitation, so elsewhere a new name gets a separate
+    // profile. A name with data must keep its profile, and locked-accounts.ts deals with a second use.
+    const mayHaveNamesake = !writer.isOnline(madeOn) && writer.directory.holderOf(profile) === undefined;
     const endsAt = days === 0 ? 0 : Math.floor(writer.wall() + days * DAY_MS);
-    return accounts.add({ name, rank, password, endsAt, mayHaveNamesake }, async (account) => {
+    return accounts.add({ name, rank, password, endsAt, invitation: id, mayHaveNamesake }, async (account) => {
       if ((await writer.takeName(`invitation ${id}`, account, { isStrict: true })) !== account) throw notValid();
       await writer.settled();
       this.find(secret);

@@ -1,5 +1,12 @@
 // Making a house private, adding its other computer, and inviting a person from a phone.
 import type { Locator, Page } from 'playwright-core';
+import { randomHalfId } from '../../../lib/ids.ts';
+import {
+  type AccountId,
+  type InvitationId,
+  accountKey,
+  encodeAccount,
+} from '../../../peer/user-data/accounts/account-records.ts';
 import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -157,6 +164,28 @@ appTest('an owner invites a person in four taps on a phone, and the link works o
   await page.getByRole('menuitem', { name: 'Revoke invitation' }).tap();
   await button(page, 'More options: Cleo').waitFor({ state: 'detached' });
   t.strictSame((await asMachine(peer, '/api/invitations')).json, []);
+});
+
+appTest('an owner is told that an invitation was used twice, and invites the person again', async (t, watch) => {
+  const peer = await closedPeer(t, { Nora: 'owner' });
+  const page = await watch.open(SMALL_PHONE);
+  await page.goto(peer.httpUrl);
+  await logIn(page, 'Nora');
+  await peer.core.people(async ({ accounts }) => {
+    const ben = { name: 'Ben', rank: 'member', invitation: randomHalfId<InvitationId>() } as const;
+    await accounts.add({ ...ben, password: PASSWORD });
+    // The account that a separated computer created from the same invitation.
+    const value = encodeAccount({ ...ben, born: 1, createdAt: 1, endsAt: 0 });
+    await accounts.invitationStore.writer.write([{ key: accountKey(randomHalfId<AccountId>()), value }]);
+  });
+  const banner = page.getByRole('status').filter({ hasText: 'Ben is locked out' });
+  await banner.getByRole('link').tap();
+  await page.getByText('their invitation was used twice').waitFor();
+  await button(page, 'More options: Ben').tap();
+  await page.getByRole('menuitem', { name: 'Create invitation' }).tap();
+  await button(page.getByRole('dialog'), 'Create invitation').tap();
+  await page.getByText('Ben is locked out').waitFor({ state: 'detached' });
+  t.match((await asMachine(peer, '/api/invitations')).json, [{ name: 'Ben' }]);
 });
 
 appTest('a phone removes a mistyped name in an open house, but not a person with playlists', async (t, watch) => {

@@ -174,7 +174,6 @@ t.test('two people who used one invitation on separated computers keep their own
   };
   await maker.stop();
   await eventually(async () => (await other.core.session()).members.isOnline(maker.core.id), false);
-  t.match((await accept(other, bens)).json.error, { message: /is offline/ }, 'a name that has data must wait');
   await use(other, 'the first Ivy');
   await use(await startPeerOf(t, homes[0]), 'the second Ivy');
 
@@ -186,6 +185,73 @@ t.test('two people who used one invitation on separated computers keep their own
       t.strictSame(json.map(({ name }: { name: string }) => name).sort(), ['His', own]);
     }
   }
+});
+
+t.test('two accounts that got one profile are locked, and a new invitation gets all its data', async (t) => {
+  const homes = [await home(t), await home(t)] as const;
+  const maker = await closedPeer(t, { Anna: 'owner' }, homes[0]);
+  for (const profile of ['Ben', 'Cleo', 'Dora'])
+    await asMachine(maker, '/api/playlists', { profile, name: 'Earlier', visibility: 'private' });
+  const anna = await browserOf(maker, 'Anna');
+  const [bens, cleos, doras] = [
+    await invite(anna, 'Ben', { rank: 'owner' }),
+    await invite(anna, 'Cleo'),
+    await invite(anna, 'Dora'),
+  ];
+  const other = await startPeerOf(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
+  await arrives(other, doras);
+
+  const playlistsOf = async (browser: Browser): Promise<string[]> =>
+    (await browser.ask('/api/playlists')).json.map(({ name }: { name: string }) => name).sort();
+  /** @returns a check of whether this Ben's password, login, music app and right to add a computer work */
+  const use = async (peer: Peer, password: string): Promise<(at: Peer) => Promise<boolean[]>> => {
+    for (const secret of [bens, cleos]) t.equal((await accept(peer, secret, password)).status, 200);
+    const ben = await browserOf(peer, 'Ben', password);
+    t.strictSame(await playlistsOf(ben), ['Earlier']);
+    await ben.ask('/api/playlists', { profile: 'Ben', name: password, visibility: 'private' });
+    const app = (await ben.ask('/api/users/app-password', { user: 'Ben', label: 'Phone' })).json.password;
+    const { token, account } = await peer.core.people((people) => peer.core.logins.logIn(people, 'Ben', password));
+    const waysIn = async ({ httpUrl, core }: Peer): Promise<boolean[]> => [
+      (await new Browser(httpUrl).logIn('Ben', password)) === 200,
+      (await fetch(`${httpUrl}/api/playlists`, { headers: { cookie: `${core.logins.cookieName}=${token}` } })).ok,
+      (await new Browser(httpUrl).ask(`/rest/ping?f=json&apiKey=${app}`)).json['subsonic-response'].status === 'ok',
+      await core.people(({ accounts }) => accounts.joinRecordOf(account.id) !== undefined),
+    ];
+    t.strictSame(await waysIn(peer), [true, true, true, true]);
+    await peer.stop();
+    return waysIn;
+  };
+  await maker.stop();
+  await eventually(async () => (await other.core.session()).members.isOnline(maker.core.id), false);
+  await accept(other, doras);
+  const uses = [await use(other, 'the first Ben'), await use(await startPeerOf(t, homes[0]), 'the second Ben')];
+
+  const [here, there] = await Promise.all([startPeerOf(t, homes[0]), startPeerOf(t, homes[1])]);
+  for (const peer of [here, there]) {
+    await eventually(() => peer.core.people(({ playlists }) => playlists.all().length), 5);
+    t.strictSame(await namesAt(peer, '/api/users'), ['Anna', 'Dora']);
+    for (const waysIn of uses) t.strictSame(await waysIn(peer), [false, false, false, false]);
+  }
+  const warnings = async (...args: string[]): Promise<string> =>
+    (await carryOut({ args: [...args, '--data', homes[0].data], input: '' })).stderr;
+  t.match(await warnings('status'), /Ben is locked out.*user invite/);
+  t.match(await warnings('user', 'list'), /Cleo is locked out/);
+  t.equal((await asMachine(here, '/api/users/add', { name: 'Ben', password: CHOSEN })).status, 403);
+  t.equal((await asMachine(here, '/api/users/remove', { user: 'Cleo' })).status, 403);
+
+  const owner = await browserOf(here, 'Anna');
+  t.equal((await owner.ask('/api/users/remove', { user: 'Cleo' })).status, 200);
+  const again = await invite(owner, 'Ben');
+  t.equal(await warnings('user', 'list'), '');
+  await arrives(there, again);
+  t.equal((await accept(there, again)).status, 200);
+  t.strictSame(await playlistsOf(await browserOf(there, 'Ben', CHOSEN)), [
+    'Earlier',
+    'the first Ben',
+    'the second Ben',
+  ]);
+  t.strictSame(await namesAt(there, '/api/users'), ['Anna', 'Dora', 'Ben']);
+  for (const waysIn of uses) t.strictSame(await waysIn(there), [false, false, false, false]);
 });
 
 t.test('an invitation survives a restart, and stays out of an open house and of a new key', async (t) => {

@@ -11,6 +11,12 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
     trace: { file: 'http/invitations', claim: 'an invitation never opens an account that got its name later' },
   },
   {
+    name: 'invitation-admits-two',
+    why: 'Whoever used an invitation first on a separated computer keeps the private data of the invited person.',
+    patches: [{ file, find: 'invitation: id, ', replace: '' }],
+    trace: { file: 'http/invitations', claim: 'two accounts that got one profile are locked' },
+  },
+  {
     name: 'joins-unseen-house',
     why: 'A computer joins whichever house the code that it is handed belongs to.',
     patches: [{ file: 'peer/http/auth/join-nearby.js', find: ' || storeOf(network) !== networkHash', replace: '' }],

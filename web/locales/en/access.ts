@@ -12,6 +12,7 @@ export const access = {
   indexingMore: 'All your music will appear when this has finished.',
   stillOpen: 'Not all of your computers are private yet.',
   stillOpenMore: (names: string): string => `Anyone on your Wi-Fi can still use ${names}.`,
+  locked: (name: string): string => `${name} is locked out.`,
   whatToDo: 'See what to do',
   nearby: (names: string, count: number): string =>
     plural(count, { one: `${names} is now private.`, other: `${names} are now private.` }),

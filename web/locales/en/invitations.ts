@@ -25,6 +25,8 @@ export const invitations = {
   otherLink: 'A link for when that computer is off',
   unreachable: (computer: string): string => `Other devices can’t reach ${computer}, so this link only opens there.`,
   pending: (day: string): string => `Invitation expires ${day}`,
+  usedTwice:
+    'Locked out because their invitation was used twice. Their data was kept, but someone else may have seen or changed it. Create a new invitation to let them back in.',
   revoke: 'Revoke invitation',
   revoked: (name: string): string => `Revoked the invitation for ${name}`,
   welcome: (name: string): string => `Welcome, ${name}`,

@@ -12,6 +12,7 @@ export const access: Texts['access'] = {
   indexingMore: 'Toda tu música aparecerá cuando termine.',
   stillOpen: 'Aún no son privados todos tus ordenadores.',
   stillOpenMore: (names) => `Cualquiera que se conecte a tu wifi puede seguir usando ${names}.`,
+  locked: (name) => `${name} se ha quedado sin acceso.`,
   whatToDo: 'Ver qué hacer',
   nearby: (names, count) => plural(count, { one: `${names} ahora es privado.`, other: `${names} ahora son privados.` }),
   add: (computer) => `Añadir ${computer}`,

@@ -25,6 +25,8 @@ export const invitations: Texts['invitations'] = {
   otherLink: 'Un enlace para cuando ese ordenador esté apagado',
   unreachable: (computer) => `Los demás dispositivos no llegan a ${computer}, así que este enlace solo se abre allí.`,
   pending: (day) => `La invitación caduca el ${day}`,
+  usedTwice:
+    'Sin acceso porque su invitación se usó dos veces. Sus datos se conservan, pero otra persona puede haberlos visto o cambiado. Crea otra invitación para que vuelva a entrar.',
   revoke: 'Revocar invitación',
   revoked: (name) => `Se ha revocado la invitación de ${name}`,
   welcome: (name) => `Hola, ${name}`,

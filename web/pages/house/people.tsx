@@ -1,7 +1,7 @@
 // The people of the house, with the ways to invite more and to make an open house private.
 import type { ComponentChildren, VNode } from 'preact';
 import type { InvitationJson } from '../../../lib/api/invitations.ts';
-import type { UserJson } from '../../../lib/api/users.ts';
+import type { ProfileJson, UserJson } from '../../../lib/api/users.ts';
 import { codeOf } from '../../../lib/errors.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { api } from '../../api/client.ts';
@@ -63,7 +63,7 @@ function AppsSheet({ id, name }: Pick<UserJson, 'id' | 'name'>): VNode {
   );
 }
 
-const askToRemove = ({ id, name }: UserJson): void =>
+const askToRemove = ({ id, name }: Pick<UserJson, 'id' | 'name'>): void =>
   askToConfirm({
     title: words.removeAsk(name),
     text: words.removeMore(name),
@@ -109,6 +109,12 @@ function namesBesides(known: readonly { readonly name: string }[]): string[] {
   return profiles.value.map(({ name }) => name).filter((name) => !taken.has(comparable(name)));
 }
 
+const inviteItem = (name: string): MenuItem => ({
+  icon: 'link',
+  text: invitations.create,
+  act: () => openInvite(name),
+});
+
 /** People from before the house became private, and those who were removed. */
 const WithoutPassword = ({ names }: { readonly names: readonly string[] }): VNode | null =>
   names.length === 0 ? null : (
@@ -116,7 +122,7 @@ const WithoutPassword = ({ names }: { readonly names: readonly string[] }): VNod
       <summary>{words.former(names.length)}</summary>
       <ul>
         {names.map((name) => (
-          <Row key={name} name={name} menu={[{ icon: 'link', text: invitations.create, act: () => openInvite(name) }]}>
+          <Row key={name} name={name} menu={[inviteItem(name)]}>
             {words.formerMore}
           </Row>
         ))}
@@ -177,12 +183,22 @@ function OpenHouse(): VNode {
   );
 }
 
+const LockedOut = ({ id, name }: ProfileJson): VNode => (
+  <Row
+    name={name}
+    menu={[inviteItem(name), { icon: 'close', text: words.remove(name), act: () => askToRemove({ id, name }) }]}
+  >
+    {invitations.usedTwice}
+  </Row>
+);
+
 function PrivateHouse(): VNode | null {
   const { all, me, isManager, error } = useUsers();
   const isOwner = me?.rank === 'owner';
   const pending = useQuery('GET /api/invitations', isOwner ? {} : null, ['accounts', 'profiles']).value.value ?? [];
   if (all === undefined) return error === undefined ? null : <LoadError error={error} />;
   const needsOwner = isManager && !isOwner;
+  const locked = profiles.value.filter((one) => one.locked);
   return (
     <>
       {needsOwner && (
@@ -200,11 +216,12 @@ function PrivateHouse(): VNode | null {
             {rankOf(user)} {user === me && words.thatsYou} {user.wanted !== undefined && words.wanted(user.wanted)}
           </Row>
         ))}
+        {isOwner && locked.map(({ id, name }) => <LockedOut key={id} id={id} name={name} />)}
         {pending.map((invitation) => (
           <Invited key={invitation.id} invitation={invitation} />
         ))}
       </ul>
-      {isOwner && <WithoutPassword names={namesBesides([...all, ...pending])} />}
+      {isOwner && <WithoutPassword names={namesBesides([...all, ...locked, ...pending])} />}
     </>
   );
 }

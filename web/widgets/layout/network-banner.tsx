@@ -1,7 +1,7 @@
 // A notice above every page when the network is more open, or less open, than its people would expect.
 import type { ComponentChildren, VNode } from 'preact';
 import { command } from '../../../lib/system/command.ts';
-import { isGuest, session } from '../../api/session.ts';
+import { isGuest, profiles, session } from '../../api/session.ts';
 import { privateNearby, status } from '../../api/status.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { showError } from '../../components/toast.tsx';
@@ -28,6 +28,7 @@ export function NetworkBanner(): VNode | null {
   const { network, peer: own } = status.value;
   const stillOpen = joiningComputers(status.value).filter(({ state }) => state === 'open');
   const nearby = privateNearby.value;
+  const locked = session.value?.user?.rank === 'owner' ? profiles.value.filter((one) => one.locked) : [];
   const hasOwnNotice = isFirstRun.value && path === '/';
   const join = (): void => void sheets().then(({ openJoinNearby }) => openJoinNearby(nearby), showError);
   return (
@@ -49,6 +50,11 @@ export function NetworkBanner(): VNode | null {
           {session.value?.owner && <SettingsLink section="people" text={words.whatToDo} />}
         </Banner>
       )}
+      {locked.map(({ id, name }) => (
+        <Banner key={id} title={words.locked(name)}>
+          <SettingsLink section="people" text={words.whatToDo} />
+        </Banner>
+      ))}
       {nearby.length > 0 && !hasOwnNotice && (
         <Banner title={words.nearby(namesOf(nearby), nearby.length)}>
           {session.value?.machine ? (

@@ -1,0 +1,11 @@
+// Tells owners about people who are locked out because their invitation was used twice.
+import type { ProfileJson } from '../../lib/api/users.ts';
+import { program } from '../program.ts';
+import { printable } from './text.ts';
+
+export function warnOfLockedPeople(profiles: readonly ProfileJson[]): void {
+  for (const { name } of profiles.filter(({ locked }) => locked))
+    process.stderr.write(
+      `Warning: ${printable(name)} is locked out, because their invitation was used twice. Their data was kept, but someone else may have seen or changed it. To invite them again, run: ${program} user invite NAME --as OWNER\n`,
+    );
+}

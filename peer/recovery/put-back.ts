@@ -94,7 +94,9 @@ export class PutBack {
     for (const { id, computer } of await this.#host.uploads.trashed.list()) assign(id, computer);
     for (const { id } of trash.songs.filter((song) => wanted.has(song.id))) {
       const deletions = (await catalog.holdingsOf(id))
-        .flatMap(({ origin, description: { goneAtMs } }) => (goneAtMs === undefined ? [] : { origin, goneAtMs }))
+        .flatMap(({ origin, description: { goneAtMs, hasGrown } }) =>
+          goneAtMs === undefined || hasGrown ? [] : { origin, goneAtMs },
+        )
         .sort((a, b) => b.goneAtMs - a.goneAtMs);
       const last = deletions.filter(({ goneAtMs }) => (deletions[0]?.goneAtMs ?? 0) - goneAtMs <= SAME_DELETION_MS);
       const chosen = last.find(({ origin }) => origin === this.#host.id || members.isOnline(origin)) ?? last[0];

@@ -10,6 +10,8 @@
 // has the same audio, or if a new file with that audio is found by a scan that began no more than a minute after the
 // deletion. In the second case, the record exists until the new file has been read.
 //
+// The record of a file that grew names the longer song, and doesn't count as a deletion.
+//
 // After a downgrade, release 0.2 leaves its own records and cue tracks untouched, even if the file is deleted later,
 // and release 0.1 removes them.
 import { PeerError } from '../../lib/errors.ts';

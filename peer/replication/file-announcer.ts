@@ -3,6 +3,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { mostComplete, hasTitleTag } from '../../storage/library/completeness.ts';
+import { cueTrackId } from '../../storage/library/entries.ts';
 import type { KnownFile, LossCause } from '../../storage/scanner/known-files.ts';
 import type { OwnRegisters } from './own-registers.ts';
 import { RecentLosses } from './recent-losses.ts';
@@ -52,6 +53,11 @@ export class FileAnnouncer {
       registers.lostTracks(announced, remaining.tracks.length);
     } else if (shared?.whole.song === old.song) {
       registers.replaced(announced, shared.tracks.length, { isWiped: hasTitleTag(old) && !hasTitleTag(shared.whole) });
+    } else if (current && cause.hasGrown) {
+      this.#losses.forget(old);
+      registers.grew(old, current.song);
+      for (const [i, track] of before?.cue?.tracks.entries() ?? [])
+        registers.grew(track, cueTrackId(current.song, i + 1));
     } else {
       this.#losses.add(old, cueTracks);
       await registers.lost(old, cueTracks, cause);

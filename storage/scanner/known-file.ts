@@ -31,6 +31,8 @@ export interface KnownFile {
   readonly isDamaged?: boolean;
   /** Identifies the audio of a file whose payload includes its tags. See kept-ids.ts. */
   readonly audioHash?: string;
+  /** The first frame of an MP3 whose encoder hasn't finished. It has no audio, and may change as the file grows. */
+  readonly blankFrame?: Uint8Array;
 }
 
 export interface FileWrite {

@@ -7,7 +7,7 @@ import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { companionsOf } from '../../lib/music/sidecars.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
-import { isOriginal } from '../files/verify-original.ts';
+import { isOriginal, type Original } from '../files/verify-original.ts';
 import { otherArtists } from '../library/names.ts';
 import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
@@ -16,6 +16,7 @@ import { recordToKeep } from './damage.ts';
 import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { formerIdsOf } from './former-ids.ts';
+import { hasGrown } from './growth.ts';
 import { heirsOf, withHistoryOfHeir } from './heirs.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
@@ -33,13 +34,15 @@ export interface LossCause {
   readonly isLeftOut?: boolean;
   /** The file still exists, in a backup or in a folder that is too deep, and must stay out of the trash. */
   readonly isKept?: boolean;
+  /** The file was not deleted, but has grown into a longer song. */
+  readonly hasGrown?: boolean;
 }
 
 export interface FileListener {
   /** Called for a new song, after it has been stored. Not called for files that the store had at startup. */
   onFound(file: KnownFile, manifest: Uint8Array): void | Promise<void>;
   /** Called when a file's tags, audio, cue tracks or path change. `manifest` is null if the audio wasn't reread. */
-  onChanged(before: KnownFile, after: KnownFile, manifest: Uint8Array | null): void | Promise<void>;
+  onChanged(before: KnownFile, after: KnownFile, manifest: Uint8Array | null, cause?: LossCause): void | Promise<void>;
   /** Called when a file is deleted or is no longer a song, after the store has been updated. */
   onLost(file: KnownFile, cause?: LossCause): void | Promise<void>;
 }
@@ -84,6 +87,9 @@ function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
   return these.length === those.length && these.every((one, i) => isSameDescription(one, those[i] as FileDescription));
 }
 
+/** Identifies a file across a rename. An inode alone may be reused as soon as its file is deleted. */
+const identityOf = ({ inode, description }: KnownFile): string => `${inode} ${description?.details.addedMs}`;
+
 const NO_CHANGE: Plan = { writes: [] };
 
 export class KnownFiles {
@@ -96,6 +102,8 @@ export class KnownFiles {
   readonly #options: KnownFilesOptions;
   /** Recently deleted songs. Some taggers rename a file by rewriting it, and its history must carry over. */
   readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
+  /** Recently deleted files by `identityOf`. A download that is finished and renamed in one go looks like a new file. */
+  readonly #lostFiles = new LRUCache<string, Original>({ max: LOST_FILES_REMEMBERED_MAX });
   readonly #changes: ChangeBatches;
 
   constructor(options: KnownFilesOptions) {
@@ -207,10 +215,11 @@ export class KnownFiles {
       this.#lost.set(before.description.song, before.description);
       await this.#options.listener.onLost(before, cause);
     };
-    this.#changes.add({
-      paths: [path],
-      plan: (before) => (before ? { writes: [{ path }], announce: () => announce(before) } : NO_CHANGE),
-    });
+    const plan = (before: KnownFile | undefined): Plan => {
+      if (isOriginal(before)) this.#lostFiles.set(identityOf(before), before);
+      return before ? { writes: [{ path }], announce: () => announce(before) } : NO_CHANGE;
+    };
+    this.#changes.add({ paths: [path], plan });
   }
 
   move(from: string, { path, disk }: SeenFile): void {
@@ -238,12 +247,20 @@ export class KnownFiles {
     const plan = async (before: KnownFile | undefined): Promise<Plan> => {
       const { store } = this.#options;
       const file = await withKeptId(isOriginal(before) ? found : await this.#dated(found), before, this.#options);
+      // Growth is checked first, because `recordToKeep` discards the scan if the file has changed again meanwhile.
+      const fragment = await this.#fragmentOf(file, before);
       const kept = !isAccepted && isOriginal(before) && (await recordToKeep({ before, after: file, manifest, store }));
-      if (!kept) return this.#record(before, file, manifest);
+      if (!kept) return this.#record(fragment ?? before, file, manifest, fragment && { hasGrown: true });
       if (this.index.get(file.path)) this.#remember(kept);
       return { writes: [{ path: file.path, file: kept }] };
     };
     this.#changes.add({ paths: [found.path], song: found.audioHash ?? found.description?.song, plan });
+  }
+
+  /** The earlier record of a file, if it has grown since. */
+  async #fragmentOf(after: KnownFile, atSamePath: KnownFile | undefined): Promise<Original | undefined> {
+    const before = atSamePath ?? this.#lostFiles.get(identityOf(after));
+    return isOriginal(before) && isOriginal(after) && (await hasGrown({ before, after })) ? before : undefined;
   }
 
   async #dated(file: KnownFile): Promise<KnownFile> {
@@ -254,20 +271,25 @@ export class KnownFiles {
     return { ...file, description: dated(description), ...(cue && { cue: { ...cue, tracks: cue.tracks.map(dated) } }) };
   }
 
-  #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null): Plan {
+  #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null, cause?: LossCause): Plan {
     const description = before ? before.description : file.description && this.#lost.get(file.description.song);
     const after = withHistory(file, description, before?.cue);
     return {
       writes: [{ path: file.path, file: after, manifest }],
-      announce: () => this.#announce(before, after, manifest),
+      announce: () => this.#announce(before, after, manifest, cause),
     };
   }
 
-  async #announce(before: KnownFile | undefined, after: KnownFile, manifest: Uint8Array | null): Promise<void> {
+  async #announce(
+    before: KnownFile | undefined,
+    after: KnownFile,
+    manifest: Uint8Array | null,
+    cause?: LossCause,
+  ): Promise<void> {
     const { listener } = this.#options;
     if (before?.description) {
       if (!after.description) await listener.onLost(before);
-      else if (!isDescribedAlike(before, after)) await listener.onChanged(before, after, manifest);
+      else if (!isDescribedAlike(before, after)) await listener.onChanged(before, after, manifest, cause);
     } else if (after.description && manifest) await listener.onFound(after, manifest);
   }
 

@@ -26,6 +26,7 @@ import { knownHashes, type OpenFile } from './known-hashes.ts';
 import { findLayout } from './formats/layout.ts';
 import { oggStreamAt } from './formats/layout-ogg.ts';
 import { leadingTags } from './formats/layout-tags.ts';
+import { blankFrameAt } from './formats/mpeg-frames.ts';
 import { video } from './formats/refusals.ts';
 import { refuseUnsupported } from './formats/unsupported.ts';
 import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
@@ -35,7 +36,7 @@ import { lyricsInTags } from './tags/tag-lyrics.ts';
 import { saySomething, tagsOf, TagTexts } from './tags/tags.ts';
 import { dolbyChannels } from './formats/layout-mp4.ts';
 
-export interface ScannedFile extends Pick<KnownFile, 'guestStamp' | 'refusedPictures'> {
+export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp' | 'refusedPictures'> {
   readonly description: FileDescription;
   /** Null where it is that of the description that was known. */
   readonly manifest: Uint8Array | null;
@@ -127,12 +128,14 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   const cover = await facts.covers.coverOf(path, coversIn(parsed), refused);
   const beside = { cover, lyricsFile: await facts.lyricsFor(path) };
   const { codec, extensions: [suffix] } = formatOf(layout.container, file.stream?.codec ?? codecOf(parsed));
+  const blankFrame = layout.container === 'mp3' && blankFrameAt(source, start);
   const scanned: ScannedFile = {
     manifest: hashes.manifest ?? null,
     sizeBytes: before.size,
     mtimeMs: before.mtimeMs,
     inode: before.ino,
     ...(hashes.audioHash && { audioHash: hashes.audioHash }),
+    ...(blankFrame && { blankFrame }),
     description: {
       song,
       file: fileIdOf({ prefixHash, payload, suffixHash }),

@@ -41,7 +41,12 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
     mtimeMs,
     inode,
     problem ?? encodePictureNotes(file),
-    description && [idToBytes(description.song), idToBytes(description.file), encodeHolding(description)],
+    description && [
+      idToBytes(description.song),
+      idToBytes(description.file),
+      encodeHolding(description),
+      ...(file.blankFrame ? [file.blankFrame] : []),
+    ],
     ctimeMs,
     file.readAs,
     file.disk,
@@ -75,6 +80,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
   );
   const [sheetStamp, hasCue, isDamaged, companionStamp, audioHash] = later;
   const description = described === null ? null : decodeDescription(described);
+  const blankFrame = description && check.list(described)[3];
   const file = {
     path,
     sizeBytes: check.count(sizeBytes),
@@ -90,6 +96,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
     ...(typeof companionStamp === 'number' && { companionStamp }),
     ...(isDamaged === true && { isDamaged }),
     ...(audioHash !== undefined && { audioHash: check.id<string>(audioHash) }),
+    ...(blankFrame instanceof Uint8Array && { blankFrame }),
   };
   return { file, hasCue: hasCue === true };
 }

@@ -164,8 +164,11 @@ export class OutdatedCopies {
     // Without an entry, the song was deleted and its record is still to come.
     if (!withdrawn || !entry || this.#awaitsDisk(withdrawn)) return undefined;
     const live = library.holders.filesOf(song).map(({ description }) => description);
-    const described = [...live, ...library.holders.deletedFilesOf(song)];
+    const gone = library.holders.deletedFilesOf(song);
+    const described = [...live, ...gone];
+    const hasGrown = live.length === 0 && gone.every(({ grewInto }) => grewInto);
     const isOutdated =
+      !hasGrown &&
       cache.filesOf(withdrawn.payload).includes(withdrawn.file) &&
       !described.some(({ file, payload }) => cache.filesOf(payload).includes(file));
     const isInReach = entry.exists && entry.holders.owners.length > 0 && members.isOnline(withdrawn.owner);

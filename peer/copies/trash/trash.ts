@@ -10,7 +10,7 @@ import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Holding } from '../../../storage/library/song-view.ts';
-import type { HeldFile } from '../../../storage/library/table/holder-table.ts';
+import type { GoneFile, HeldFile } from '../../../storage/library/table/holder-table.ts';
 import type { DeletionTime, SeenDeletions } from '../../../storage/stores/seen-deletions.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change, RegisterChange } from '../../replication/transaction.ts';
@@ -55,7 +55,7 @@ export interface TrashOptions extends EmptyingsOptions {
   readonly onError: (error: unknown) => void;
 }
 
-type DeletedFile = HeldFile & Deletion;
+type DeletedFile = GoneFile & Deletion;
 
 /** Fewer songs than a short album are probably deliberate. */
 const MASS_DELETION_SONGS = 5;
@@ -173,8 +173,9 @@ export class Trash {
       .sort((a, b) => b.deletedAtMs - a.deletedAtMs || (a.id < b.id ? -1 : 1));
   }
 
-  /** Whether a deleted file has neither expired nor been emptied. */
+  /** Whether a deleted file has neither expired nor been emptied. A file that only grew is never in the trash. */
   isRestorable(file: DeletedFile): boolean {
+    if (file.grewInto) return false;
     return this.#timeOf(file).ageMs < TRASH_KEPT_MS && !this.#emptyings.has(file);
   }
 

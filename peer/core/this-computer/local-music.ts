@@ -118,7 +118,7 @@ export class OwnMusic implements MachineMusic {
       songInLibrary: (payload) => latest()?.catalog.audiosOf(payload)[0],
       dateAdded: (path, file) => dates.of(path, file),
       onFound: (file) => this.#share({ after: file }),
-      onChanged: (before, after) => this.#share({ before, after }),
+      onChanged: (before, after, _manifest, cause) => this.#share({ before, after, ...cause }),
       onLost: (file, cause) =>
         this.#share({ before: file, ...(this.foldersInBackups.stillHas(file.path, cause) ? { isKept: true } : cause) }),
       onEntrance: (folder) => this.foldersInBackups.check(folder),

@@ -13,6 +13,12 @@ import type { WallClock } from '../../../lib/time.ts';
 
 export type HeldFile = Pick<FileDescription, 'file' | 'payload' | 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>;
 
+export interface GoneFile extends HeldFile {
+  readonly goneAtMs: WallClock;
+  /** Set if the file wasn't deleted, but grew into this longer song. */
+  readonly grewInto?: SongId;
+}
+
 /** Ids take four cells, and `payloadBytes` two. `part` is twice the cue track's index, plus 1 for a deleted file. */
 const HOLDING = {
   audio: 0,
@@ -44,6 +50,7 @@ export class HolderTable {
   readonly #copiesByPayload = new RowIndex((row) => this.#copies.get(row, COPY.payload) || 1);
   /** When each deleted file was deleted, by its row. */
   #goneAt = new Map<number, WallClock>();
+  #grewInto = new Map<number, SongId>();
   /** Machines that will not return. They hold nothing, but what they said about a file is still true. */
   forgotten: readonly PeerId[] = [];
   readonly unreadable = new UnreadableTable();
@@ -53,6 +60,7 @@ export class HolderTable {
     for (const row of this.#holdingRows(audio)) {
       for (const index of [this.#byAudio, this.#byPayload]) index.remove(row);
       this.#goneAt.delete(row);
+      this.#grewInto.delete(row);
       cells.removeRow(row);
     }
     for (const { origin, description } of holdings) {
@@ -68,6 +76,7 @@ export class HolderTable {
       cells.set(row, HOLDING.payloadBytes + 1, Math.floor(description.payloadBytes / 2 ** 32));
       for (const index of [this.#byAudio, this.#byPayload]) index.add(row);
       if (description.goneAtMs !== undefined && !description.excerpt) this.#goneAt.set(row, description.goneAtMs);
+      if (description.hasGrown && description.successor) this.#grewInto.set(row, description.successor);
     }
   }
 
@@ -92,11 +101,12 @@ export class HolderTable {
   }
 
   /** The deleted files of an audio, as often as their deletion was recorded. */
-  deletedFilesOf(audio: SongId): (HeldFile & { readonly goneAtMs: WallClock })[] {
+  deletedFilesOf(audio: SongId): GoneFile[] {
     if (this.#goneAt.size === 0) return [];
     return this.#holdingRows(audio).flatMap((row) => {
       const goneAtMs = this.#goneAt.get(row);
-      return goneAtMs === undefined ? [] : { ...this.#fileAt(row, audio), goneAtMs };
+      const grewInto = this.#grewInto.get(row);
+      return goneAtMs === undefined ? [] : { ...this.#fileAt(row, audio), goneAtMs, ...(grewInto && { grewInto }) };
     });
   }
 
@@ -188,6 +198,7 @@ export class HolderTable {
     for (const part of [...parts, this.unreadable]) part.persist(archive);
     this.forgotten = archive.value(this.forgotten);
     this.#goneAt = new Map(archive.value([...this.#goneAt]));
+    this.#grewInto = new Map(archive.value([...this.#grewInto]));
   }
 
   #fileAt(row: number, audio: SongId): HeldFile {

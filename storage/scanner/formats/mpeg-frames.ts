@@ -45,6 +45,14 @@ export function parseFrame(bytes: Buffer, at: number): Frame | undefined {
   return { kind: 'mp3', layer, bytes: length, samples, samplesPerSecond };
 }
 
+/** An encoder reserves the first frame for the song's length, and fills it in last. Until then, LAME leaves it empty, and
+ *  ffmpeg leaves its number of frames at 0. @returns the frame, if it is still blank */
+export function blankFrameAt(source: ByteSource, at: number): Uint8Array | undefined {
+  const frame = source.read(at, parseFrame(source.read(at, FRAME_HEADER_BYTES), 0)?.bytes ?? 0);
+  const isBlank = /^\0+($|(Xing|Info).{4}\0{4})/s.test(frame.toString('latin1', FRAME_HEADER_BYTES));
+  return isBlank ? Uint8Array.from(frame) : undefined;
+}
+
 const alike = (a: Frame, b: Frame): boolean => a.kind === b.kind && a.layer === b.layer && a.samplesPerSecond === b.samplesPerSecond;
 
 /** How many frames follow each other from `at`, up to three; a chain that reaches `end` has held out. */

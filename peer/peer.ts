@@ -121,7 +121,7 @@ export class Peer {
       onChange: (what) => this.core.emit(what),
     });
     this.#resources.add(() => music.close());
-    const leftBehind = new LeftBehind(music.caches, music.files, music.originals);
+    const leftBehind = new LeftBehind(music.caches, music.files, music);
     const migration = new NetworkMigration({ settings, former, caches: music.caches, leftBehind, log });
     const current = new CurrentNetwork(machine.network, {
       settings,

@@ -13,6 +13,7 @@ import { diskAway, firstToRead, diskSource, type Race } from './files/first-to-r
 import { open } from './gate/fs.ts';
 import { type OpenFiles, readAt } from './open-files.ts';
 import { isDiskToBlame } from './files/read-failure.ts';
+import { isReadError } from './files/verify-original.ts';
 
 /** A file of one's own as the last scan saw it. */
 export interface StoredFile {
@@ -36,8 +37,8 @@ export interface LocalIndex {
 }
 
 /** A file is not what the scan saw: gone, changed or unreadable; or with other bytes, of which its size and time say nothing.
- *  `away`: its whole music folder fails, which says nothing about the file. */
-export type FileChange = 'seen' | 'unseen' | 'away';
+ *  `away`: its whole music folder fails, which says nothing about the file. `read-error`: it may have a bad sector. */
+export type FileChange = 'read-error' | 'seen' | 'unseen' | 'away';
 
 /** The bytes of a file before its payload, or after it. */
 export type Edge = 'prefix' | 'suffix';
@@ -122,7 +123,8 @@ export class LocalFiles {
         if (bytes !== null) return bytes;
       } catch (error) {
         cause = error;
-        change = (await isDiskToBlame(file.path, error)) ? 'away' : 'seen';
+        if (await isDiskToBlame(file.path, error)) change = 'away';
+        else change = isReadError(error) ? 'read-error' : 'seen';
       }
       this.#onChanged(file.path, change);
       if (change === 'away') throw diskAway(cause);

@@ -3,6 +3,7 @@
 //
 //     holding/unreadable/<group>   -> [marks, 8 bytes each]
 //     holding/unreadable/folders   -> [[name of a folder, …]]
+//     holding/unreadable/suspect   -> [a mark of zeros], while it checks all of its files after new damage
 //
 // A group is the first three digits of a song's id, so a disk of any size takes at most 4,096 registers.
 //
@@ -17,6 +18,7 @@ const check = checker('BAD_MESSAGE');
 
 export const UNREADABLE_PREFIX = 'holding/unreadable/';
 export const UNREADABLE_FOLDERS_KEY = 'holding/unreadable/folders';
+export const SUSPECT_KEY = 'holding/unreadable/suspect';
 
 /** Four times the size of a group in the largest library, and still within VALUE_BYTES_MAX. */
 const MARKS_MAX = 1_000;
@@ -33,6 +35,9 @@ export const unreadableKey = (song: SongId): string => UNREADABLE_PREFIX + song.
 
 export const encodeMarks = (marks: readonly string[]): Value =>
   encode([Buffer.from(marks.toSorted().slice(0, MARKS_MAX).join(''), 'hex')]);
+
+/** It looks like a group, so that it is also in a snapshot of the library that release 0.6 saved. */
+export const SUSPECT_VALUE: Value = encodeMarks(['0'.repeat(16)]);
 
 export function encodeFolderNames(names: readonly string[]): Value {
   const shortened = names.map((name) => [...name.toWellFormed()].slice(0, UNREADABLE_FOLDER_CHARACTERS_MAX).join(''));

@@ -10,7 +10,7 @@ import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Log, Trouble } from '../../lib/log.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
-import { UNREADABLE_FOLDERS_KEY } from '../../lib/protocol/unreadable.ts';
+import { SUSPECT_KEY, UNREADABLE_FOLDERS_KEY } from '../../lib/protocol/unreadable.ts';
 import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/protocol/setting.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
@@ -251,11 +251,11 @@ export class Copies {
     });
     this.eviction = new Eviction({
       ...options,
-      house: { isDistant: machines.isDistant, isExpected: machines.isExpected, self, wanted, keepsLastCopies, present: options.places.present },
+      house: { isDistant: machines.isDistant, isExpected: machines.isExpected, self, wanted, keepsLastCopies, isSuspect: this.#isSuspect, present: options.places.present },
       subnet: this.#subnet,
       keeping: this.keeping,
       isPinned: (payload, song = this.keeping.songOf(payload)) => this.pins.has(payload) || this.offline.keeps(song),
-      mayLackOriginals: () => machine.folderMissing() === true || options.ownRegisters.leaving,
+      mayLackOriginals: () => machine.folderMissing() === true || options.ownRegisters.leaving || this.#isSuspect(self),
     });
     const planning = {
       clock,
@@ -282,6 +282,7 @@ export class Copies {
     });
     replica.listen({ changed: (_, winners) => this.#refresh(winners) });
     replica.listen({ prefix: COPIES_SETTING, changed: () => this.#readSetting() });
+    replica.listen({ prefix: SUSPECT_KEY, changed: () => void catalog.settled().then(() => this.#stopped || this.resized()) });
     members.on('online', (peer) => this.#came(peer));
     members.on('offline', (peer) => this.#went(peer));
     members.on('moved', (peer) => this.#moved(peer));
@@ -366,6 +367,8 @@ export class Copies {
       ],
     ]);
   }
+
+  readonly #isSuspect = (peer: PeerId): boolean => this.#options.catalog.current?.holders.unreadable.isSuspect(peer) ?? true;
 
   /** A download only leaves this home for a pin, the off-site backup, a full copy, or `leave`. */
   readonly #reachOf = (song: Song, payload: PayloadId): Reach => {
@@ -694,7 +697,7 @@ export class Copies {
     const { online, ask } = this.#options.members;
     const others = [...online()].filter(this.machines.stays);
     const rooms = await Promise.all(others.map((peer) => roomOf(peer, { ask, answerMs: CONFIRM_MS })));
-    return others.filter((_, i) => rooms[i]?.missing === false);
+    return others.filter((peer, i) => rooms[i]?.missing === false && !this.#isSuspect(peer));
   }
 
   /** Are the music folders of this machine still being read? A machine that is away reads nothing. @returns undefined where it does not say */

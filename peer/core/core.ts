@@ -233,6 +233,8 @@ export class Core {
       clock,
       tasks,
       store: new ProgressStore(machine.database),
+      suspicion: music.suspicion,
+      ready: () => music.firstScan,
       isOn: () => this.#verifies,
       busyWith: () => (music.scanning() ? 'scan' : music.isPlaying() ? 'music' : undefined),
       isOnBattery: options.isOnBattery,

@@ -13,7 +13,7 @@ export const DELAY_MS: Millis = 20 * 60_000;
 /** Timers pause while a computer sleeps, so the date is checked this often. */
 export const IDLE_MS: Millis = 6 * 3_600_000;
 /** 8 MB/s is a small part of what a hard disk can read, and covers a terabyte in 35 hours. */
-const BYTES_PER_MS = 8_000;
+export const BYTES_PER_MS = 8_000;
 /** Asking for the power source starts a program on some systems. */
 const BATTERY_MS: Millis = 60_000;
 /** A disk that is away gets an hour to return. Then its files are skipped, so that the others are still checked. */

@@ -41,17 +41,18 @@ export class ProgressStore {
 
   /** Not synced: after a power cut, a few files are verified twice. */
   save({ finished, current }: Progress): Promise<void> {
-    const nameOf = (item: Item): string => (item.kind === 'original' ? item.path : item.payload);
     const row = encode([
       finished ? [finished.atMs, finished.skipped] : null,
-      current ? [current.last.kind, nameOf(current.last), current.skipped] : null,
+      current ? [...encodeItem(current.last), current.skipped] : null,
     ]);
     return written(this.#database, () => this.#rows.put(KEY, row));
   }
 }
 
+export const decodeRow = (row: Uint8Array): unknown => decode(row, { bytesMax: 4 * VALUE_BYTES_MAX, code: 'BAD_FILE' });
+
 function decodeProgress(row: Uint8Array): Progress {
-  const [finished, current] = check.list(decode(row, { bytesMax: 4 * VALUE_BYTES_MAX, code: 'BAD_FILE' }), 2);
+  const [finished, current] = check.list(decodeRow(row), 2);
   return {
     finished: finished === null ? undefined : decodeFinished(check.list(finished, 2)),
     current: current === null ? undefined : decodeCurrent(check.list(current, 3)),
@@ -64,7 +65,12 @@ const decodeFinished = ([atMs, skipped]: readonly unknown[]): Progress['finished
 });
 
 function decodeCurrent([kind, value, skipped]: readonly unknown[]): Progress['current'] {
+  return { last: decodeItem([kind, value]), skipped: check.count(skipped) };
+}
+
+export const encodeItem = (item: Item): string[] => [item.kind, item.kind === 'original' ? item.path : item.payload];
+
+export function decodeItem([kind, value]: readonly unknown[]): Item {
   const name = check.text(value, VALUE_BYTES_MAX);
-  const last: Item = kind === 'copy' ? { kind, payload: name as PayloadId } : { kind: 'original', path: name };
-  return { last, skipped: check.count(skipped) };
+  return kind === 'copy' ? { kind, payload: name as PayloadId } : { kind: 'original', path: name };
 }

@@ -1,12 +1,13 @@
-// Checks the audio on this computer against its hashes, on request and once a month.
+// Checks the audio on this computer against its hashes, on request, after new damage and once a month.
 import type { VerifyJson } from '../../lib/api/recovery.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
-import { MonthlyCheck, type MonthlyCheckOptions } from './monthly-check.ts';
+import { type DamageCheckOptions, startDamageCheck } from './damage-check.ts';
+import { MonthlyCheck } from './monthly-check.ts';
 import type { StoredAudio } from './stored-audio.ts';
 import { VerifyJob, type VerifyTask } from './verify-job.ts';
 
-export interface VerificationOptions extends MonthlyCheckOptions {
+export interface VerificationOptions extends DamageCheckOptions {
   readonly audio: StoredAudio;
 }
 
@@ -24,7 +25,9 @@ export class Verification {
   }
 
   async start(): Promise<void> {
-    await this.#monthly.load().catch(this.#options.onError);
+    const { suspicion, ready, onError } = this.#options;
+    await Promise.all([this.#monthly.load().catch(onError), suspicion.load().catch(onError)]);
+    startDamageCheck({ ...this.#options, ready: () => ready().then(() => this.#job?.ended) });
     this.#monthly.start();
   }
 
@@ -45,14 +48,14 @@ export class Verification {
 
   /** @param songs undefined for everything @throws PeerError BUSY, NOT_FOUND */
   async verify(songs?: readonly SongId[] | 'damaged', action?: VerifyTask['action']): Promise<VerifyJson> {
-    const { audio, onError } = this.#options;
+    const { audio, suspicion, onError } = this.#options;
     const items = songs === 'damaged' ? await audio.damaged() : songs && (await audio.ofSongs(songs));
     if (items?.length === 0 && songs !== 'damaged')
       throw new PeerError('NOT_FOUND', 'this computer has no file or copy of those songs; verify them on one that has');
     if (this.#job?.isRunning)
       throw new PeerError('BUSY', 'files are already being verified; wait for that, or stop it with verify --cancel');
     this.#job = new VerifyJob(audio, { items, action }, async ({ skipped, unreadable }) => {
-      if (!items) await this.#monthly.finish(skipped + unreadable).catch(onError);
+      if (!items) await Promise.all([this.#monthly.finish(skipped + unreadable), suspicion.clear()]).catch(onError);
     });
     return this.#job.progress;
   }

@@ -20,7 +20,7 @@ export type Original = KnownFile & { readonly description: FileDescription };
 
 export const isOriginal = (file: KnownFile | undefined): file is Original => Boolean(file?.description);
 
-const isReadError = (error: unknown): boolean =>
+export const isReadError = (error: unknown): boolean =>
   codeOf(error) === 'EIO' && (error as NodeJS.ErrnoException).syscall === 'read';
 
 /** @returns `other-tags` if only reading the tags can tell an edit from damage @throws whatever `pace` throws */

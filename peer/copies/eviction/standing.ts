@@ -10,6 +10,8 @@ export interface House {
   readonly isDistant: (peer: PeerId) => boolean;
   /** False for releases before 0.4, which rely on unreadable files, and evict any deleted song. */
   readonly keepsLastCopies: (peer: PeerId) => boolean;
+  /** Whether it has found damage, and has yet to check its other files. */
+  readonly isSuspect: (peer: PeerId) => boolean;
 }
 
 export interface Standing {
@@ -23,16 +25,18 @@ export interface Standing {
 }
 
 export function holdersAhead(holders: Holders, house: House, { isDeleted = false } = {}): number {
-  const { self, present, isDistant, keepsLastCopies } = house;
+  const { self, present, isDistant, keepsLastCopies, isSuspect } = house;
   // Computers that haven't heard that this one is leaving may still rely on it.
   if (!present.includes(self)) return 0;
   const isReliable = (peer: PeerId): boolean => {
-    if (peer === self || !present.includes(peer)) return false;
+    if (peer === self || !present.includes(peer) || isSuspect(peer)) return false;
     if ((isDeleted || holders.unreadable) && !keepsLastCopies(peer)) return false;
     // A LAN doesn't rely on other LANs for its own songs.
     return isDeleted || !isDistant(peer) || isForeign(holders, house);
   };
   const owners = holders.owners.filter(isReliable);
+  // Other copiers may still rely on a suspect original, because they haven't heard yet or run release 0.6.
+  if (holders.owners.some((peer) => present.includes(peer) && isSuspect(peer))) return owners.length;
   // While a foreign song's owner is online, distant copies rank first, because its own LAN keeps them anyway.
   const isAhead = (peer: PeerId): boolean =>
     peer < self || !holders.copiers.includes(self) || (isDistant(peer) && owners.length > 0);

@@ -12,6 +12,8 @@ import {
   encodeMarks,
   type FileIds,
   markOf,
+  SUSPECT_KEY,
+  SUSPECT_VALUE,
   UNREADABLE_FOLDERS_KEY,
   UNREADABLE_PREFIX,
   unreadableKey,
@@ -23,6 +25,7 @@ import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { Replica } from '../../replication/replica.ts';
 import type { Change } from '../../replication/transaction.ts';
 import type { Originals } from '../../verification/originals.ts';
+import type { Suspicion } from '../../verification/suspicion.ts';
 
 /** Registers in one write: some 100 kB for a disk with 200,000 songs. */
 const CHANGES_MAX = 256;
@@ -38,6 +41,7 @@ export interface UnreadableFilesOptions {
   readonly store: Pick<OperationStore, 'registers'>;
   readonly files: Pick<FileStore, 'all' | 'getMany' | 'pathsOfFile'>;
   readonly originals: Pick<Originals, 'damaged' | 'onChange'>;
+  readonly suspicion: Suspicion;
   /** The paths of the folders that can't be read; undefined before the first look. */
   readonly folders: () => readonly string[] | undefined;
   /** The paths of the files that iCloud has replaced with stubs. */
@@ -66,7 +70,7 @@ export class UnreadableFiles {
 
   constructor(options: UnreadableFilesOptions) {
     this.#options = options;
-    const { replica, originals, shutdown, tasks } = options;
+    const { replica, originals, suspicion, shutdown, tasks } = options;
     const onError = (error: unknown): void => this.#failed(error);
     this.#task = tasks.add('unreadable files', { retryMs: RETRY_MS, onError }, () => this.#update());
     replica.listen({
@@ -77,7 +81,10 @@ export class UnreadableFiles {
           this.#announceAgain();
       },
     });
-    shutdown.addFirst(originals.onChange(() => this.changed()));
+    const changed = (): void => this.changed();
+    shutdown.addFirst(originals.onChange(changed));
+    suspicion.on('change', changed);
+    shutdown.addFirst(() => void suspicion.off('change', changed));
   }
 
   /** These files have gained or lost a path. */
@@ -105,7 +112,10 @@ export class UnreadableFiles {
     const names = folders.map((folder) => displayPath(basename(folder) || folder));
     if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, encodeFolderNames(names));
     const groups = new Map<string, string[]>();
+    const wasSuspect = this.#options.suspicion.pending;
     const found = await this.#find(new Set(folders));
+    // The suspicion is announced before the first damage, and withdrawn after all that its check has found.
+    if (wasSuspect || this.#options.suspicion.pending) truth.set(SUSPECT_KEY, SUSPECT_VALUE);
     this.#restMs = Math.floor(found.size * REST_MS_PER_FILE);
     for (const [file, song] of found) {
       const key = unreadableKey(song);

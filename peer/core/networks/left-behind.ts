@@ -26,7 +26,7 @@ import { stateOf } from '../../../storage/stores/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { verdictOn } from '../../copies/eviction/verdict.ts';
 import type { StoredFile } from '../../recovery/stored-files.ts';
-import type { Originals } from '../../verification/originals.ts';
+import type { OwnMusic } from '../this-computer/local-music.ts';
 
 export interface LeftBehindFile extends StoredFile {
   readonly network: string;
@@ -87,15 +87,15 @@ async function unreadableIn(store: OperationStore): Promise<(holding: Holding) =
 export class LeftBehind {
   readonly #caches: NetworkCacheOptions;
   readonly #ownFiles: Pick<FileStore, 'pathsOfFile'>;
-  readonly #originals: Pick<Originals, 'damaged'>;
+  readonly #music: Pick<OwnMusic, 'originals' | 'suspicion'>;
   #files: readonly LeftBehindFile[] = [];
 
   constructor(
     caches: NetworkCacheOptions,
     ownFiles: Pick<FileStore, 'pathsOfFile'>,
-    originals: Pick<Originals, 'damaged'>,
+    music: Pick<OwnMusic, 'originals' | 'suspicion'>,
   ) {
-    this.#originals = originals;
+    this.#music = music;
     this.#caches = caches;
     this.#ownFiles = ownFiles;
   }
@@ -149,7 +149,7 @@ export class LeftBehind {
     const described = complete.length > 0 ? await holdingsOf(complete, store) : new Map<PayloadId, Holding[]>();
     const departed = await departedIn(store);
     const isUnreadable = await unreadableIn(store);
-    const damaged = new Set((await this.#originals.damaged(Infinity)).files.map(({ path }) => path));
+    const damaged = new Set((await this.#music.originals.damaged(Infinity)).files.map(({ path }) => path));
     const used = await fileSystem.readFile(join(cache, USED_FILE), 'utf8').catch(() => '');
     const confirmed = new Set(used.split('\n').filter(isId) as PeerId[]);
     const fates = new Map<PayloadId, Fate>();
@@ -184,6 +184,7 @@ export class LeftBehind {
     originals: readonly Holding[],
     { current, damaged }: Here,
   ): Promise<boolean> {
+    if (this.#music.suspicion.pending) return false;
     for (const { description } of originals) {
       const paths = await this.#ownFiles.pathsOfFile(description.file);
       // A start doesn't wait for a music folder that hangs. The copy is then kept until the next one.

@@ -127,6 +127,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     ...context,
     files: machine.files,
     originals: machine.originals,
+    suspicion: machine.suspicion,
     folders: machine.unreadableFolders,
     stubs: machine.stubs,
   });

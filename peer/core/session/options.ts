@@ -31,6 +31,7 @@ import type { OwnNames } from '../../transport/own-names.ts';
 import type { TrustedLans } from '../../transport/trusted-lans.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Originals } from '../../verification/originals.ts';
+import type { Suspicion } from '../../verification/suspicion.ts';
 import type { Settings } from '../settings/settings.ts';
 
 /** The music folders and playback state of this computer, which outlive a change of networks. */
@@ -39,6 +40,7 @@ export interface MachineMusic extends CopiesMachine {
   readonly local: LocalFiles;
   readonly originals: Originals;
   readonly foldersInBackups: FoldersInBackups;
+  readonly suspicion: Suspicion;
   readonly caches: NetworkCacheOptions;
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;

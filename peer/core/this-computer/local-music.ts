@@ -11,6 +11,7 @@ import type { Database } from '../../../storage/database.ts';
 import type { DiskOf } from '../../../storage/disks/disk.ts';
 import type { ListDrives } from '../../../storage/disks/drives.ts';
 import { FileStore } from '../../../storage/file-store.ts';
+import { isOriginal } from '../../../storage/files/verify-original.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
@@ -22,6 +23,7 @@ import type { Layout } from '../../copies/protection/rule.ts';
 import { FileAnnouncer, type ScanChange } from '../../replication/file-announcer.ts';
 import { SentBytes } from '../../sharing/sent-bytes.ts';
 import { Originals } from '../../verification/originals.ts';
+import { Suspicion } from '../../verification/suspicion.ts';
 import type { MachineMusic } from '../session/options.ts';
 import { PlaybackGuard } from '../../streaming/playback-guard.ts';
 import { Sample } from '../../streaming/sample.ts';
@@ -59,6 +61,7 @@ export class OwnMusic implements MachineMusic {
   readonly local: LocalFiles;
   readonly originals: Originals;
   readonly foldersInBackups: FoldersInBackups;
+  readonly suspicion: Suspicion;
   readonly caches: NetworkCacheOptions;
   readonly guard: PlaybackGuard;
   readonly background: Background;
@@ -145,6 +148,7 @@ export class OwnMusic implements MachineMusic {
       onChange: () => latest()?.backupDisks.shared.announce(),
       onError: (error) => this.#cannotRead(error),
     });
+    this.suspicion = new Suspicion(database, this.files);
     this.originals = new Originals(this.files, this.#scanner);
     this.originals.onChange(() => onChange('scan'));
     this.sample = new Sample({
@@ -295,17 +299,19 @@ export class OwnMusic implements MachineMusic {
   #fileChanged(path: string, change: FileChange): void {
     if (change === 'away') return void this.lookForFolders().catch((error: unknown) => this.#cannotRead(error));
     this.#options.log('file-changed', { path });
-    const looked = change === 'unseen' ? this.#checkForDamage(path) : this.#scanner.rescan();
+    const looked = change === 'seen' ? this.#scanner.rescan() : this.#checkForDamage(path, change);
     looked.catch((error: unknown) => this.#cannotRead(error));
   }
 
   /** A player may hit many damaged chunks of one file, which is read only once for them. */
-  async #checkForDamage(path: string): Promise<void> {
+  async #checkForDamage(path: string, change: FileChange): Promise<void> {
     if (this.#checking.has(path)) return;
     this.#checking.add(path);
     try {
       const file = await this.files.get(path);
-      if (file && !file.isDamaged) await this.#scanner.scanAgain(file).catch(() => this.rescan());
+      if (!isOriginal(file) || file.isDamaged) return;
+      if (change === 'read-error') await this.originals.verify(file, () => undefined);
+      else await this.#scanner.scanAgain(file).catch(() => this.rescan());
     } finally {
       this.#checking.delete(path);
     }

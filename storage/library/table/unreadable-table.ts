@@ -5,6 +5,7 @@ import {
   decodeUnreadable,
   type FileIds,
   markOf,
+  SUSPECT_KEY,
   UNREADABLE_FOLDERS_KEY,
   unreadableKey,
 } from '../../../lib/protocol/unreadable.ts';
@@ -26,6 +27,11 @@ export class UnreadableTable {
 
   has(peer: PeerId, ids: FileIds): boolean {
     return this.#marks.get(peer + unreadableKey(ids.song))?.includes(markOf(ids)) ?? false;
+  }
+
+  /** Whether a computer has found damage, and has yet to check its other files. */
+  isSuspect(peer: PeerId): boolean {
+    return this.#marks.has(peer + SUSPECT_KEY);
   }
 
   /** Takes in one register. @returns the marks that were added or removed */

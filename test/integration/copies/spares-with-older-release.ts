@@ -49,7 +49,7 @@ t.test('no copy is evicted sooner than by release 0.4.0, and no last copy at all
     };
     const current = new Eviction({
       ...options,
-      house: { ...machines, self: copy.self, present, wanted: () => copy.wanted },
+      house: { ...machines, self: copy.self, present, isSuspect: () => false, wanted: () => copy.wanted },
       keeping: { lookUp: () => ({ state: 'inLibrary', holders }) },
       favourites: { weights: new Map() },
       machine: { ...options, fullCopy: () => copy.fullCopy },

@@ -6,6 +6,12 @@ const STANDING = 'peer/copies/eviction/standing.js';
 
 export const EVICTION: readonly Mutation[] = [
   {
+    name: 'copies-rely-on-a-failing-disk',
+    why: 'A cache evicts the only good copy before the damaged computer has checked its original.',
+    patches: [{ file: STANDING, find: ' || isSuspect(peer)', replace: '' }],
+    trace: { file: 'copies/eviction', claim: 'a copy relies only on the holders' },
+  },
+  {
     name: 'copies-rely-on-each-other',
     why: 'Two computers evict the last two copies, each relying on the other.',
     patches: [{ file: STANDING, find: 'peer < self', replace: 'peer !== self' }],

@@ -10,12 +10,13 @@ import { anyHouse, PEERS } from '../../fixtures/disk-layouts.ts';
 
 const peers = (letters: string) => letters.split('') as PeerId[];
 
-function held({ owners = '', copiers = 'b', absent = '', distant = '', older = '', unreadable = '' }) {
+function held({ owners = '', copiers = 'b', absent = '', distant = '', older = '', unreadable = '', suspect = '' }) {
   const holders = { owners: peers(owners), copiers: peers(copiers) };
   return copyAmong(unreadable ? { ...holders, unreadable: peers(unreadable) } : holders, {
     ...houseOf('b' as PeerId, (peer) => !absent.includes(peer)),
     isDistant: (peer) => distant.includes(peer),
     keepsLastCopies: (peer) => !older.includes(peer),
+    isSuspect: (peer) => suspect.includes(peer),
   });
 }
 
@@ -31,6 +32,16 @@ t.test('a copy relies only on the holders that rank ahead of it', async (t) => {
     ["a copy of this computer's own file", { owners: 'b' }, 'free'],
     ["a copy that isn't announced", { copiers: 'c' }, 'free'],
     ['the owner is off', { owners: 'a', absent: 'a' }, 'last'],
+    ['the owner has found damage', { owners: 'a', suspect: 'a' }, 'last'],
+    ['the other copier may rely on that owner', { owners: 'c', copiers: 'ab', suspect: 'c' }, 'last'],
+    [
+      'nobody relies on that owner while it is off',
+      { owners: 'c', copiers: 'ab', suspect: 'c', absent: 'c' },
+      'ordinary',
+    ],
+    ['the other copier has found damage', { copiers: 'ab', suspect: 'a' }, 'last'],
+    ['one of two owners has found damage', { owners: 'ac', suspect: 'a' }, 'ordinary'],
+    ['an unrelated computer has found damage', { owners: 'a', suspect: 'c' }, 'ordinary'],
     ['this computer is leaving', { owners: 'ac', absent: 'b' }, 'last'],
     ['the other copy is in another home', { copiers: 'ab', distant: 'a' }, 'last'],
     ['the other copier may rely on an unreadable file', { copiers: 'ab', unreadable: 'c', older: 'a' }, 'last'],
@@ -107,6 +118,7 @@ t.test("no sequence of evictions takes a song's last copy, except as the trash a
         present: { layoutOf, includes: (peer: PeerId) => present.includes(peer) },
         isDistant: (peer: PeerId) => distant.includes(peer),
         keepsLastCopies: () => true,
+        isSuspect: () => false,
       };
       const isLast = holdersAhead(known, house, { isDeleted: true }) === 0;
       const trashed: Partial<CachedCopy> = deleted ? { song: 'inTrash', deletion: { ...deleted, isLast } } : {};

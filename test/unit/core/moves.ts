@@ -141,7 +141,7 @@ t.test('what belongs here and cannot come is tried again at the next start, and 
   t.teardown(() => database.close());
   const caches = { data: folder, bytesMax: 0, database, files: new OpenFiles(), log: () => undefined };
   const files = new FileStore(database);
-  const leftBehind = new LeftBehind(caches, files, { damaged: async () => ({ total: 0, files: [] }) });
+  const leftBehind = new LeftBehind(caches, files, { originals: { damaged: async () => ({ total: 0, files: [] }) }, suspicion: {} } as never);
   const migration = new NetworkMigration({ settings, former: former as unknown as FormerNetworks, caches, leftBehind, log: () => undefined });
   const left = await migration.gather(here);
   await settings.saveMoves(left);

@@ -42,7 +42,7 @@ async function ask(question: string): Promise<string> {
 async function exposesOthers(names: readonly string[], options: MoveOptions): Promise<boolean> {
   if (!mayAsk(options) || names.length === 0) return options.yes === true;
   process.stderr.write(
-    `These people have private playlists or private listening: ${listed(names)}\n` +
+    `These people have imports, a wishlist, private playlists or private listening: ${listed(names)}\n` +
       'In an open house, anyone on the local network could see and copy them.\n' +
       (options.profile === undefined ? 'To include only your own, cancel and add --profile NAME.\n' : ''),
   );
@@ -126,7 +126,7 @@ async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOpti
 }
 
 const unprotectedLine = (names: readonly string[]): string =>
-  `Until people log in to this house, everyone in it can see the private playlists and listening of: ${listed(names)}`;
+  `Until people log in to this house, everyone in it can see the imports, wishlists, private playlists and listening of: ${listed(names)}`;
 
 /** @throws PeerError CANCELLED */
 async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson): Promise<void> {
@@ -183,7 +183,7 @@ export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut
   if (unprotected) lines.push(unprotectedLine(unprotected));
   if (leftOut) {
     lines.push(
-      `Left out the private playlists and private listening of: ${listed(leftOut)}`,
+      `Left out the imports, wishlists, private playlists and private listening of: ${listed(leftOut)}`,
       `They are still stored on this computer. To return to them, run: ${program} network back`,
     );
   }

@@ -144,7 +144,7 @@ function warnAboutPassphrase(text: string): void {
 
 function exposedLine(network: NetworkJson): string {
   if (network.leftOut) return `${peopleLines(network)}Everything else is now visible to everyone.\n`;
-  return network.open && network.came ? `Private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
+  return network.open && network.came ? `Imports, wishlists, private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
 }
 
 const cameLine = ({ came, songsCame }: NetworkJson): string =>

@@ -7,11 +7,12 @@ type CountLabel = readonly [one: string, many?: string];
 export interface KindDeclaration<Register extends string = string> {
   /** The first parts of its register keys. */
   readonly registers: readonly Register[];
-  /** The audience of its log entries and change events on a network with accounts. Routes must ask a `Viewer`.
+  /** Who may see it on a network with accounts. Events and moves follow this, and routes must ask a `Viewer`.
    *  - `public`: all members and guests.
    *  - `listening`: those who may see the person's listening. The second part of each key must be the profile.
+   *  - `personal`: only that person, even if their listening is shared. Keys are as for `listening`.
    *  - `playlist`: those who may see the playlist that the key names. */
-  readonly privacy: 'public' | 'listening' | 'playlist';
+  readonly privacy: 'public' | 'listening' | 'personal' | 'playlist';
   /** The event of `/api/events` that reports a change. `userData` also makes the kind's name a topic for pages. */
   readonly event: 'userData' | 'playing' | 'none';
   /** The registers whose changes appear in the event log. */
@@ -70,7 +71,7 @@ export const USER_DATA_KINDS = {
   }),
   lateLikes: declareKind({
     registers: ['late-like'],
-    privacy: 'listening',
+    privacy: 'personal',
     event: 'none',
     logged: [],
     keepsNetworksApart: true,
@@ -143,7 +144,7 @@ export const USER_DATA_KINDS = {
   }),
   imports: declareKind({
     registers: ['import'],
-    privacy: 'listening',
+    privacy: 'personal',
     event: 'userData',
     logged: [],
     keepsNetworksApart: false,
@@ -151,7 +152,7 @@ export const USER_DATA_KINDS = {
   }),
   wishlist: declareKind({
     registers: ['dismissed'],
-    privacy: 'listening',
+    privacy: 'personal',
     event: 'userData',
     logged: [],
     keepsNetworksApart: false,
@@ -223,8 +224,11 @@ export function kindsWith<const Fields extends Partial<Pick<KindDeclaration, 'pr
   return matching.map(([name]) => name as KindWith<Fields>);
 }
 
-/** The topics whose changes name the person whose listening has changed. */
-export const LISTENING_TOPICS = kindsWith({ privacy: 'listening', event: 'userData' });
+/** The topics whose changes name the person whose data has changed. */
+export const PROFILE_TOPICS = [
+  ...kindsWith({ privacy: 'listening', event: 'userData' }),
+  ...kindsWith({ privacy: 'personal', event: 'userData' }),
+];
 
 export type RestoreCount = {
   [Name in KindName]: Kinds[Name]['backup'] extends { readonly counts: infer Counts } ? keyof Counts : never;

@@ -1,7 +1,7 @@
 // Collects which user data has changed, and whose, so that pages fetch only that.
 import { USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
-import { USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
+import { PROFILE_TOPICS } from '../../lib/user-data/kinds.ts';
 import { REGISTERS } from './kinds.ts';
 import { parseProfilePart } from './base/profile.ts';
 import { startedPathOf } from './queues/started.ts';
@@ -26,8 +26,8 @@ export class Changes {
     this.#lastPrefix = `${first}/${second}/`;
     const name = REGISTERS.get(kindOf(key))?.kind;
     const kind = USER_DATA_TOPICS.find((topic) => topic === name);
-    if (name === undefined || kind === undefined) return;
-    if (USER_DATA_KINDS[name].privacy === 'listening') this.add({ kind, profile: parseProfilePart(second) });
+    if (kind === undefined) return;
+    if (PROFILE_TOPICS.some((topic) => topic === kind)) this.add({ kind, profile: parseProfilePart(second) });
     else this.add(kind === 'playlists' ? { kind, playlist: second } : { kind });
   }
 

@@ -4,7 +4,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId } from '../../lib/ids.ts';
 import { command } from '../../lib/system/command.ts';
 import { OWNED_EVENTS } from '../../lib/protocol/kinds.ts';
-import { declarationOf } from '../../lib/user-data/kinds.ts';
+import { declarationOf, type KindName, USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { textTest } from './playlists/smart/fits.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
@@ -71,6 +71,11 @@ export class Viewer {
     return !this.isGuest && !this.#people.privacy.isListeningPrivate(profile);
   }
 
+  /** Applies the privacy class of a kind that is stored for each person. */
+  seesDataOf(profile: Profile, kind: KindName): boolean {
+    return USER_DATA_KINDS[kind].privacy === 'listening' ? this.seesListeningOf(profile) : this.#actsAs(profile);
+  }
+
   seesPlaylist(playlist: Playlist): boolean {
     const { profile, visibility, rules } = playlist;
     if (this.#actsAs(profile)) return true;
@@ -117,6 +122,8 @@ export class Viewer {
         return true;
       case 'listening':
         return typeof profile === 'string' && this.seesListeningOf(profile);
+      case 'personal':
+        return typeof profile === 'string' && this.#actsAs(this.#people.profiles.idOf(profile));
       case 'playlist':
         return typeof playlist === 'string' && this.#seesEventsOf(playlist as PlaylistId);
       case undefined:

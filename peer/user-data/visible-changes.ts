@@ -1,7 +1,8 @@
 // Decides which changes of user data one subscriber is told about. It follows the rules in viewer.ts.
 import type { UserDataChange } from '../../lib/api/events.ts';
 import { HTTP_EVENT_CHANGES_MAX } from '../../lib/limits.ts';
-import { LISTENING_TOPICS } from '../../lib/user-data/kinds.ts';
+import { PROFILE_TOPICS } from '../../lib/user-data/kinds.ts';
+import type { Profile } from './base/profile.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
 import type { People } from './user-data.ts';
@@ -32,7 +33,7 @@ export class VisibleChanges {
     if (changes === undefined) return undefined;
     const edited = new Set(changes.map(({ playlist }) => playlist));
     const visible: UserDataChange[] = [
-      ...changes.filter(({ kind, profile }) => kind !== 'playlists' && (!profile || viewer.seesListeningOf(profile))),
+      ...changes.filter((change) => change.kind !== 'playlists' && seesChange(viewer, change)),
       ...[...new Set([...before.keys(), ...now.keys()])]
         .filter((id) => edited.has(id) || before.get(id) !== now.get(id))
         .map((playlist) => ({ kind: 'playlists', playlist }) as const),
@@ -42,6 +43,9 @@ export class VisibleChanges {
     return visible.length > HTTP_EVENT_CHANGES_MAX ? undefined : visible;
   }
 }
+
+const seesChange = (viewer: Viewer, { kind, profile }: UserDataChange): boolean =>
+  !profile || kind === 'smartSongs' || viewer.seesDataOf(profile as Profile, kind);
 
 /** A playlist's name depends on its namesakes, and the right to edit it on whether there are accounts. */
 const statesOf = (playlists: readonly Playlist[], viewer: Viewer): ReadonlyMap<string, string> =>
@@ -59,7 +63,7 @@ function mayHaveOtherSongs({ rules, profile: owner }: Playlist, changes: readonl
       kind !== 'placements' &&
       kind !== 'wishlist' &&
       profile === owner &&
-      LISTENING_TOPICS.some((topic) => topic === kind)
+      PROFILE_TOPICS.some((topic) => topic === kind)
     );
   });
 }

@@ -2,7 +2,7 @@
 import { batch, computed, effect, type Signal, signal } from '@preact/signals';
 import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
-import { LISTENING_TOPICS } from '../../lib/user-data/kinds.ts';
+import { PROFILE_TOPICS } from '../../lib/user-data/kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { isConnected, isUnreachable, until } from './connection.ts';
 import { connection, fetchWithFailover } from './machines.ts';
@@ -12,11 +12,11 @@ import { device, deviceType, isPlayerTab, playerTabChosen } from './this-device.
 
 const KINDS: readonly ApiEventKind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
 
-type OwnTopic = `own${Capitalize<(typeof LISTENING_TOPICS)[number]>}`;
+type OwnTopic = `own${Capitalize<(typeof PROFILE_TOPICS)[number]>}`;
 
 /** The topics that only concern the person who uses this page, such as `ownStars` for `stars`. */
 const OWN = new Map<string, OwnTopic>(
-  LISTENING_TOPICS.map((topic) => [topic, `own${topic.charAt(0).toUpperCase()}${topic.slice(1)}` as OwnTopic]),
+  PROFILE_TOPICS.map((topic) => [topic, `own${topic.charAt(0).toUpperCase()}${topic.slice(1)}` as OwnTopic]),
 );
 const USER_TOPICS = [...USER_DATA_TOPICS, ...OWN.values()];
 

@@ -15,11 +15,11 @@ async function importOf({ core, params, access, request }: Call): Promise<Import
   return found;
 }
 
-/** The profile whose imports are requested. Imports are private, even if listening is shared. */
+/** The profile whose imports are requested. */
 async function scopeOf(call: Omit<Call, 'params'>, name: string | undefined): Promise<(profile: Profile) => boolean> {
   const viewer = await viewerOf(call);
   const wanted = name === undefined ? undefined : (await call.core.person(name)).profile;
-  return (profile) => profile === (wanted ?? profile) && (viewer.isUnrestricted || viewer.profile === profile);
+  return (profile) => profile === (wanted ?? profile) && viewer.seesDataOf(profile, 'imports');
 }
 
 export const importHandlers: Handlers<typeof importRoutes> = {
@@ -59,7 +59,7 @@ export const importHandlers: Handlers<typeof importRoutes> = {
           id,
           profile: profiles.nameOf(profile),
           importedAtMs: atMs,
-          // File names stay behind with private playlists when a house is opened.
+          // Release 0.6 left out the file names when it opened a house.
           files: files.length > 0 ? files : formats,
           fileCount,
           formats,

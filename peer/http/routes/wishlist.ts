@@ -2,20 +2,28 @@
 import type { wishlistRoutes } from '../../../lib/api/wishlist.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { wishlistCsv } from '../../../lib/user-data/wishlist-csv.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { disposition } from '../audio.ts';
-import { ownProfile } from '../auth/viewers.ts';
+import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
 /** Excel reads a file as UTF-8 only if it begins with this. */
 const BYTE_ORDER_MARK = '\uFEFF';
 
+/** @throws PeerError FORBIDDEN */
+async function wishlistOwner(caller: Caller, name: string): Promise<Profile> {
+  const { profile } = await caller.core.person(name);
+  if ((await viewerOf(caller)).seesDataOf(profile, 'wishlist')) return profile;
+  throw new PeerError('FORBIDDEN', 'you can only see your own wishlist');
+}
+
 export const wishlistHandlers: Handlers<typeof wishlistRoutes> = {
   'GET /api/wishlist': async (call) =>
-    call.core.wishlists.of(await ownProfile(call, call.query.profile, 'wishlist'), call.query),
+    call.core.wishlists.of(await wishlistOwner(call, call.query.profile), call.query),
 
   'GET /api/wishlist.csv': async (call) => {
-    const { albums } = await call.core.wishlists.of(await ownProfile(call, call.query.profile, 'wishlist'));
+    const { albums } = await call.core.wishlists.of(await wishlistOwner(call, call.query.profile));
     return call.reply
       .type('text/csv; charset=utf-8')
       .header('cache-control', 'no-store')

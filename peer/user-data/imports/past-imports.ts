@@ -156,25 +156,6 @@ const moveImport: Move = (operation, to) => {
   return value === undefined ? undefined : { ...operation, value };
 };
 
-/** A part for a network that must not learn of the person's playlists, which the names of files may reveal too. */
-export function withoutPlaylists(operation: Operation): Operation | undefined {
-  if (operation.value === null) return operation;
-  return readable(operation.value, (value) => {
-    const { about, entries, isWaiting, rewriteOf } = decodePart(value);
-    const kept = parseEntries(decodeValue(entries)).filter((entry) => !('playlist' in entry));
-    if (kept.length === 0) return undefined;
-    const added = { ...about.added, playlists: 0, playlistSongs: 0 };
-    // The result counts as older, so that the whole part replaces it if the playlists follow later. Waiting parts have
-    // no playlists, and keep their time because their rewrites refer to it.
-    const lamport = isWaiting || rewriteOf !== undefined ? operation.lamport : operation.lamport - 1;
-    return {
-      ...operation,
-      lamport,
-      value: encodePart({ ...about, files: [], fileCount: 0, added, entries: kept }, rewriteOf),
-    };
-  });
-}
-
 function inGroups(entries: readonly Entry[]): Entry[][] {
   const groups: Entry[][] = [];
   let bytes = Infinity;

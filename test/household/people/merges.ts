@@ -45,7 +45,7 @@ export function restoreProfile({ joinCode }: Household, { from, to }: Transfer, 
   for (const [label, item] of from.items) {
     if (item.state === 'removed' || item.state === 'withheld') continue;
     const present: Item = to.items.get(label) ?? { ...item, state: isSecret(from, item) ? 'withheld' : 'removed' };
-    const mayArrive = joinCode ? isSamePerson(from, to) : mayExpose;
+    const mayArrive = (item.isWished && !isSecret(from, item)) || (joinCode ? isSamePerson(from, to) : mayExpose);
     if (present.state !== 'kept' && (present.state !== 'withheld' || mayArrive)) present.state = item.state;
     present.isPrivate ||= item.isPrivate;
     present.isEdited = true;
@@ -57,8 +57,8 @@ export function restoreProfile({ joinCode }: Household, { from, to }: Transfer, 
 export function opened(profile: Profile, hasConsent: boolean): Profile {
   const copy = { ...structuredClone(profile), account: undefined };
   for (const item of hasConsent ? [] : copy.items.values()) {
-    if (isSecret(copy, item)) item.state = 'withheld';
-    // The list of imports names private playlists, so it may stay at home too.
+    if (isSecret(copy, item) || item.isWished) item.state = 'withheld';
+    // The list of imports stays at home too.
     item.importId = undefined;
   }
   return copy;

@@ -13,6 +13,8 @@ export interface Item {
   isPrivate: boolean;
   /** The import that added it, unless the person has added to it since. */
   importId?: string | undefined;
+  /** An imported play whose song is missing, which only the person's wishlist shows. */
+  isWished?: boolean;
   /** Whether anything else has been done to it, after which an undo may keep it. */
   isEdited?: boolean;
   /** The computer on which a playlist's file is still where it was made. */

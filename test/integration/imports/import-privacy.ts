@@ -2,15 +2,17 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import type { Import } from '../../../peer/imports/import.ts';
 import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { VisibleChanges } from '../../../peer/user-data/visible-changes.ts';
 import { addPeople, asMachine, browserOf, closedPeer } from '../../fixtures/closed-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { type Exports, runImport } from '../../fixtures/imports.ts';
 import { eventually } from '../../fixtures/listener.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const anna = profileNamed('Anna');
@@ -106,47 +108,60 @@ t.test("opening the network leaves out the imports that name someone else's priv
   t.strictSame(await attic.peer.core.people(({ imports }) => imports.all().map(({ profile }) => profile)), ['anna']);
 });
 
+/** A private house in which Anna and Max have imported their histories, and have changed no privacy setting. */
+async function houseWithWishlists(t: Test) {
+  const attic = await computer(t, 'attic');
+  await attic.peer.core.network.close({ newKey: false });
+  await addPeople(attic.peer, { Anna: 'owner', Max: 'member', Ben: 'member' });
+  for (const profile of ['Anna', 'Max']) {
+    await runImport(attic.peer, profile, {
+      Export: [
+        { type: 'like', song: { artist: 'Ida Wren', title: 'Pier' } },
+        { type: 'play', song: { artist: 'Tom Ash', title: 'Dune' }, at: Date.UTC(2024, 2, 1) },
+      ],
+    });
+    const { albums } = await attic.api.get(`wishlist?profile=${profile}`);
+    await attic.api.post('wishlist/dismiss', { profile, id: albums[0].id, dismissed: true });
+  }
+  const dataOf = async (name: string) => {
+    const { total, dismissed } = await attic.api.get(`wishlist?profile=${name}`);
+    return { total, dismissed, imports: (await attic.api.get(`imports?profile=${name}`)).length };
+  };
+  return { attic, dataOf };
+}
+const EVERYTHING = { total: 1, dismissed: 1, imports: 1 };
+const NOTHING = { total: 0, dismissed: 0, imports: 0 };
+
 for (const way of ['back', 'close'])
-  t.test(
-    `a wishlist survives opening the house without the private playlists, and "${way}" rejoins them`,
-    async (t) => {
-      const attic = await computer(t, 'attic');
-      const { core } = attic.peer;
-      await core.network.close({ newKey: false });
-      await addPeople(attic.peer, { Anna: 'owner', Ben: 'member' });
-      const song = { artist: 'Ida Wren', title: 'Pier' };
-      await runImport(attic.peer, 'Ben', {
-        Export: [
-          { type: 'playlist', name: 'Secret', songs: [{ artist: 'Secret', title: 'Secret' }] },
-          { type: 'like', song },
-          { type: 'play', song, at: Date.UTC(2024, 2, 1) },
-        ],
-      });
-      const parts = () => core.people(({ imports }) => imports.partsOf(profileNamed('Ben').profile));
-      const record = async () => [
-        await core.people(({ imports }) => imports.all()),
-        (await parts()).map(({ entries }) => entries),
-      ];
-      const before = await record();
-      const timeOfLike = async () =>
-        (await parts()).find(({ entries }) => entries.some(({ type }) => type === 'lateLike'))!.lamport;
-      const originalTime = await timeOfLike();
+  t.test(`opening a house leaves out other people's imports and wishlists, and "${way}" returns them`, async (t) => {
+    const { attic, dataOf } = await houseWithWishlists(t);
+    t.match((await attic.run('network', 'open', '--profile', 'Anna')).stdout, /Left out the imports.* of: Max\n/);
+    t.strictSame([await dataOf('Anna'), await dataOf('Max')], [EVERYTHING, NOTHING]);
+    t.strictSame(await attic.peer.core.people(({ wishlist }) => wishlist.profiles()), ['anna']);
+    await attic.run('network', way);
+    t.strictSame([await dataOf('Anna'), await dataOf('Max')], [EVERYTHING, EVERYTHING]);
+    await attic.run('network', 'open', '--yes');
+    t.strictSame(await dataOf('Max'), EVERYTHING);
+  });
 
-      t.match(await attic.run('network', 'open', '--profile', 'Anna'), { code: 0 });
-      t.match(await attic.api.get('wishlist?profile=Ben'), {
-        total: 1,
-        albums: [{ songs: [{ title: 'Pier', plays: 1 }] }],
-      });
-      t.notMatch(JSON.stringify(await parts()), /Secret|"items"/);
-      t.strictSame(
-        (await parts()).flatMap(({ files }) => files),
-        [],
-      );
+t.test('a wishlist that was left out is held back if another computer joined the open house', async (t) => {
+  const { attic, dataOf } = await houseWithWishlists(t);
+  await attic.api.post('network/open', { self: 'Anna' });
+  const flatmate = await computer(t, 'flatmate');
+  const hasWritten = async () => (await attic.peer.core.session()).replica.origins.has(flatmate.peer.core.id);
+  await eventually(hasWritten, true);
+  await settled(attic.peer, flatmate.peer);
+  t.strictSame((await attic.api.post('network/close', {})).heldBack, ['Anna', 'Max']);
+  t.strictSame(await dataOf('Max'), NOTHING);
+  await attic.api.post('network/close', { restorePrivate: true });
+  t.strictSame(await dataOf('Max'), EVERYTHING);
+});
 
-      t.match(await attic.api.get('imports'), [{ files: ['Export'], added: { playlists: 0 } }]);
-      t.ok((await timeOfLike()) < originalTime, 'a tie with the whole record would be decided by chance');
-
-      t.match(await attic.run('network', way), { code: 0 });
-      t.strictSame(await record(), before);
-    },
-  );
+t.test('only the person is notified of changes to their imports and wishlist', async (t) => {
+  const attic = await closedPeer(t, { Anna: 'owner', Max: 'member' });
+  const changes = (['imports', 'wishlist', 'plays'] as const).map((kind) => ({ kind, profile: 'max' }));
+  const seenBy = (name: string) =>
+    attic.core.people((people) => new VisibleChanges({ kind: 'member', ...profileNamed(name) }).of(changes, people));
+  t.strictSame(await seenBy('Max'), changes);
+  t.strictSame(await seenBy('Anna'), [{ kind: 'plays', profile: 'max' }]);
+});

@@ -379,8 +379,16 @@ const PRIVACY: readonly Mutation[] = [
   {
     name: 'imports-of-others',
     why: "A member sees and undoes other people's imports.",
-    patches: [{ file: 'peer/http/routes/imports.js', find: 'viewer.profile === profile', replace: 'true' }],
+    patches: [{ file: 'peer/http/routes/imports.js', find: "viewer.seesDataOf(profile, 'imports')", replace: 'true' }],
     trace: { file: 'imports/import-privacy', claim: "only the person and the computer's login list or undo an import" },
+  },
+  {
+    name: 'opening-exposes-wishlist',
+    why: "Opening a house exposes other people's imports and wishlists.",
+    patches: [
+      { file: 'peer/core/networks/people/transfer.js', find: 'return staysBehind ?', replace: 'return false ?' },
+    ],
+    trace: { file: 'imports/import-privacy', claim: 'opening a house leaves out' },
   },
   {
     name: 'upload-kept',

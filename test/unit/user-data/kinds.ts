@@ -5,7 +5,7 @@ import { isEvent, LISTENING_KINDS, QUIET_KINDS, USER_KINDS } from '../../../lib/
 import {
   declareKind,
   kindsWith,
-  LISTENING_TOPICS,
+  PROFILE_TOPICS,
   registersWhere,
   RESTORE_COUNTS,
   USER_DATA_KINDS,
@@ -52,10 +52,8 @@ t.test('the released kinds keep their privacy', async (t) => {
   const logged = (wanted: string): string[] => registersWhere(({ privacy }) => privacy === wanted).filter(isEvent);
   t.strictSame(registersIn(logged('listening')), words('hidden play rating session skip star'));
   t.strictSame(registersIn(logged('playlist')), words('item playlist'));
-  t.strictSame(
-    namesIn(kindsWith({ privacy: 'listening' })),
-    words('bookmarks hidden lateLikes plays queues ratings stars'),
-  );
+  t.strictSame(namesIn(kindsWith({ privacy: 'listening' })), words('bookmarks hidden plays queues ratings stars'));
+  t.strictSame(kindsWith({ privacy: 'personal' }).sort(), words('imports lateLikes wishlist'));
 });
 
 t.test('the released kinds keep their change events', async (t) => {
@@ -63,7 +61,7 @@ t.test('the released kinds keep their change events', async (t) => {
     namesIn(USER_DATA_TOPICS),
     words('accounts bookmarks corrections hidden playlists plays privacy profiles ratings smartSongs stars'),
   );
-  t.strictSame(namesIn(LISTENING_TOPICS), words('bookmarks hidden plays ratings stars'));
+  t.strictSame(namesIn(PROFILE_TOPICS), words('bookmarks hidden plays ratings stars'));
   t.strictSame(namesIn(kindsWith({ event: 'playing' })), words('devices party queues'));
 });
 

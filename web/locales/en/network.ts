@@ -13,7 +13,7 @@ export const network = {
   openIt: 'Make open',
   openTitle: 'Make your house open?',
   openMore:
-    'Anyone on your Wi-Fi will be able to listen and edit playlists without a password. Your own private playlists and private listening will be visible to them.',
+    'Anyone on your Wi-Fi will be able to listen and edit playlists without a password. Your own imports, wishlist, private playlists and private listening will be visible to them.',
   openOthers: (computers: number): string =>
     `You’ll need to do the same on ${plural(computers, { one: 'your other computer', other: `your ${number(computers)} other computers` })}.`,
   join: 'Join another house',
@@ -31,7 +31,7 @@ export const network = {
   bringMore: 'The copy is permanent. The previous house keeps everything too.',
   bringOpen: 'This house is open, so anyone on your Wi-Fi can see what you copy, even if it’s private.',
   unprotected: (names: readonly string[]): string =>
-    `Until this house has an owner, everyone in it can see the private playlists and listening of: ${names.join(', ')}.`,
+    `Until this house has an owner, everyone in it can see the imports, wishlists, private playlists and listening of: ${names.join(', ')}.`,
   bringIt: 'Copy',
   whose: 'Whose data',
   everyone: 'Everyone',
@@ -46,7 +46,7 @@ export const network = {
   namesUnknown:
     'Names couldn’t be compared with the other computers. People with the same name may end up sharing their data.',
   othersPrivate: (names: readonly string[]): string =>
-    `These people have private playlists or private listening: ${names.join(', ')}. Their private data stays in the private house unless you include it.`,
+    `These people have imports, a wishlist, private playlists or private listening: ${names.join(', ')}. Their private data stays in the private house unless you include it.`,
   exposeOthers: 'Make their private data visible too',
   leftOut: (names: readonly string[]): string =>
     `Private data was left in the previous house for: ${names.join(', ')}.`,

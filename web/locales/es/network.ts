@@ -13,7 +13,7 @@ export const network: Texts['network'] = {
   openIt: 'Abrir la casa',
   openTitle: '¿Abrir tu casa?',
   openMore:
-    'Cualquiera que se conecte a tu wifi podrá escuchar y editar listas sin contraseña. También verá tus listas y tus escuchas privadas.',
+    'Cualquiera que se conecte a tu wifi podrá escuchar y editar listas sin contraseña. También verá tus importaciones, tu lista de deseos y tus listas y escuchas privadas.',
   openOthers: (computers) =>
     `Tendrás que hacer lo mismo en ${plural(computers, { one: 'tu otro ordenador', other: `tus otros ${common.computers(computers)}` })}.`,
   join: 'Unirse a otra casa',
@@ -31,7 +31,7 @@ export const network: Texts['network'] = {
   bringMore: 'La copia es permanente. La casa anterior también lo conserva todo.',
   bringOpen: 'Esta casa está abierta: cualquiera en tu wifi podrá ver lo que copies, aunque sea privado.',
   unprotected: (names) =>
-    `Hasta que esta casa tenga propietario, todos en ella podrán ver las listas y escuchas privadas de: ${names.join(', ')}.`,
+    `Hasta que esta casa tenga propietario, todos en ella podrán ver las importaciones, las listas de deseos y las listas y escuchas privadas de: ${names.join(', ')}.`,
   bringIt: 'Copiar',
   whose: 'Datos de',
   everyone: 'Todos',
@@ -47,7 +47,7 @@ export const network: Texts['network'] = {
   namesUnknown:
     'No se han podido comparar los nombres con los otros ordenadores. Quienes se llamen igual podrían acabar compartiendo sus datos.',
   othersPrivate: (names) =>
-    `Estas personas tienen listas o escuchas privadas: ${names.join(', ')}. Sus datos privados se quedan en la casa privada a menos que los incluyas.`,
+    `Estas personas tienen importaciones, una lista de deseos, o listas o escuchas privadas: ${names.join(', ')}. Sus datos privados se quedan en la casa privada a menos que los incluyas.`,
   exposeOthers: 'Mostrar también sus datos privados',
   leftOut: (names) => `Se han quedado en la casa anterior los datos privados de: ${names.join(', ')}.`,
   heldBack: (names) =>

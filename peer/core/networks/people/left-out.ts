@@ -3,6 +3,7 @@
 import type { PeerId } from '../../../../lib/ids.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../../../storage/operation-store.ts';
+import { type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { privateDataOf } from '../../../user-data/private-data.ts';
 import { readPeople, winnersByKey } from './stored-people.ts';
 import { privacySettingsIn } from './strictest.ts';
@@ -22,20 +23,25 @@ export async function peopleAtRisk(former: State, later: readonly State[]): Prom
     const hasNewComputers = [...state.others].some((peer) => !former.others.has(peer));
     // The opened network has become a household of its own, and a computer is going from one to the other.
     const isSeparate = (await accountsIn(state)).length > 0;
-    if (!(hasNewComputers || isSeparate) || !(await wasOpenedAs(former, state))) continue;
+    if (!hasNewComputers && !isSeparate) continue;
     if (await hasReturned(former, later)) return [];
     const { people } = await readPeople({ store: former.store });
+    const { owners } = privateDataOf(people);
+    if (!(await wasOpenedAs(former, state, owners))) continue;
     const withAccounts = isSeparate ? people.accounts.all().map(({ profile }) => profile) : [];
-    return [...new Set([...privateDataOf(people).owners, ...withAccounts])].map(people.profiles.nameOf).sort();
+    return [...new Set([...owners, ...withAccounts])].map(people.profiles.nameOf).sort();
   }
   return [];
 }
 
-/** Opening copies the privacy settings under a new epoch, while syncing keeps their epochs. */
-async function wasOpenedAs(former: State, { store }: State): Promise<boolean> {
+/** Opening copies the privacy settings and profiles under a new epoch, while syncing keeps their epochs.
+ *  @param owners the people with private data, who may never have changed a setting */
+async function wasOpenedAs(former: State, { store }: State, owners: ReadonlySet<Profile>): Promise<boolean> {
   const settings = [...(await privacySettingsIn(former.store)).values()].flatMap(({ winners }) => winners);
-  const copies = await store.held(settings);
-  return settings.some(({ lamport, epoch }, i) => copies[i]?.lamport === lamport && copies[i].epoch !== epoch);
+  const profiles = await winnersByKey(former.store, 'profile/');
+  const originals = [...settings, ...[...owners].flatMap((one) => profiles.get(`profile/${profilePart(one)}`) ?? [])];
+  const copies = await store.held(originals);
+  return originals.some(({ lamport, epoch }, i) => copies[i]?.lamport === lamport && copies[i].epoch !== epoch);
 }
 
 /** The accounts show that someone has agreed on another computer. A state without any has hidden nothing. */

@@ -8,7 +8,6 @@ import { type Destination, subjectOf } from '../../../user-data/base/move.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { parseCorrectionKey } from '../../../user-data/correction.ts';
 import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
-import { withoutPlaylists } from '../../../user-data/imports/past-imports.ts';
 import { REGISTERS } from '../../../user-data/kinds.ts';
 import { LOOKUP_SWITCH_KEY } from '../../../user-data/lookup.ts';
 import { despiteClearing } from '../../../user-data/play.ts';
@@ -34,11 +33,8 @@ export interface TransferOptions {
 
 type Rule = (operation: Operation) => Operation | undefined;
 
-/** These registers hold the names and songs of playlists. Each rule keeps what may go without the private ones. */
-const NAMING_PLAYLISTS: ReadonlyMap<string, Rule> = new Map([
-  ['session', () => undefined],
-  ['import', withoutPlaylists],
-]);
+/** These registers hold the names and songs of playlists, so they stay behind with a person's private ones. */
+const NAMING_PLAYLISTS: ReadonlySet<string> = new Set(['session']);
 
 const withSubject = (operation: Operation, subject: string): Operation => ({
   ...operation,
@@ -127,6 +123,8 @@ export class Transfer {
     switch (declarationOf(register)?.privacy) {
       case 'listening':
         return this.#listening(operation);
+      case 'personal':
+        return this.#personal(operation);
       case 'playlist':
         return this.#playlist(operation);
       case 'public':
@@ -199,10 +197,16 @@ export class Transfer {
     if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
       return undefined;
     if (profile === PARTY.profile) return this.#withinHousehold(operation);
-    const keepsSecrets = this.#private.owners.has(profile) && !this.#exposes(profile);
-    const redact = keepsSecrets && NAMING_PLAYLISTS.get(kindOf(operation.key));
-    const moved = this.#moved(redact ? redact(operation) : operation);
+    const keepsSecrets = this.#private.playlistOwners.has(profile) && !this.#exposes(profile);
+    if (keepsSecrets && NAMING_PLAYLISTS.has(kindOf(operation.key))) return undefined;
+    const moved = this.#moved(operation);
     return moved && this.#rekeyed(moved, profile);
+  }
+
+  #personal(operation: Operation): Operation | undefined {
+    const profile = parseProfilePart(subjectOf(operation));
+    const staysBehind = profile !== undefined && this.#private.owners.has(profile) && !this.#exposes(profile);
+    return staysBehind ? undefined : this.#listening(operation);
   }
 
   /** Keeps a clearing in the other household from hiding a play that it has never had.

@@ -52,7 +52,7 @@ export const IMPORT_ACTIONS = {
       model.people.addItem(profile, { kind: 'playlist', name: choice.playlist, isPrivate, importId: id });
       for (const kind of ['play', 'like'] as const)
         model.people.addItem(profile, { kind, name: choice.song, importId: id });
-      model.people.addItem(profile, { kind: 'play', name: unownedWith(choice.song), importId: id });
+      model.people.addItem(profile, { kind: 'play', name: unownedWith(choice.song), importId: id, isWished: true });
     },
   }),
 
@@ -67,6 +67,8 @@ export const IMPORT_ACTIONS = {
         writeShelf(house.homeOf(name).music, SONGS.map(unownedWith));
         await house.peer(name).core.folders.rescan();
       }
+      for (const { items } of model.people.households.flatMap(({ profiles }) => profiles))
+        for (const item of items.values()) item.isWished = false;
       const visitor = await actAs(world, choice);
       await house.time.until(async () => {
         const { total } = await visitor.api('GET /api/wishlist', { query: { profile: choice.name } });

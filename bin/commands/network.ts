@@ -25,7 +25,7 @@ export interface NetworkOptions extends DataOptions {
   readonly json?: boolean;
 }
 
-export const show = (options: NetworkOptions): Promise<void> => print(options, (client) => client.api('GET /api/network'));
+export const show = (options: NetworkOptions): Promise<void> => print(options, async (_client, network) => network);
 
 /** Machines that are here stay in the network as it was until they join the closed one. */
 export async function close({ newKey = false, passphrase, restorePrivate, ...options }: NetworkOptions & { readonly restorePrivate?: boolean; readonly newKey?: boolean; readonly passphrase?: readonly string[] }): Promise<void> {
@@ -45,9 +45,9 @@ export async function close({ newKey = false, passphrase, restorePrivate, ...opt
 /** Machines that are here stay in the closed network until they open it too. */
 export async function open(options: MoveOptions): Promise<void> {
   let others: readonly string[] = [];
-  const ask = async (client: Client): Promise<NetworkJson> => {
+  const ask = async (client: Client, before: NetworkJson): Promise<NetworkJson> => {
     const body = await chooseExposure(client, 'open', options);
-    if (!(await client.api('GET /api/network')).open) {
+    if (!before.open) {
       others = await machinesHere(client);
       await handOverLastCopies(client);
     }
@@ -129,6 +129,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   // Only one previous network is remembered, and this computer may hold its only key.
   if (met.length === 0 && network.came && before.code && process.stdout.isTTY)
     process.stdout.write(`Switch back before you try another code, or keep the previous one: ${before.code}\n`);
+  process.stdout.write(loggedOutLine(before, network));
   // which network this is tells what of this machine belongs to it
   const after = await client.api('GET /api/network');
   const names = !bring && met.length > 0 && network.stayed && !after.came ? await chooseWhoseData(client, options) : [];
@@ -146,6 +147,9 @@ function exposedLine(network: NetworkJson): string {
   if (network.leftOut) return `${peopleLines(network)}Everything else is now visible to everyone.\n`;
   return network.open && network.came ? `Imports, wishlists, private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
 }
+
+const loggedOutLine = (before: NetworkJson, after: NetworkJson): string =>
+  after.open || after.code === before.code ? '' : `Browsers that managed this computer were logged out. To log in again, run: ${program} login\n`;
 
 const cameLine = ({ came, songsCame }: NetworkJson): string =>
   (came ? `Copied ${userDataCountsText(came)} from the previous house\n` : '') +
@@ -179,9 +183,11 @@ async function meet(client: Client, except: readonly string[]): Promise<string[]
 }
 
 /** @param more what this command says beside what the network is */
-async function print({ json, ...options }: NetworkOptions, ask: (client: Client) => Promise<NetworkJson>, more: (network: NetworkJson) => string = () => ''): Promise<void> {
-  const network = await ask(await Client.local(dataFolder(options)));
-  process.stdout.write(json ? `${JSON.stringify(network)}\n` : describe(network) + more(network));
+async function print({ json, ...options }: NetworkOptions, ask: (client: Client, before: NetworkJson) => Promise<NetworkJson>, more: (network: NetworkJson) => string = () => ''): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  const before = await client.api('GET /api/network');
+  const network = await ask(client, before);
+  process.stdout.write(json ? `${JSON.stringify(network)}\n` : describe(network) + loggedOutLine(before, network) + more(network));
 }
 
 function describe(network: NetworkJson): string {

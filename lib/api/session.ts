@@ -100,6 +100,7 @@ export const sessionRoutes = {
   'POST /api/login-link/own': {
     summary: 'Create a link that logs one browser in to this computer as the person who is asking',
     audience: 'listener',
+    query: input({}, { sameBrowser: { ...flag, description: 'Continue this session, instead of starting a new one' } }),
     response: LoginLinkSchema,
   },
 } as const satisfies Routes;

@@ -101,6 +101,14 @@ export class Logins {
     return accounts.account(id);
   }
 
+  /** A login that can be logged out separately from this one, which the caller must have checked. Both expire together,
+   *  so that only a password extends anyone's access. */
+  newSessionFrom(token: string): string | undefined {
+    const network = this.#options.network();
+    const source = readLogin(network, token);
+    return source && signLogin(network, { ...source, login: randomHalfId<LoginId>() });
+  }
+
   /** Token for a guest of the party, which every machine of the network takes. */
   passOf(guest: PartyPass): string {
     return signPass(this.#options.network(), guest);

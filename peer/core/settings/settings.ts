@@ -144,7 +144,7 @@ export class Settings {
   }
 
   renewLoginSalt(): Promise<void> {
-    return this.#save({ loginSalt: randomBytes(16).toString('hex') });
+    return this.#save(newLoginSalt());
   }
 
   get tagEncoding(): CodePage | undefined {
@@ -165,7 +165,10 @@ export class Settings {
   /** @param along the network that becomes this one, written down with it: one without the other would leave everything behind */
   saveNetwork(network: Network, along?: Network, { exposed, keepsPrevious }: { readonly exposed?: Exposed | undefined; readonly keepsPrevious?: boolean } = {}): Promise<void> {
     const { networkBefore } = this.#stored;
-    return this.#save({ ...this.#changeTo(network, along, exposed), ...(keepsPrevious && networkBefore && { networkBefore }) });
+    const change = this.#changeTo(network, along, exposed);
+    // Browsers that were allowed elsewhere must not see a private house. One write does both, so a crash can't skip this.
+    const entersPrivate = !network.open && change.network?.key !== this.#stored.network?.key;
+    return this.#save({ ...change, ...(entersPrivate && newLoginSalt()), ...(keepsPrevious && networkBefore && { networkBefore }) });
   }
 
   /** As `saveNetwork`, of one that is returned to in any case. Never rejects. */
@@ -261,6 +264,8 @@ export class Settings {
     });
   }
 }
+
+const newLoginSalt = (): Stored => ({ loginSalt: randomBytes(16).toString('hex') });
 
 const openFrom = ({ name, store = '' }: StoredNetwork): Network => ({ ...openNetwork(name), ...(HASH_PATTERN.test(store) && { store }) });
 

@@ -39,6 +39,8 @@ interface Link {
   readonly login?: string | undefined;
   readonly withComputer: boolean;
   readonly page?: string;
+  /** A page that moves to another address keeps its session, so that logging out ends it at both. */
+  readonly keepsSession?: boolean | undefined;
 }
 
 export const GUESTS_LISTEN = 'guests can listen but cannot make changes';
@@ -52,18 +54,23 @@ const hasRank = ({ rank }: Account, least: Rank): boolean => RANKS.indexOf(rank)
 const BEARER = /^Bearer +(\S+)$/i;
 const SAFE_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
 
+const expiredLink = (): PeerError =>
+  new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${command()} login\` for a new one`);
+
 export class Access {
   readonly computer: ComputerLogin;
   readonly #token: string;
   readonly #clock: Clock;
   readonly #persons: PersonLogins;
   readonly #origins: Origins;
-  /** Unused links. */
-  readonly #links: LRUCache<string, Link>;
+  readonly #settings: ComputerLoginOptions['settings'];
+  /** Unused links, with the salt that this computer's logins had when they were made. */
+  readonly #links: LRUCache<string, Link & { readonly salt: string }>;
   readonly #changes = new LRUCache<string, { tokens: number; at: Millis }>({ max: HTTP_ADDRESSES_MAX });
 
   constructor({ token, settings, clock, persons, origins }: ComputerLoginOptions) {
     this.#token = token;
+    this.#settings = settings;
     this.#clock = clock;
     this.#persons = persons;
     this.#origins = origins;
@@ -153,11 +160,10 @@ export class Access {
     this.#changes.set(address, { tokens: tokens - 1, at: now });
   }
 
-  /** The path of a link that logs one browser in, once. A person hands on the own login, which ends with the account.
-   *  The machine's login has no end of that kind. */
+  /** The path of a link that logs one browser in, once. */
   createLoginLink(link: Link = { withComputer: true }): { readonly url: string; readonly expiresMs: Millis } {
     const key = hex(randomBytes(24));
-    this.#links.set(key, link);
+    this.#links.set(key, { ...link, salt: this.#settings.loginSalt });
     return { url: `/login?token=${key}`, expiresMs: LOGIN_LINK_LIFE_MS };
   }
 
@@ -166,22 +172,17 @@ export class Access {
     return this.#links.peek(key)?.withComputer === true;
   }
 
-  /** Takes this computer's login from all other browsers, and from unused links. @returns this browser's cookies */
-  async logOutOthers(request: FastifyRequest): Promise<string[]> {
-    const cookies = await this.computer.endOthers(request);
-    for (const key of [...this.#links.keys()]) if (this.isComputerLink(key)) this.#links.delete(key);
-    return cookies;
-  }
-
   /** Logs a browser in; the link does not work again. @returns its cookies, and the page to open. Throws FORBIDDEN. */
   async login(request: FastifyRequest, key: string): Promise<{ readonly cookies: string[]; readonly page: string }> {
     const link = this.#links.get(key);
-    if (link === undefined) throw new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${command()} login\` for a new one`);
     this.#links.delete(key);
-    const { login, withComputer, page = '/' } = link;
-    if (login !== undefined) {
-      const account = await this.#persons.accountOf(login);
-      const computer = withComputer && account ? this.computer.startFor(account) : this.computer.passTo(request, account);
+    if (link === undefined || (link.withComputer && link.salt !== this.#settings.loginSalt)) throw expiredLink();
+    const { withComputer, page = '/' } = link;
+    if (link.login !== undefined) {
+      const account = await this.#persons.accountOf(link.login);
+      const login = link.keepsSession ? link.login : this.#persons.newSessionFrom(link.login);
+      if (account === undefined || login === undefined) throw expiredLink();
+      const computer = withComputer ? this.computer.startFor(account) : this.computer.passTo(request, account);
       return { cookies: [this.#persons.cookieOf(login), computer], page };
     }
     const isNew = !(await this.computer.isValid(request));

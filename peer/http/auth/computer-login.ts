@@ -19,6 +19,8 @@ interface Grant {
   readonly boundTo: string | undefined;
 }
 
+const SWITCHING = Symbol('switching');
+
 export interface ComputerLoginOptions {
   readonly token: string;
   readonly settings: Core['loginSettings'];
@@ -39,6 +41,9 @@ const mayUse = ({ boundTo }: Grant, account: Account | undefined): account is Ac
 export class ComputerLogin {
   readonly #options: ComputerLoginOptions;
   readonly #cookieName: string;
+  /** The cookies of browsers that asked for a network switch, and the salt that it left. These outlast that change of
+   *  the salt, because the page keeps making requests meanwhile, and may be reloaded before it gets its new cookie. */
+  readonly #kept = new Map<string, string | typeof SWITCHING>();
 
   constructor(options: ComputerLoginOptions) {
     this.#options = options;
@@ -74,6 +79,7 @@ export class ComputerLogin {
   async endOthers(request: FastifyRequest): Promise<string[]> {
     const grant = this.#read(request);
     await this.#options.settings.renewLoginSalt();
+    this.#kept.clear();
     return grant ? [this.#write(grant)] : [];
   }
 
@@ -89,23 +95,32 @@ export class ComputerLogin {
     return grant && mayUse(grant, account) ? this.#write({ ...grant, boundTo: account.id }) : this.forget();
   }
 
-  /** Applies `passTo` to someone who logged in on another computer under the same host name, such as the gateway's. */
+  /** Applies `passTo` to someone who logged in on another computer under the same host name, such as the gateway's.
+   *  Also replaces a cookie that was kept across a switch, which wouldn't survive a restart. */
   async reconcile(request: FastifyRequest): Promise<string[]> {
     const grant = this.#read(request);
-    if (!grant || grant.boundTo !== undefined || this.#options.persons.loginIn(request) === undefined) return [];
-    return [this.passTo(request, await this.#accountIn(request))];
+    if (!grant) return [];
+    if (grant.boundTo === undefined && this.#options.persons.loginIn(request) !== undefined)
+      return [this.passTo(request, await this.#accountIn(request))];
+    return this.#renew(request, grant);
   }
 
   /**
-   * An account's login ends with its network, but whoever switches networks has to be able to go on or go back.
-   * Call this before the switch, and the returned function after it.
+   * An account's login ends with its network, and entering a private one ends this computer's logins too. But whoever
+   * switches has to be able to go on or go back. Call this before the switch, and the returned function after it, even
+   * if it failed.
    */
   async keepAcrossSwitch(request: FastifyRequest): Promise<() => Promise<string[]>> {
-    const { persons } = this.#options;
+    const { persons, settings } = this.#options;
+    const sent = readCookie(request, this.#cookieName);
     const grant = (await this.isValid(request)) ? this.#read(request) : undefined;
+    if (sent === undefined || grant === undefined) return async () => [];
     const before = persons.cookieName;
+    this.#kept.set(sent, SWITCHING);
     return async () => {
-      if (grant === undefined || persons.cookieName === before) return [];
+      if (!this.#kept.has(sent)) return [];
+      this.#kept.set(sent, settings.loginSalt);
+      if (persons.cookieName === before) return this.#renew(request, grant);
       const cookie = this.#write({ ...grant, boundTo: undefined });
       return (await this.#accountIn(request)) ? [cookie] : [cookie, persons.forget()];
     };
@@ -122,12 +137,19 @@ export class ComputerLogin {
   }
 
   #read(request: FastifyRequest): Grant | undefined {
-    const { clock, origins } = this.#options;
+    const { clock, origins, settings } = this.#options;
     const cookie = origins.isElsewhere(request) ? undefined : readCookie(request, this.#cookieName);
     if (cookie === undefined) return undefined;
     const [expires, , boundTo] = cookie.split('.');
     const grant = { expiresAt: Number(expires), boundTo };
-    return sameSecret(cookie, this.#encode(grant)) && grant.expiresAt > clock.wall() ? grant : undefined;
+    const keptFor = this.#kept.get(cookie);
+    const isGenuine =
+      keptFor === SWITCHING || keptFor === settings.loginSalt || sameSecret(cookie, this.#encode(grant));
+    return isGenuine && grant.expiresAt > clock.wall() ? grant : undefined;
+  }
+
+  #renew(request: FastifyRequest, grant: Grant): string[] {
+    return readCookie(request, this.#cookieName) === this.#encode(grant) ? [] : [this.#write(grant)];
   }
 
   #write(grant: Grant): string {

@@ -72,6 +72,10 @@ export class PersonLogins {
     }
   }
 
+  newSessionFrom(login: string): string | undefined {
+    return this.#peer.logins.newSessionFrom(login);
+  }
+
   /** Ends a login on all machines. @returns the cookie that ends it in the browser */
   async logOut(login: string | undefined): Promise<string> {
     if (login !== undefined) await this.#peer.people((people) => this.#peer.logins.logOut(people, login));

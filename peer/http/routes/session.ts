@@ -54,7 +54,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
   },
 
   'POST /api/logout/others': async ({ core, access, request, reply }) => {
-    reply.header('set-cookie', await access.logOutOthers(request));
+    reply.header('set-cookie', await access.computer.endOthers(request));
     // This event makes open pages and streams check their logins.
     reply.raw.once('close', () => core.emit('network'));
     return { ok: true };
@@ -98,10 +98,10 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     return { ...link, host: hostName(core.id) };
   },
 
-  'POST /api/login-link/own': async ({ access, request }) => {
+  'POST /api/login-link/own': async ({ query, access, request }) => {
     const visitor = await access.visitorOf(request);
     if (visitor.kind !== 'person')
       throw new PeerError('BAD_USAGE', 'log in with your name and password to get this link');
-    return access.createLoginLink({ login: visitor.login, withComputer: false });
+    return access.createLoginLink({ login: visitor.login, withComputer: false, keepsSession: query.sameBrowser });
   },
 };

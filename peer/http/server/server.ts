@@ -175,7 +175,7 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
   const checkParams = route.params && compileInput(route.params, { texts: true });
   const checkQuery = route.query && compileInput(route.query, { texts: true });
   const checkBody = route.body && compileInput(route.body, { texts: false });
-  const maySwitchNetwork = name.startsWith('POST /api/network/');
+  const maySwitchNetwork = name.startsWith('POST /api/network/') || name === 'POST /api/backup-disk/setup';
   app.route({
     method,
     url: path,
@@ -189,8 +189,13 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
       // Music and events end with the login. A change gets its answer even if it ends the login, as a new password
       // does.
       if (visitor.kind === 'person' && method === 'GET') running.add(reply.raw, await persons.runningOf(visitor.login));
-      if (visitor.kind === 'machine' && method === 'GET' && access.computer.isSent(request))
-        running.add(reply.raw, { endsAt: 0, counts: () => access.managesComputer(request) });
+      if (method === 'GET' && route.audience !== 'anybody' && access.computer.isSent(request)) {
+        const manages = (): Promise<boolean> => access.managesComputer(request);
+        if (visitor.kind === 'machine') running.add(reply.raw, { endsAt: 0, counts: manages });
+        // An open house checks no login, but it may become private while the response is running.
+        if (visitor.kind === 'stranger')
+          running.add(reply.raw, { endsAt: 0, counts: async () => core.open || manages() });
+      }
       if (method === 'POST' && !route.uncounted) access.countChange(request);
     },
     handler: async (request, reply) => {
@@ -201,7 +206,13 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
       if (who) await access.checkProfile(request, who);
       if (route.audio === undefined) reply.header('cache-control', 'no-store');
       const keptLogin = maySwitchNetwork ? await access.computer.keepAcrossSwitch(request) : undefined;
-      const respond = async (): Promise<unknown> => handle({ ...context, params, query, body, who, request, reply });
+      const respond = async (): Promise<unknown> => {
+        try {
+          return await handle({ ...context, params, query, body, who, request, reply });
+        } finally {
+          if (keptLogin) reply.header('set-cookie', await keptLogin());
+        }
+      };
       const response = await respond().catch(async (error: unknown) => {
         if (method !== 'GET' || reply.sent || codeOf(error) !== 'CLOSED') throw error;
         // The session ended during a read, so the next one answers. It may belong to another house.
@@ -209,7 +220,6 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
         await access.check(request, { audience: route.audience, open: core.open });
         return respond();
       });
-      if (keptLogin) reply.header('set-cookie', await keptLogin());
       return reply.sent ? reply : response;
     },
   });

@@ -1,5 +1,7 @@
 // A browser that has both an account and the computer's own login.
 import { createHmac } from 'node:crypto';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import t from 'tap';
 import { HTTP_SESSION_LIFE_MS } from '../../../lib/limits.ts';
 import { openHttp } from '../../../peer/http/server/server.ts';
@@ -7,6 +9,8 @@ import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { computer } from '../../fixtures/computer.ts';
+import { lostHouse } from '../../fixtures/lost-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const FAMILY = { Anna: 'owner', Olaf: 'owner', Ben: 'member', Gil: 'guest' } as const;
@@ -139,7 +143,12 @@ t.test('only the browser that switches networks keeps the computer login', async
 });
 
 t.test('a cookie from release 0.3 still works, and logging in does not extend it', async (t) => {
-  const { core } = await closedPeer(t, { Anna: 'owner' });
+  const where = await home(t);
+  await (await closedPeer(t, { Anna: 'owner' }, where)).stop();
+  // Earlier releases made a house private without setting a salt.
+  const path = join(where.data, 'settings.json');
+  await writeFile(path, JSON.stringify({ ...JSON.parse(await readFile(path, 'utf8')), loginSalt: undefined }));
+  const { core } = await startPeerOf(t, where);
   const clock = new ManualClock();
   const server = await openHttp({ core, clock, address: { host: '127.0.0.1', port: 0 }, version: 'test' });
   t.teardown(() => server.close());
@@ -171,7 +180,7 @@ t.test('a code gives one phone the logins of the browser that shows it, and no m
   t.equal(await loginsOf(phone), 'Ben and computer');
   t.equal(await loginsOf(await scanned(peer, code)), 'none');
   await ben.ask('/api/logout', {});
-  t.equal(await loginsOf(phone), 'none');
+  t.equal(await loginsOf(phone), 'Ben and computer');
   t.equal(await loginsOf(await scanned(peer, unused)), 'none');
 });
 
@@ -190,4 +199,80 @@ t.test('logging out other browsers ends their logins, streams and codes, also af
   await peer.stop();
   const { httpUrl } = await startPeerOf(t, where);
   t.strictSame(await Promise.all(browsers.map((browser) => loginsOf(browser.at(httpUrl)))), expected);
+});
+
+t.test('a link starts its own session, unless the page is only moving to another address', async (t) => {
+  const peer = await closedPeer(t, { Anna: 'owner' });
+  const desktop = await linked(peer, 'Anna');
+  async function logOutThrough(route: string): Promise<string> {
+    const phone = await scanned(peer, (await desktop.ask(`/api/login-link${route}`, {})).json.url);
+    t.match(await loginsOf(phone), /^Anna/);
+    await phone.at(peer.httpUrl).ask('/api/logout', {});
+    t.equal(await loginsOf(phone), 'none');
+    return loginsOf(desktop);
+  }
+  for (const route of ['', '/computer', '/own']) t.equal(await logOutThrough(route), 'Anna and computer');
+  t.equal(await logOutThrough('/own?sameBrowser=true'), 'none');
+});
+
+t.test('going private ends the logins, streams and codes of other browsers, also after a restart', async (t) => {
+  const where = await home(t);
+  const peer = await startPeerOf(t, where);
+  const [desktop, phone] = [await linked(peer), await linked(peer)];
+  const reloaded = desktop.at(peer.httpUrl);
+  const unused = await codeOf(phone);
+  t.equal((await phone.ask('/api/network/join', { code: 'typo' })).status, 400);
+  t.equal(await loginsOf(desktop), 'computer', 'a refused request logs nobody out');
+  const ended = t.rejects((await phone.send('/api/events')).text());
+  await desktop.ask('/api/network/close', {});
+  await ended;
+  t.equal(await loginsOf(phone), 'none');
+  t.equal(await loginsOf(await scanned(peer, unused)), 'none');
+  t.equal(await loginsOf(reloaded), 'computer', 'the browser that asked may have missed the response');
+  t.equal((await asMachine(peer, '/api/network/close', {})).status, 200);
+  await peer.stop();
+  const { httpUrl } = await startPeerOf(t, where);
+  const logins = await Promise.all([desktop, reloaded, phone].map((browser) => loginsOf(browser.at(httpUrl))));
+  t.strictSame(logins, ['computer', 'computer', 'none']);
+});
+
+t.test('commands that enter a private house log browsers out, and say how to log in again', async (t) => {
+  const [attic, porch] = [await computer(t, 'attic'), await computer(t, 'porch')];
+  const browsers = [await linked(attic.peer), await linked(porch.peer)];
+  const advice = /To log in again, run: .* login\n/;
+  t.match((await attic.run('network', 'close')).stdout, advice);
+  t.strictSame(await Promise.all(browsers.map(loginsOf)), ['none', 'computer']);
+  t.notMatch((await attic.run('network', 'close')).stdout, advice);
+  t.match((await porch.run('network', 'join', (await attic.api.get('network')).code)).stdout, advice);
+  t.strictSame(await Promise.all(browsers.map(loginsOf)), ['none', 'none']);
+});
+
+t.test('starting with a join code logs browsers out only the first time', async (t) => {
+  const where = await home(t);
+  const networkKey = (await (await closedPeer(t, {})).core.network.show()).code as string;
+  let peer = await startPeerOf(t, where);
+  for (const expected of ['none', 'computer']) {
+    const browser = await linked(peer);
+    await peer.stop();
+    peer = await startPeerOf(t, where, { networkKey });
+    t.equal(await loginsOf(browser.at(peer.httpUrl)), expected);
+  }
+});
+
+t.test('the browser that restores a private house keeps its login throughout, even if a step fails', async (t) => {
+  const { disk: from } = await lostHouse(t, { songs: 12, isPrivate: true });
+  const where = await home(t);
+  const peer = await startPeerOf(t, where);
+  const [desktop, phone] = [await linked(peer), await linked(peer)];
+  let meanwhile: string[] = [];
+  peer.core.backups.merge = async () => {
+    meanwhile = [await loginsOf(desktop.at(peer.httpUrl)), await loginsOf(phone)];
+    throw new Error('the disk was unplugged');
+  };
+  const backup = (await desktop.ask('/api/backup-disk/list', { from })).json.backups[0].path;
+  const passwords = ['Anna', 'Benji'].map((name) => ({ name, password: PASSWORD }));
+  t.equal((await desktop.ask('/api/backup-disk/setup', { from, to: where.music, backup, passwords })).status, 500);
+  t.strictSame(meanwhile, ['computer', 'none']);
+  await peer.stop();
+  t.equal(await loginsOf(desktop.at((await startPeerOf(t, where)).httpUrl)), 'computer');
 });

@@ -290,6 +290,12 @@ const PRIVACY: readonly Mutation[] = [
     trace: { file: 'http/computer-login', claim: 'the next person to log in does not inherit the computer login' },
   },
   {
+    name: 'computer-login-enters-private-house',
+    why: "A phone that was allowed in an open house sees everyone's data once the house is private.",
+    patches: [{ file: 'peer/core/settings/settings.js', find: 'entersPrivate && ', replace: 'false && ' }],
+    trace: { file: 'http/computer-login', claim: 'starting with a join code logs browsers out' },
+  },
+  {
     name: 'rename-takes-first-name',
     why: 'A rename takes a name from the person whose data is stored under it.',
     patches: [

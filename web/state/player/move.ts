@@ -17,7 +17,9 @@ function pageAddress(): string {
 /** @param url of the computer that is answering this page's requests */
 export async function moveTo(url: string): Promise<void> {
   const isLoggedIn = session.peek()?.user != null;
-  const path = isLoggedIn ? (await api('POST /api/login-link/own')).url : pageAddress();
+  const path = isLoggedIn
+    ? (await api('POST /api/login-link/own', { query: { sameBrowser: true } })).url
+    : pageAddress();
   const passed = new URLSearchParams();
   if (!isLoggedIn && hasName.peek()) passed.set('listener', profile.peek());
   if (current.peek() && playsHere.peek()) {

@@ -2,6 +2,7 @@
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
+import { USER_DATA } from '../../storage/backup-disk/layout.ts';
 import type { Client } from '../client.ts';
 import { agrees, confirm } from '../confirm.ts';
 import { onlyThereText } from '../output/backup-disks.ts';
@@ -46,12 +47,37 @@ export async function confirmSeparate(client: Client, asked: string): Promise<vo
   await client.api('POST /api/storage/disks/separate', { body: { id } });
 }
 
+/** Names the user data on a disk. @returns whether a person chose to delete it */
+async function askAboutData(client: Client, { id, name }: DiskJson, { yes }: Answers): Promise<boolean> {
+  const what = 'unencrypted playlists, likes and history';
+  // A broken disk can be forgotten too, and a running release 0.6 lacks the route.
+  const data = await client.api('GET /api/storage/disks/data', { query: { id } }).catch(() => null);
+  if (!data) {
+    note(
+      `${name} can't be checked from here. If it ever got ${what}, look in the backup's hidden folder ${USER_DATA} before you give it away.`,
+    );
+    return false;
+  }
+  for (const folder of data.otherFolders) note(`Another backup on that disk has ${what}, which stay in ${folder}`);
+  if (data.backups === 0) return false;
+  const people = data.people.join(', ');
+  note(`${name} has ${what}${people && ` (${people})`} in ${data.folder}`);
+  if (data.hasUnrestored) note('This includes backups that this house never restored, which may be the only copy.');
+  return !yes && agrees('Also delete this user data from the disk?');
+}
+
 export async function forgetDiskNamed(client: Client, asked: string, answers: Answers): Promise<void> {
-  const { id, name, onlyThere } = await findDisk(client, asked);
+  const disk = await findDisk(client, asked);
+  const { id, name, onlyThere } = disk;
   if (onlyThere > 0) {
     note(onlyThereText(onlyThere, name));
     await confirm('Forget it anyway?', answers);
   }
+  const deletesData = await askAboutData(client, disk, answers);
+  if (deletesData) await client.api('POST /api/storage/disks/data/delete', { body: { id } });
   await client.api('POST /api/storage/disks/forget', { body: { id } });
-  note(`Forgot the backup disk ${name}. Its files were left alone.`);
+  const outcome = deletesData
+    ? 'Its user data was deleted, and its music was left alone.'
+    : 'Its files were left alone.';
+  note(`Forgot the backup disk ${name}. ${outcome}`);
 }

@@ -60,6 +60,18 @@ const DriveSchema = object({
 });
 export type DriveJson = Infer<typeof DriveSchema>;
 
+const SavedDataSchema = object({
+  folder: text,
+  backups: count,
+  people: array(text, { description: 'The people in the latest readable backups' }),
+  hasUnrestored: {
+    ...flag,
+    description: "Whether there are backups that this house isn't known to have saved or restored",
+  },
+  otherFolders: array(text, { description: 'User data of other backups beside this one, which is never deleted' }),
+});
+export type SavedDataJson = Infer<typeof SavedDataSchema>;
+
 export const backupDiskRoutes = {
   'GET /api/storage/drives': {
     summary: 'List the disks and shares that are connected to this computer, apart from its system disk',
@@ -80,6 +92,18 @@ export const backupDiskRoutes = {
   },
   'POST /api/storage/disks/separate': {
     summary: "Confirm that a connected backup disk is separate from this computer's music, where the system can't tell",
+    audience: 'machine',
+    body: input({ id }),
+    response: backupDisks,
+  },
+  'GET /api/storage/disks/data': {
+    summary: "Describe the user data on a backup disk; null if the disk isn't connected to this computer",
+    audience: 'machine',
+    query: input({ id }),
+    response: nullable(SavedDataSchema),
+  },
+  'POST /api/storage/disks/data/delete': {
+    summary: 'Delete the user data on a connected backup disk, even if it was never restored, and stop saving it there',
     audience: 'machine',
     body: input({ id }),
     response: backupDisks,

@@ -20,6 +20,13 @@ export const backupDiskHandlers: Handlers<typeof backupDiskRoutes> = {
     return backupDisks.reports.all;
   },
 
+  'GET /api/storage/disks/data': ({ query, core }) => core.diskBackups.savedOn(query.id),
+
+  'POST /api/storage/disks/data/delete': async ({ body, core }) => {
+    await core.diskBackups.deleteFrom(body.id);
+    return (await core.session()).backupDisks.reports.all;
+  },
+
   'POST /api/storage/disks/forget': async ({ body, core }) => {
     const { backupDisks } = await core.session();
     await backupDisks.forget(body.id);

@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
+import type { SavedDataJson } from '../../../lib/api/backup-disks.ts';
 import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
@@ -27,6 +28,7 @@ import { includedSeries, inclusion, SERIES_PREFIX } from '../backup/included-ser
 import type { BackupRecord } from '../backup/records.ts';
 import { failureText } from '../target-folder.ts';
 import { moveOldSeries } from './old-series.ts';
+import { deleteSavedData, describeSavedData } from './saved-data.ts';
 import { SeriesReader, standingOn } from './series.ts';
 
 /** A backup of this size takes about a second, so it is also renewed hourly, after a catch-up and at a stop. */
@@ -40,7 +42,7 @@ interface Disk {
   readonly withData: boolean;
 }
 
-type ConnectedDisk = Disk & { readonly isPaused: boolean; check(): Promise<void> };
+type ConnectedDisk = Disk & { readonly isPaused: boolean; check(): Promise<void>; isThere(): Promise<boolean> };
 
 interface DiskSession extends BackupSession {
   readonly backupDisks: {
@@ -200,6 +202,29 @@ export class DiskBackups {
       error,
       ...(outrankedBy && { isOutranked: true }),
     };
+  }
+
+  async savedOn(id: string): Promise<SavedDataJson | null> {
+    const { backupDisks, store } = await this.#options.session();
+    const disk = backupDisks.connected.find((one) => one.id === id);
+    if (!disk || !(await disk.isThere())) return null;
+    return this.#task.exclusive(async () => describeSavedData(disk.root, await includedSeries(store)));
+  }
+
+  /** Also stops saving user data there. @throws PeerError BAD_USAGE, UNREADABLE */
+  async deleteFrom(id: string): Promise<void> {
+    const { backupDisks } = await this.#options.session();
+    const disk = backupDisks.connected.find((one) => one.id === id);
+    if (!disk) throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer");
+    const check = (): Promise<void> => disk.check();
+    try {
+      await check();
+      await backupDisks.setWithData(id, false);
+      await this.#task.exclusive(() => backupDisks.whileWriting(id, () => deleteSavedData(disk.root, check)));
+    } catch (cause) {
+      if (cause instanceof PeerError) throw cause;
+      throw new PeerError('UNREADABLE', `cannot delete the user data: ${failureText(cause, disk.root)}`, { cause });
+    }
   }
 
   #renew(isDue: (attempt: Attempt, key: string) => boolean): void {

@@ -85,9 +85,36 @@ appTest('a connected disk is added from Your house, appears in the house, and ca
   await rename(disk, `${disk} unplugged`);
   await card.getByText('Unplugged').waitFor();
   await card.getByRole('button', { name: 'Forget RED' }).tap();
+  await dialog.getByText('It may also have unencrypted playlists').waitFor();
   await dialog.getByRole('button', { name: 'Forget' }).tap();
   await card.waitFor({ state: 'detached' });
   await page.getByRole('heading', { name: 'Your music isn’t safe yet.' }).waitFor();
+});
+
+appTest('forgetting a disk names its user data, and deletes it only on request', async (t, watch) => {
+  const folders = await home(t);
+  await addAlbums(folders, [WINDOW]);
+  const { peer, api } = await computer(t, 'laptop', folders);
+  const disk = join(dirname((await home(t)).music), 'RED');
+  await api.post('playlists', { profile: 'Anna', name: 'Diary', songs: [] });
+  const page = await watch.open(PHONE);
+  const dialog = page.getByRole('dialog');
+  await visit(page, peer.loginLink(), 'Anna');
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  for (const deletes of [false, true]) {
+    await api.post('storage/disks', { folder: disk, withData: true });
+    await page.locator('.facade').getByRole('button', { name: 'Forget RED' }).tap();
+    await dialog.getByText('history on it (Anna)').waitFor();
+    if (deletes) await dialog.getByRole('switch').check();
+    t.strictSame(await faultsOf(page), []);
+    await dialog.getByRole('button', { name: 'Forget' }).tap();
+    await dialog.waitFor({ state: 'hidden' });
+    const names = await readdir(disk, { recursive: true });
+    t.equal(
+      names.some((name) => name.endsWith('.jsonl.gz')),
+      !deletes,
+    );
+  }
 });
 
 appTest("another library's disk can be restored, or get a second backup", async (t, watch) => {

@@ -113,6 +113,8 @@ async function useBackupDisk(t: Test): Promise<void> {
   await fresh.api.get('storage/drives');
   const { id } = await fresh.api.post('storage/disks', { folder: from, beside: true });
   await fresh.api.post('storage/disks/separate', { id });
+  await fresh.api.get(`storage/disks/data?id=${id}`);
+  await fresh.api.post('storage/disks/data/delete', { id });
   await fresh.api.post('storage/disks/forget', { id });
   await fresh.peer.stop();
 }

@@ -1,5 +1,5 @@
 // The confirmation dialog for actions that can't be undone.
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { Button } from '../controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
 import { useAttempt } from './attempt.tsx';
@@ -17,9 +17,10 @@ interface Question extends MayWorkOffline {
   /** Whether nothing is lost by it, so that the button needn't be red. */
   readonly isHarmless?: boolean;
   readonly act: () => Promise<unknown>;
+  readonly children?: ComponentChildren;
 }
 
-function AskSheet({ title, text, items, action, isHarmless, worksOffline, act }: Question): VNode {
+export function AskSheet({ title, text, items, action, isHarmless, worksOffline, act, children }: Question): VNode {
   const { isBusy, attempt, fault } = useAttempt();
   const agree = async (): Promise<void> => {
     if (await attempt(act)) closeSheet();
@@ -36,6 +37,7 @@ function AskSheet({ title, text, items, action, isHarmless, worksOffline, act }:
           ))}
         </ul>
       )}
+      {children}
       {fault}
       <div class="line wrap">
         <Button class={isHarmless ? 'main' : 'bad'} aria-disabled={isBusy} onClick={() => void agree()}>

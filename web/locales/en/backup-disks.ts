@@ -34,7 +34,14 @@ export const backupDisks = {
   keepConnected: (computer: string): string => `Keep it connected to ${computer}.`,
   forget: 'Forget',
   forgetTitle: (name: string): string => `Forget ${name}?`,
-  forgetMore: 'It will no longer be updated or count as a backup. Its files won’t be deleted.',
+  forgetMore: 'It will no longer be updated or count as a backup. Its music won’t be deleted.',
+  hasData: (people: string): string =>
+    `Anyone who has this disk can read the playlists, likes and history on it${people && ` (${people})`}.`,
+  mayHaveData:
+    'It may also have unencrypted playlists, likes and history. To check and delete them, connect it to a computer and forget it there.',
+  hasOtherData: 'Another backup on this disk has unencrypted playlists, likes and history, which won’t be deleted.',
+  deleteData: 'Delete playlists, likes and history from the disk',
+  neverRestored: 'This includes backups that this house never restored, which may be the only copy.',
   onlyThere: (songs: number): string =>
     `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} only on that disk.`,
   full: (name: string, space: string): string =>

@@ -33,7 +33,14 @@ export const backupDisks: Texts['backupDisks'] = {
   keepConnected: (computer) => `Mantenlo conectado a ${computer}.`,
   forget: 'Olvidar',
   forgetTitle: (name) => `¿Olvidar ${name}?`,
-  forgetMore: 'Dejará de actualizarse y de contar como respaldo. Sus archivos no se eliminarán.',
+  forgetMore: 'Dejará de actualizarse y de contar como respaldo. Su música no se eliminará.',
+  hasData: (people) =>
+    `Quien tenga este disco puede leer las listas, los me gusta y el historial que contiene${people && ` (${people})`}.`,
+  mayHaveData:
+    'También puede tener listas, me gusta e historial sin cifrar. Para comprobarlo y eliminarlos, conéctalo a un equipo y olvídalo desde allí.',
+  hasOtherData: 'Otro respaldo de este disco tiene listas, me gusta e historial sin cifrar, que no se eliminarán.',
+  deleteData: 'Eliminar del disco las listas, los me gusta y el historial',
+  neverRestored: 'Esto incluye respaldos que esta casa nunca restauró y que pueden ser la única copia.',
   onlyThere: (songs) => `Tiene la última copia de ${common.songs(songs)}.`,
   full: (name, space) =>
     `El disco de respaldo ${name} está lleno y necesita ${space} más. Libera espacio o añade un disco más grande.`,

@@ -12,16 +12,8 @@ import { Icon } from '../../components/icon.tsx';
 import { size, timeOrDay } from '../../locales/format.ts';
 import { backupDisks as words } from '../../locales/later-texts.ts';
 import { AddDiskButton } from './add-disk.tsx';
+import { askToForget } from './forget-disk.tsx';
 import './disk-list.css';
-
-function askToForget({ id, name, onlyThere }: DiskJson): void {
-  askToConfirm({
-    title: words.forgetTitle(name),
-    text: onlyThere > 0 ? `${words.onlyThere(onlyThere)} ${words.forgetMore}` : words.forgetMore,
-    action: words.forget,
-    act: () => api('POST /api/storage/disks/forget', { body: { id } }).then(() => (changes.cache.value += 1)),
-  });
-}
 
 function askIfSeparate({ id, name }: DiskJson): void {
   askToConfirm({

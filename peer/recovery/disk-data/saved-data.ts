@@ -1,0 +1,48 @@
+// Lists and deletes the user data in a backup, for someone who is about to part with its disk.
+import { basename, dirname, join } from 'node:path';
+import type { SavedDataJson } from '../../../lib/api/backup-disks.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { USER_DATA } from '../../../storage/backup-disk/layout.ts';
+import { syncFolder } from '../../../storage/files/durable.ts';
+import { rm } from '../../../storage/gate/fs.ts';
+import { datedAmong, numberOf, UNFINISHED } from '../backup/automatic.ts';
+import { readBackupDisk } from './on-disk.ts';
+import { SeriesReader } from './series.ts';
+
+/** Damaged and unfinished backups count too, because parts of them can still be read. */
+async function savedFiles(root: string): Promise<string[]> {
+  const reader = new SeriesReader();
+  const paths: string[] = [];
+  for (const folder of await reader.seriesOf(root)) {
+    const names = await reader.namesIn(folder);
+    paths.push(...datedAmong(names).map((name) => join(folder, name)));
+    if (names.includes(UNFINISHED)) paths.push(join(folder, UNFINISHED));
+  }
+  if (reader.unreadable[0]) throw new PeerError('UNREADABLE', `cannot read ${reader.unreadable[0]}; check the disk`);
+  return paths;
+}
+
+/** @param included the number of each series' latest backup that the house's data includes */
+export async function describeSavedData(root: string, included: Record<string, number>): Promise<SavedDataJson> {
+  const paths = await savedFiles(root);
+  const folders = new Set(paths.map(dirname));
+  const { backups } = await readBackupDisk(dirname(root));
+  return {
+    folder: join(root, USER_DATA),
+    backups: paths.length,
+    people: [...new Set(backups.flatMap(({ path, people }) => (folders.has(dirname(path)) ? people : [])))].sort(),
+    hasUnrestored: paths.some((path) => (included[basename(dirname(path))] ?? -1) < numberOf(path)),
+    otherFolders: backups.map(({ path }) => dirname(path)).filter((folder) => !folders.has(folder)),
+  };
+}
+
+/** @param check throws if the disk must be left alone */
+export async function deleteSavedData(root: string, check: () => Promise<void>): Promise<void> {
+  for (const path of await savedFiles(root)) {
+    await check();
+    await rm(path);
+    await syncFolder(dirname(path));
+  }
+  // A disk that was pulled also lists no files.
+  await check();
+}

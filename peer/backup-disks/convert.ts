@@ -7,7 +7,7 @@ import { ignoreMissing } from '../../storage/backup-disk/layout.ts';
 import { removeNoteIfAlone } from '../../storage/cache/disk-note.ts';
 import { readLabel } from '../../storage/cache/labels.ts';
 import { USED_FILE } from '../../storage/cache/other-caches.ts';
-import { namesOfSongs, payloadOfName, readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
+import { payloadOfName, readStoredCompanion, readStoredFile } from '../../storage/cache/stored-copies.ts';
 import { isDiskFull } from '../../storage/disks/room.ts';
 import { syncFolder } from '../../storage/files/durable.ts';
 import { readdir, rm, rmdir, statfs } from '../../storage/gate/fs.ts';
@@ -18,21 +18,9 @@ import { DiskContents, type DiskSong, pathFromTagsOf } from '../recovery/disk-co
 import { sourceOf } from '../recovery/restore-plan.ts';
 import { type SidecarFacts, sidecarFactsOf, sidecarsBeside } from '../recovery/sidecars.ts';
 import { sidecarsAmong } from '../recovery/unlabelled-copy.ts';
+import * as plan from './convert-plan.ts';
 import type { LibrarySource } from './library-source.ts';
-import {
-  bytesToWrite,
-  hasSidecars,
-  pathsAmong,
-  type Placement,
-  Placer,
-  type Supply,
-  type Workbench,
-} from './placer.ts';
-
-const SONG_FILE = /^[0-9a-f]{32}\.(?:chunks|label|[0-9a-f]{32}\.(?:edges|uses))$/;
-const TEMPORARY_FILE = /^[0-9a-f]{32}.*\.(?:new|transcoded(?:\.\d+)?)$/;
-/** Besides its bytes, a song needs blocks for its folders, its hashes and both copies of the index. */
-const EXTRA_BLOCKS = 8;
+import { pathsAmong, type Placement, Placer, type Supply, type Workbench } from './placer.ts';
 
 export interface ConversionOptions {
   readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
@@ -61,8 +49,8 @@ export class Conversion {
   readonly #options: ConversionOptions;
   /** The names of each payload's old files, until they are removed. */
   readonly #oldNames = new Map<PayloadId, string[]>();
-  /** The files of each payload that haven't been read back yet. */
-  readonly #unconverted = new Map<PayloadId, Set<FileId>>();
+  readonly #oldFiles = new Map<PayloadId, FileId[]>();
+  readonly #readBack = new Set<FileId>();
 
   constructor(cache: string, bench: Workbench, options: ConversionOptions) {
     this.#cache = cache;
@@ -73,11 +61,10 @@ export class Conversion {
   async run(): Promise<ConversionResult> {
     const names = await readdir(this.#cache).catch(ignoreMissing);
     if (!names) return { neededBytes: 0, error: undefined };
-    await this.#remove(names.filter((name) => TEMPORARY_FILE.test(name)));
-    // Sorting puts a label after its audio and tags, so that it still explains them after an interrupted removal.
-    for (const name of names.filter((each) => SONG_FILE.test(each)).sort())
+    await this.#remove(plan.temporaryFiles(names));
+    for (const name of plan.songFiles(names))
       this.#oldNames.set(payloadOfName(name), [...(this.#oldNames.get(payloadOfName(name)) ?? []), name]);
-    const files = this.#oldNames.size > 0 ? await this.#plan() : [];
+    const files = this.#oldNames.size > 0 ? await this.#list() : [];
     const placer = new Placer(this.#bench, files.flat(), async (placement) => this.#supplyOf(placement));
     for (;;) {
       const songsBefore = this.#oldNames.size;
@@ -88,19 +75,17 @@ export class Conversion {
     }
   }
 
-  /** Songs that can't play from anywhere else come first, and deleted ones last. */
-  async #plan(): Promise<OldFile[]> {
+  async #list(): Promise<OldFile[]> {
     const library = await this.#options.catalog.library();
     const files: OldFile[] = [];
     const contents = await DiskContents.of({ folders: [this.#cache] });
     await contents.each(async (old) => {
       this.#bench.signal.throwIfAborted();
-      this.#unconverted.set(old.payload, (this.#unconverted.get(old.payload) ?? new Set<FileId>()).add(old.file));
+      this.#oldFiles.set(old.payload, [...(this.#oldFiles.get(old.payload) ?? []), old.file]);
       const file = await this.#describe(old, library);
       if (file) files.push(file);
     });
-    const rank = ({ song, isDeleted }: OldPlacement): number =>
-      isDeleted ? 2 : Math.sign(library.entry(song)?.holders.owners.length ?? 0);
+    const rank = (old: OldPlacement): number => plan.rankOf(old, library.entry(old.song)?.holders.owners.length ?? 0);
     return files.sort(([a], [b]) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
   }
 
@@ -149,10 +134,10 @@ export class Conversion {
     for (const file of files) {
       const [{ layout }] = file;
       this.#bench.signal.throwIfAborted();
-      if (!this.#unconverted.get(layout.payload)?.has(layout.file)) continue;
-      const paths = this.#unplaced(file);
+      if (this.#readBack.has(layout.file)) continue;
+      const paths = plan.unplaced(this.#bench.backup.index, layout.file, file);
       const { bavail, bsize } = await statfs(this.#bench.backup.root);
-      const bytes = paths.reduce((sum, path) => sum + bytesToWrite(path) + EXTRA_BLOCKS * bsize, 0);
+      const bytes = plan.spaceFor(paths, bsize);
       const fits = bytes <= bavail * bsize;
       const errors = fits ? [...(await placer.place(paths)).values()] : [];
       if (!fits || errors.some(isDiskFull)) result.neededBytes = Math.max(result.neededBytes, bytes);
@@ -162,36 +147,21 @@ export class Conversion {
     return result;
   }
 
-  /** An interrupted conversion may have written some of the paths. If the file has moved since, the index is right. */
-  #unplaced(paths: OldFile): OldPlacement[] {
-    const written = this.#bench.backup.index.versionsOf(paths[0].layout.file);
-    if (written.some((entry) => !paths.some(({ name }) => name === entry.name))) return [];
-    return paths.filter(({ name }) => !written.some((entry) => entry.name === name));
-  }
-
-  async #removeIfReadBack({ payload, file }: Placement['layout']): Promise<void> {
+  async #removeIfReadBack(layout: Placement['layout']): Promise<void> {
     const { backup } = this.#bench;
-    const { index } = backup;
-    const keys = index.versionsOf(file).flatMap(({ sidecars }) => sidecars);
-    const sidecars = keys.flatMap((key) => index.entries.get(key) ?? []);
-    const hasChanged = await backup.inspect([...index.versionsOf(payload), ...sidecars], { isThorough: true });
-    if (hasChanged || sidecars.some(({ fault }) => fault)) return;
-    if (index.versionsOf(file).length === 0 || index.songsWith(payload).length === 0) return;
-    this.#unconverted.get(payload)?.delete(file);
-    if (this.#unconverted.get(payload)?.size === 0) await this.#removeSong(payload);
+    const replacements = plan.replacementsOf(backup.index, layout);
+    if (!replacements || (await backup.inspect(replacements, { isThorough: true }))) return;
+    this.#readBack.add(layout.file);
+    await this.#removeIfConverted(layout.payload);
   }
 
   /** Removes superseded versions of songs, the covers that were converted, and then the folders if they are empty. */
   async #removeLeftovers(): Promise<void> {
-    const { backup } = this.#bench;
-    for (const payload of this.#oldNames.keys())
-      if (!this.#unconverted.has(payload) && (await this.#isSuperseded(payload))) await this.#removeSong(payload);
+    for (const payload of this.#oldNames.keys()) await this.#removeIfConverted(payload);
     const names = await readdir(this.#cache);
-    const needed = new Set(namesOfSongs(names, new Set(this.#oldNames.keys())));
-    const areCoversComplete = backup.index.songs.every((entry) => hasSidecars(entry, backup.index));
-    for (const name of names.filter((each) => each.endsWith('.companion') && !needed.has(each)))
-      if (areCoversComplete || backup.index.sidecarsWith(payloadOfName(name)).length > 0) await this.#remove([name]);
-    if (needed.size > 0) return;
+    for (const name of plan.spareCompanions(this.#bench.backup.index, names, new Set(this.#oldNames.keys())))
+      await this.#remove([name]);
+    if (this.#oldNames.size > 0) return;
     await this.#remove([USED_FILE]);
     await rmdir(this.#cache).catch(() => undefined);
     const folder = dirname(this.#cache);
@@ -202,15 +172,17 @@ export class Conversion {
     await syncFolder(dirname(folder));
   }
 
-  /** Audio that was retagged, or has lost its tags, may still be all that is left of a song. */
-  async #isSuperseded(payload: PayloadId): Promise<boolean> {
+  async #hasIntactSuccessor(payload: PayloadId): Promise<boolean> {
     const { backup } = this.#bench;
     const [label] = await readLabel(this.#cache, payload);
     const [successor] = backup.index.songsWith(label?.song ?? payload);
     return successor !== undefined && backup.isIntact(successor);
   }
 
-  async #removeSong(payload: PayloadId): Promise<void> {
+  async #removeIfConverted(payload: PayloadId): Promise<void> {
+    const files = this.#oldFiles.get(payload) ?? [];
+    const hasSuccessor = files.length === 0 && (await this.#hasIntactSuccessor(payload));
+    if (!plan.isConverted({ files, readBack: this.#readBack, hasSuccessor })) return;
     await this.#remove(this.#oldNames.get(payload) ?? []);
     this.#oldNames.delete(payload);
   }

@@ -1,16 +1,10 @@
-// Carries out what deletions.ts decides, after new files have been written. Nothing else removes a backup's files.
+// Carries out what deletions.ts and tidy-plan.ts decide. Nothing else removes a backup's files.
 import { randomHalfId, type SongId } from '../../lib/ids.ts';
-import { PREFIX_BYTES_MAX, TRASH_KEPT_MS } from '../../lib/limits.ts';
+import { PREFIX_BYTES_MAX } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
-import {
-  type IndexedSidecar,
-  type IndexedSong,
-  type IndexEntry,
-  isInMusic,
-  isTagsOnly,
-} from '../../storage/backup-disk/entry.ts';
-import { DELETED, MUSIC, OLD_TAGS } from '../../storage/backup-disk/layout.ts';
+import type { IndexedSong, IndexEntry } from '../../storage/backup-disk/entry.ts';
+import { OLD_TAGS } from '../../storage/backup-disk/layout.ts';
 import type { Staged } from '../../storage/backup-disk/writer.ts';
 import { open } from '../../storage/gate/fs.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -18,6 +12,7 @@ import { readAt } from '../../storage/open-files.ts';
 import type { Trash } from '../copies/trash/trash.ts';
 import { judgeOf, liveFilesOf, newStates } from './deletions.ts';
 import type { Workbench } from './placer.ts';
+import * as plan from './tidy-plan.ts';
 
 const FILES_PER_STEP = 128;
 
@@ -43,38 +38,25 @@ export class Tidier {
     for (const entry of emptied) verdicts.delete(entry);
     const changed = newStates(verdicts, this.#now, (song) => this.#earlierSongs.has(song));
     await backup.save(changed.filter(({ key }) => this.#index.entries.has(key)));
-    await backup.save([...this.#sidecarStates(), ...this.#replacedDamage()]);
+    await backup.save([...plan.sidecarStates(this.#index, this.#now), ...plan.replacedDamage(this.#index, this.#now)]);
     // A retagged file leaves before its successor takes its name, so one of them is always at rest.
-    await this.#inSteps(this.#misplaced(), (some) => writer.move(some));
-    await this.#inSteps(await this.#unnumbered(), (some) => writer.move(some));
-    await this.#inSteps(
-      this.#index.songs.filter((entry) => this.#successorOf(entry)),
-      (some) => this.#dropAudio(some),
-    );
-    await writer.remove(
-      this.#unusedSidecars().filter(({ content }) => this.#index.sidecarsWith(content).some(isInMusic)),
-    );
+    await this.#inSteps(plan.misplaced(this.#index, this.#now), (some) => writer.move(some));
+    const renamed: IndexEntry[] = [];
+    for (const entry of plan.unnumbered(this.#index)) if (!(await backup.statOf(entry.path))) renamed.push(entry);
+    await this.#inSteps(renamed, (some) => writer.move(some));
+    await this.#inSteps(plan.successions(this.#index), (some) => this.#dropAudio(some));
+    await writer.remove(plan.duplicateSidecars(this.#index));
   }
 
-  /** Removes files that were deleted over 30 days ago, the oldest first, until this much is freed. */
   async freeSpace(neededBytes: number, library: Library): Promise<void> {
-    const isExpired = (entry: IndexEntry): boolean =>
-      !isInMusic(entry) && this.#now - (entry.sinceMs ?? this.#now) >= TRASH_KEPT_MS;
-    const isNeeded = ({ song }: IndexedSong): boolean =>
-      liveFilesOf(song, library).length > 0 && !this.#index.songsWith(song).some(isInMusic);
-    // The trash counts its days without trusting the clock.
-    const expired = this.#index.songs.filter(
-      (entry) => isExpired(entry) && !isNeeded(entry) && this.#trash.worthOf(entry.payload) !== 'trash',
-    );
-    const chosen: IndexedSong[] = [];
-    let freedBytes = 0;
-    for (const entry of expired.sort((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))) {
-      if (freedBytes >= neededBytes) break;
-      chosen.push(entry);
-      freedBytes += entry.bytes;
-    }
-    await this.#removeSongs(chosen);
-    await this.#bench.writer.remove(this.#unusedSidecars().filter(isExpired));
+    const expired = plan.expiredSongs(this.#index, {
+      neededBytes,
+      nowMs: this.#now,
+      isInLibrary: (song) => liveFilesOf(song, library).length > 0,
+      isInTrash: (payload) => this.#trash.worthOf(payload) === 'trash',
+    });
+    await this.#removeSongs(expired);
+    await this.#bench.writer.remove(plan.expiredSidecars(this.#index, this.#now));
   }
 
   get #now(): WallClock {
@@ -90,95 +72,23 @@ export class Tidier {
     if (songs.length === 0) return;
     const remove = (some: IndexEntry[]): Promise<void> => this.#bench.writer.remove(some);
     await this.#inSteps(songs, remove);
-    await this.#inSteps(
-      this.#index.songs.filter(({ payload }) => this.#index.songsWith(payload).length === 0),
-      remove,
-    );
-    const theirs = new Set(songs.flatMap(({ sidecars }) => sidecars));
-    await this.#inSteps(
-      this.#unusedSidecars().filter(({ key }) => theirs.has(key)),
-      remove,
-    );
+    await this.#inSteps(plan.tagsWithoutAudio(this.#index), remove);
+    await this.#inSteps(plan.sidecarsLeftBy(this.#index, songs), remove);
   }
 
-  #sidecarsOf(isWanted: (song: IndexedSong) => boolean): Set<string> {
-    const entries = [...this.#index.entries.values()];
-    return new Set(entries.flatMap((entry) => (entry.kind === 'song' && isWanted(entry) ? entry.sidecars : [])));
-  }
-
-  #unusedSidecars(): IndexedSidecar[] {
-    const used = this.#sidecarsOf(() => true);
-    return this.#index.sidecars.filter(({ key }) => !used.has(key));
-  }
-
-  /** A sidecar stays with the music for as long as one of its songs does. */
-  #sidecarStates(): IndexedSidecar[] {
-    const used = this.#sidecarsOf(
-      (song) => isInMusic(song) && (!song.fault || this.#index.songsWith(song.song).length === 0),
-    );
-    return this.#index.sidecars
-      .filter((entry) => isInMusic(entry) !== used.has(entry.key))
-      .map((entry) => ({ ...entry, state: used.has(entry.key) ? 'current' : 'deleted', sinceMs: this.#now }));
-  }
-
-  /** Damage may be an edit that kept the size and time, so such a file only makes way. It is never removed. */
-  #replacedDamage(): IndexEntry[] {
-    const replacementsOf = (entry: IndexEntry): IndexEntry[] =>
-      entry.kind === 'song' ? this.#index.songsWith(entry.song) : this.#index.sidecarsWith(entry.content);
-    return [...this.#index.entries.values()]
-      .filter((entry) => entry.fault === 'damaged' && isInMusic(entry) && replacementsOf(entry).length > 0)
-      .map((entry) => ({ ...entry, state: 'retagged', sinceMs: this.#now }));
-  }
-
-  /** The files that belong in the other one of Music and Deleted, with their paths there. */
-  #misplaced(): IndexEntry[] {
-    const today = new Date(this.#now).toISOString().slice(0, 10);
-    return [...this.#index.entries.values()].flatMap((entry) => {
-      if (entry.fault === 'edited' || isTagsOnly(entry) || isInMusic(entry) === entry.path.startsWith(MUSIC)) return [];
-      const parts = (entry.wantedPath ?? entry.path).split('/');
-      const rest = parts.slice(parts[0] === MUSIC ? 1 : 2);
-      return { ...entry, path: [...(isInMusic(entry) ? [MUSIC] : [DELETED, today]), ...rest].join('/') };
-    });
-  }
-
-  /** The files whose own names have become free. */
-  async #unnumbered(): Promise<IndexEntry[]> {
-    const entries: IndexEntry[] = [];
-    for (const entry of this.#index.entries.values()) {
-      const path = entry.fault || !isInMusic(entry) ? undefined : entry.wantedPath;
-      if (path && !this.#index.at(path) && !(await this.#bench.backup.statOf(path))) entries.push({ ...entry, path });
-    }
-    return entries;
-  }
-
-  /** The current file that makes this one's audio redundant. */
-  #successorOf(entry: IndexedSong): IndexedSong | undefined {
-    if (isInMusic(entry)) return undefined;
-    const others = this.#index
-      .songsWith(entry.payload)
-      .filter((one) => isInMusic(one) && one.payload === entry.payload);
-    const same = others.find(({ file }) => file === entry.file);
-    return same || isTagsOnly(entry)
-      ? same
-      : others.find(({ name }) => entry.state === 'retagged' || name === entry.name);
-  }
-
-  async #dropAudio(entries: readonly IndexedSong[]): Promise<void> {
+  async #dropAudio(successions: readonly plan.Succession[]): Promise<void> {
     const { backup, writer } = this.#bench;
-    await backup.inspect(
-      entries.flatMap((entry) => this.#successorOf(entry) ?? []),
-      { isThorough: true },
-    );
+    const successors = new Set(successions.map(({ successor }) => successor));
+    await backup.inspect([...successors], { isThorough: true });
     const redundant: IndexedSong[] = [];
     const staged: Staged[] = [];
-    for (const entry of entries) {
-      const successor = this.#successorOf(entry);
-      if (!successor) continue;
+    for (const { entry, successor } of successions) {
+      const kept = plan.partToKeep(this.#index, { entry, successor });
+      if (kept === 'all') continue;
       const key = randomHalfId();
       const tags = { ...entry, key, path: `${OLD_TAGS}/${key.slice(0, 2)}/${key}`, sidecars: [] };
       try {
-        if (successor.file !== entry.file && entry.bytes > entry.payloadBytes)
-          staged.push(await writer.stage(tags, () => this.#tagsOf(entry)));
+        if (kept === 'tags') staged.push(await writer.stage(tags, () => this.#tagsOf(entry)));
         redundant.push(entry);
       } catch {
         // The whole file stays if its tags can't be saved.

@@ -94,7 +94,7 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     why: 'A full disk removes songs that it has, to make room for new ones.',
     revealedBy: ['deleteSong', 'fillBackupDisk', 'addAlbum', 'waitForBackups'],
     patches: [
-      { file: 'peer/backup-disks/tidy.js', find: 'of expired.sort(', replace: 'of this.#index.songs.toSorted(' },
+      { file: 'peer/backup-disks/tidy-plan.js', find: 'of expired.sort(', replace: 'of index.songs.toSorted(' },
     ],
   },
   {

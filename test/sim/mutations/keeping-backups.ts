@@ -2,6 +2,7 @@
 import type { Mutation } from '../mutation.ts';
 
 const DELETIONS = 'peer/backup-disks/deletions.js';
+const TIDY = 'peer/backup-disks/tidy.js';
 const WRITER = 'storage/backup-disk/writer.js';
 
 export const KEEPING_BACKUPS: readonly Mutation[] = [
@@ -16,6 +17,24 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     why: 'A wiped music folder empties the backup.',
     patches: [{ file: DELETIONS, find: 'isMassDeletion &&', replace: 'false &&' }],
     trace: { file: 'backup-disks/deletions', claim: 'songs are held if over half of them are deleted within a week' },
+  },
+  {
+    name: 'full-disk-trusts-clock',
+    why: 'With a wrong clock, a full disk drops deleted songs early.',
+    patches: [{ file: TIDY, find: "this.#trash.worthOf(payload) === 'trash'", replace: 'false' }],
+    trace: { file: 'backup-disks/removing', claim: 'a full disk keeps a song that is still in the trash' },
+  },
+  {
+    name: 'successor-not-read-back',
+    why: 'Good audio is removed, and a damaged file stays.',
+    patches: [{ file: TIDY, find: '[...successors]', replace: '[]' }],
+    trace: { file: 'backup-disks/removing', claim: 'a retagged file keeps its audio' },
+  },
+  {
+    name: 'shared-audio-converted-once',
+    why: 'A conversion loses the second file with the same audio.',
+    patches: [{ file: 'peer/backup-disks/convert-plan.js', find: 'files.every(', replace: 'files.some(' }],
+    trace: { file: 'backup-disks/removing', claim: 'two files with the same audio are both converted' },
   },
   {
     name: 'backup-unverified',

@@ -1,26 +1,11 @@
 // Which songs of a backup count as deleted, and when a deletion is too large to be trusted.
 import t from 'tap';
 import { judgeOf, newStates, type Verdict } from '../../../peer/backup-disks/deletions.ts';
-import { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
+import { indexOf, stored } from '../../fixtures/backup-index.ts';
 
 const DAY_MS = 86_400_000;
 const NOW = 100 * DAY_MS;
-
-/** A file such as "a2" is a version of the song "a". */
-const stored = (file: string, more = {}): IndexedSong =>
-  ({
-    kind: 'song',
-    key: file,
-    file,
-    song: file[0],
-    payload: file[0],
-    path: `Music/${file}`,
-    name: file,
-    names: [{ computer: 'desk' }],
-    state: 'current',
-    ...more,
-  }) as never;
 
 const SAME_PATH = { name: 'a1', wantedPath: 'Music/a1' };
 
@@ -42,8 +27,7 @@ const CASES: [string, { live?: string; owner?: string; records?: string[]; besid
 
 t.test('only a deletion record or a successor makes a file leave', async (t) => {
   for (const [title, { live, owner = 'desk', records = [], beside }, verdict] of CASES) {
-    const index = new BackupIndex();
-    for (const entry of [stored('a1'), ...(beside ? [beside] : [])]) index.apply([entry.key, entry]);
+    const index = indexOf(stored('a1'), ...(beside ? [beside] : []));
     const holders = {
       filesOf: (song: string) => (live?.startsWith(song) ? [{ origin: owner, description: { file: live } }] : []),
       deletedFilesOf: () => records.map((_, goneAtMs) => ({ file: 'a1', goneAtMs })),

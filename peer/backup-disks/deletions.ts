@@ -21,6 +21,19 @@ export function liveFilesOf(song: SongId, library: Library): Holding<HeldFile>[]
   return owned.length > 0 ? owned : all;
 }
 
+/** The ever longer songs that an unfinished file grew into. There are none if anybody has deleted such a file. */
+export function longerSongsOf({ song, file }: IndexedSong, library: Library): SongId[] {
+  const { holders } = library;
+  const records = holders
+    .deletedFilesOf(song)
+    .filter((record) => record.file === file || liveFilesOf(song, library).length === 0);
+  if (!records.every(({ grewInto }) => grewInto)) return [];
+  const songs = new Set(records.flatMap(({ grewInto }) => grewInto ?? []));
+  for (const longer of songs)
+    for (const { grewInto } of holders.deletedFilesOf(longer)) if (grewInto) songs.add(grewInto);
+  return [...songs];
+}
+
 /** @returns the function that judges each file of this backup */
 export function judgeOf(
   index: BackupIndex,
@@ -32,12 +45,24 @@ export function judgeOf(
   const waiting = index.songs.filter((entry) => entry.wantedPath && isInMusic(entry) && isLive(entry));
   const successors = new Map(waiting.map((entry) => [entry.wantedPath, entry]));
 
+  /** A fragment makes way for its longer song like a retagged file. Until that is on the disk, it stands in for it. */
+  const judgeFragment = (longer: readonly SongId[]): Verdict => {
+    if (longer.some((song) => index.songsWith(song).some(isInMusic))) return 'retagged';
+    const deletions = longer.flatMap((song) =>
+      library.holders.deletedFilesOf(song).flatMap((record) => (record.grewInto ? [] : { ...record, song })),
+    );
+    if (deletions.length === 0 || longer.some((song) => liveFilesOf(song, library).length > 0)) return 'stays';
+    return deletions.every((deletion) => trash.isEmptied(deletion)) ? 'emptied' : 'deleted';
+  };
+
   return (entry) => {
     const { song } = entry;
     if (isLive(entry)) return 'stays';
     const live = liveFilesOf(song, library);
     // Earlier tags are better than no song.
     if (live.length > 0 && !index.songsWith(song).some(isLive)) return 'stays';
+    const longer = longerSongsOf(entry, library);
+    if (longer.length > 0) return judgeFragment(longer);
     const records = library.holders.deletedFilesOf(song).filter(({ file }) => live.length === 0 || file === entry.file);
     if (records.length > 0)
       return records.every((record) => trash.isEmptied({ ...record, song })) ? 'emptied' : 'deleted';

@@ -122,9 +122,20 @@ export function successions(index: BackupIndex): Succession[] {
   });
 }
 
+/** The fragments that have made way for the files that they grew into. */
+export function outgrown(index: BackupIndex, longerSongsOf: (entry: IndexedSong) => readonly SongId[]): Succession[] {
+  return index.songs.flatMap((entry) => {
+    const longer = isInMusic(entry) ? [] : longerSongsOf(entry);
+    const successor = longer.flatMap((song) => index.songsWith(song)).find(isInMusic);
+    return successor ? { entry, successor } : [];
+  });
+}
+
 /** What is kept of a file. @param index as it is after the successor was read back */
 export function partToKeep(index: BackupIndex, { entry, successor }: Succession): 'all' | 'tags' | 'nothing' {
   const readBack = index.entries.get(successor.key);
   if (!readBack || readBack.fault) return 'all';
+  // A fragment's tags are of no use without its audio.
+  if (successor.payload !== entry.payload) return 'nothing';
   return successor.file !== entry.file && entry.bytes > entry.payloadBytes ? 'tags' : 'nothing';
 }

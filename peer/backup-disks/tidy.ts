@@ -10,7 +10,7 @@ import { open } from '../../storage/gate/fs.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { readAt } from '../../storage/open-files.ts';
 import type { Trash } from '../copies/trash/trash.ts';
-import { judgeOf, liveFilesOf, newStates } from './deletions.ts';
+import { judgeOf, liveFilesOf, longerSongsOf, newStates } from './deletions.ts';
 import type { Workbench } from './placer.ts';
 import * as plan from './tidy-plan.ts';
 
@@ -20,7 +20,7 @@ export class Tidier {
   readonly #bench: Workbench;
   readonly #index: BackupIndex;
   readonly #trash: Pick<Trash, 'isEmptied' | 'worthOf'>;
-  readonly #earlierSongs: ReadonlySet<SongId>;
+  readonly #earlierSongs: Set<SongId>;
 
   constructor(bench: Workbench, trash: Pick<Trash, 'isEmptied' | 'worthOf'>) {
     this.#bench = bench;
@@ -31,6 +31,9 @@ export class Tidier {
 
   async run(library: Library): Promise<void> {
     const { backup, writer } = this.#bench;
+    const longerSongs = (entry: IndexedSong): SongId[] => longerSongsOf(entry, library);
+    // A song that has grown isn't new to the disk, so it counts against a mass deletion.
+    for (const song of this.#index.songs.flatMap(longerSongs)) this.#earlierSongs.add(song);
     const judge = judgeOf(this.#index, library, this.#trash);
     const verdicts = new Map(this.#index.songs.map((entry) => [entry, judge(entry)]));
     const emptied = [...verdicts.keys()].filter((entry) => verdicts.get(entry) === 'emptied');
@@ -45,6 +48,7 @@ export class Tidier {
     for (const entry of plan.unnumbered(this.#index)) if (!(await backup.statOf(entry.path))) renamed.push(entry);
     await this.#inSteps(renamed, (some) => writer.move(some));
     await this.#inSteps(plan.successions(this.#index), (some) => this.#dropAudio(some));
+    await this.#inSteps(plan.outgrown(this.#index, longerSongs), (some) => this.#dropAudio(some));
     await writer.remove(plan.duplicateSidecars(this.#index));
   }
 

@@ -1,11 +1,19 @@
 // A download that stalls leaves one song, in the library and on a backup disk.
 import { renameSync, writeFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
-import { caughtUp, fill, withMusic } from '../../fixtures/backup-disks.ts';
-import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
+import {
+  caughtUp,
+  deletedOn,
+  fill,
+  laptopWithDisk,
+  musicOn,
+  song as otherSong,
+  withMusic,
+} from '../../fixtures/backup-disks.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 
 const WHOLE = wav({ seconds: 30 });
 const thirds = (count: number): Buffer => WHOLE.subarray(0, Math.floor((WHOLE.length * count) / 3));
@@ -52,4 +60,24 @@ t.test('another file with the short audio stays a song, and goes to the trash wh
   await rm(join(attic.music, 'intro.wav'));
   await caughtUp(laptop, attic);
   t.strictSame(await idsIn(laptop, 'trash'), short);
+});
+
+t.test('a disk keeps only the longest file, whether it was connected or in a drawer', async (t) => {
+  const { laptop, disk, drawer } = await laptopWithDisk(t, { 'track.wav': thirds(0.5), 'old.flac': otherSong(1) });
+  await fill(laptop.music, { 'track.wav': thirds(1) });
+  await caughtUp(laptop);
+  t.strictSame([await musicOn(disk), await deletedOn(disk)], [await hashesIn(laptop.music), []]);
+
+  await rename(disk, drawer);
+  await caughtUp(laptop);
+  await rm(join(laptop.music, 'old.flac'));
+  for (const count of [2, 3]) {
+    await fill(laptop.music, { 'track.wav': thirds(count) });
+    await caughtUp(laptop);
+  }
+  await rename(drawer, disk);
+  t.match(await caughtUp(laptop), [{ state: 'complete' }]);
+  t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
+  t.strictSame(await deletedOn(disk), ['old.flac'], 'one deleted song of two is no mass deletion');
+  t.equal((await idsIn(laptop, 'trash')).length, 1);
 });

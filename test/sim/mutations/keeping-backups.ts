@@ -13,6 +13,18 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     trace: { file: 'backup-disks/deletions', claim: 'only a deletion record or a successor' },
   },
   {
+    name: 'replacement-taken-for-growth',
+    why: 'A song that a longer one overwrites skips the trash, and leaves the disk.',
+    patches: [{ file: 'storage/scanner/growth.js', find: '=== description.payload', replace: '!== undefined' }],
+    trace: { file: 'scanner/growth', claim: 'a file is a replacement unless every byte of the old audio begins it' },
+  },
+  {
+    name: 'fragment-emptied',
+    why: 'The disk loses the beginning of a song before it has the whole.',
+    patches: [{ file: DELETIONS, find: 'longer.length > 0', replace: 'false' }],
+    trace: { file: 'backup-disks/deletions', claim: 'a fragment stands in for the song that it grew into' },
+  },
+  {
     name: 'mass-deletion-trusted',
     why: 'A wiped music folder empties the backup.',
     patches: [{ file: DELETIONS, find: 'isMassDeletion &&', replace: 'false &&' }],

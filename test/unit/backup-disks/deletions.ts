@@ -1,6 +1,7 @@
 // Which songs of a backup count as deleted, and when a deletion is too large to be trusted.
 import t from 'tap';
-import { judgeOf, newStates, type Verdict } from '../../../peer/backup-disks/deletions.ts';
+import { judgeOf, longerSongsOf, newStates, type Verdict } from '../../../peer/backup-disks/deletions.ts';
+import { outgrown, partToKeep } from '../../../peer/backup-disks/tidy-plan.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { indexOf, stored } from '../../fixtures/backup-index.ts';
 
@@ -37,6 +38,46 @@ t.test('only a deletion record or a successor makes a file leave', async (t) => 
     });
     t.equal(judge(stored('a1')), verdict, title);
   }
+});
+
+/** A library in which the song a grew into b, and b into c. */
+function afterGrowth({ live = '', deleted = '' }): never {
+  const growth: Record<string, object[]> = { a: [{ file: 'a1', grewInto: 'b' }], b: [{ file: 'b1', grewInto: 'c' }] };
+  const holders = {
+    filesOf: (song: string) => (live.includes(song) ? [{ origin: 'desk', description: { file: `${song}1` } }] : []),
+    deletedFilesOf: (song: string) => [...(growth[song] ?? []), ...(deleted === song ? [{ file: `${song}1` }] : [])],
+  };
+  return { holders } as never;
+}
+
+t.test('a fragment stands in for the song that it grew into, until that is on the disk', async (t) => {
+  const beside = [stored('c1')];
+  const cases: [string, { live?: string; deleted?: string; emptied?: string; beside?: IndexedSong[] }, Verdict][] = [
+    ['the song is on the disk', { live: 'c', beside }, 'retagged'],
+    ["it isn't yet, and an older release emptied its trash", { live: 'c', emptied: 'ab' }, 'stays'],
+    ['it is damaged there', { live: 'c', beside: [stored('c1', { fault: 'damaged' })] }, 'stays'],
+    ["the library doesn't know it", {}, 'stays'],
+    ['it was deleted', { deleted: 'c' }, 'deleted'],
+    ['it was deleted on only one computer', { live: 'c', deleted: 'c', emptied: 'c' }, 'stays'],
+    ['it was emptied', { deleted: 'c', emptied: 'c' }, 'emptied'],
+    ['another computer has the short file', { live: 'ac', beside }, 'stays'],
+    ['another computer deleted the short file', { live: 'c', deleted: 'a', beside }, 'deleted'],
+  ];
+  for (const [title, { emptied = '', beside: others = [], ...songs }, verdict] of cases) {
+    const judge = judgeOf(indexOf(stored('a1'), ...others), afterGrowth(songs), {
+      isEmptied: ({ song }) => emptied.includes(song),
+    });
+    t.equal(judge(stored('a1')), verdict, title);
+  }
+});
+
+t.test('a fragment is removed only if the longer file was read back intact', async (t) => {
+  const [entry, successor] = [stored('a1', { state: 'retagged' }), stored('c1')];
+  const index = indexOf(entry, stored('b1', { song: 'z', state: 'deleted' }), successor);
+  const planned = outgrown(index, (each) => longerSongsOf(each, afterGrowth({ live: 'c' })));
+  t.strictSame(planned, [{ entry, successor }]);
+  t.equal(partToKeep(index, { entry, successor }), 'nothing');
+  t.equal(partToKeep(indexOf(entry, stored('c1', { fault: 'damaged' })), { entry, successor }), 'all');
 });
 
 function changesAfterDeleting(...deleted: IndexedSong[]): string[] {

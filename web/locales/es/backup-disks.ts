@@ -37,7 +37,7 @@ export const backupDisks: Texts['backupDisks'] = {
   hasData: (people) =>
     `Quien tenga este disco puede leer las listas, los me gusta y el historial que contiene${people && ` (${people})`}.`,
   mayHaveData:
-    'También puede tener listas, me gusta e historial sin cifrar. Para comprobarlo y eliminarlos, conéctalo a un equipo y olvídalo desde allí.',
+    'También puede tener listas, me gusta e historial sin cifrar. Para comprobarlo y eliminarlos, conéctalo a un ordenador y olvídalo desde allí.',
   hasOtherData: 'Otro respaldo de este disco tiene listas, me gusta e historial sin cifrar, que no se eliminarán.',
   deleteData: 'Eliminar del disco las listas, los me gusta y el historial',
   neverRestored: 'Esto incluye respaldos que esta casa nunca restauró y que pueden ser la única copia.',

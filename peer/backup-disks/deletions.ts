@@ -8,11 +8,12 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Holding } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import type { Trash } from '../copies/trash/trash.ts';
+import type { Nesting } from '../recovery/disk/nesting.ts';
 
 const WEEK_MS: Millis = 7 * 86_400_000;
 
-/** What the library says about a file on the disk. */
-export type Verdict = 'stays' | 'retagged' | 'deleted' | 'emptied';
+/** What the library says about a file on the disk. `nested`: only release 0.6 took it for deleted. */
+export type Verdict = 'stays' | 'nested' | 'retagged' | 'deleted' | 'emptied';
 
 /** The files that a song has now. Those of forgotten computers only count if there are no others. */
 export function liveFilesOf(song: SongId, library: Library): Holding<HeldFile>[] {
@@ -39,6 +40,7 @@ export function judgeOf(
   index: BackupIndex,
   library: Library,
   trash: Pick<Trash, 'isEmptied'>,
+  nesting: Nesting,
 ): (entry: IndexedSong) => Verdict {
   const isLive = ({ song, file }: IndexedSong): boolean =>
     liveFilesOf(song, library).some(({ description }) => description.file === file);
@@ -64,6 +66,7 @@ export function judgeOf(
     const longer = longerSongsOf(entry, library);
     if (longer.length > 0) return judgeFragment(longer);
     const records = library.holders.deletedFilesOf(song).filter(({ file }) => live.length === 0 || file === entry.file);
+    if ((live.length === 0 || records.length > 0) && !isTagsOnly(entry) && nesting.includes(entry)) return 'nested';
     if (records.length > 0)
       return records.every((record) => trash.isEmptied({ ...record, song })) ? 'emptied' : 'deleted';
     const isReplaced = successors.get(entry.wantedPath ?? entry.path)?.name === entry.name;
@@ -92,6 +95,7 @@ export function newStates(
   const isMassDeletion = lost.size > [...remaining].filter(wasThere).length;
 
   const stateOf = (entry: IndexedSong, verdict: Verdict): IndexedSong['state'] => {
+    if (verdict === 'nested') return 'current';
     if (isMassDeletion && isRecentLoss(entry)) return 'held';
     if (verdict === 'stays' || !isInMusic(entry)) return entry.state;
     if (verdict === 'deleted' && entry.state === 'held' && !remaining.has(entry.song)) return 'held';
@@ -99,6 +103,7 @@ export function newStates(
   };
   return [...verdicts].flatMap(([entry, verdict]) => {
     const state = stateOf(entry, verdict);
-    return state === entry.state ? [] : { ...entry, state, sinceMs: entry.sinceMs ?? nowMs };
+    const sinceMs = state === 'current' ? undefined : (entry.sinceMs ?? nowMs);
+    return state === entry.state ? [] : { ...entry, state, sinceMs };
   });
 }

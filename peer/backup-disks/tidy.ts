@@ -10,6 +10,7 @@ import { open } from '../../storage/gate/fs.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { readAt } from '../../storage/open-files.ts';
 import type { Trash } from '../copies/trash/trash.ts';
+import { Nesting } from '../recovery/disk/nesting.ts';
 import { judgeOf, liveFilesOf, longerSongsOf, newStates } from './deletions.ts';
 import type { Workbench } from './placer.ts';
 import * as plan from './tidy-plan.ts';
@@ -34,7 +35,7 @@ export class Tidier {
     const longerSongs = (entry: IndexedSong): SongId[] => longerSongsOf(entry, library);
     // A song that has grown isn't new to the disk, so it counts against a mass deletion.
     for (const song of this.#index.songs.flatMap(longerSongs)) this.#earlierSongs.add(song);
-    const judge = judgeOf(this.#index, library, this.#trash);
+    const judge = judgeOf(this.#index, library, this.#trash, await Nesting.on(backup.root));
     const verdicts = new Map(this.#index.songs.map((entry) => [entry, judge(entry)]));
     const emptied = [...verdicts.keys()].filter((entry) => verdicts.get(entry) === 'emptied');
     await this.#removeSongs(emptied);
@@ -52,6 +53,7 @@ export class Tidier {
     await writer.remove(plan.duplicateSidecars(this.#index));
   }
 
+  /** Call this after `run`, which takes the files that must stay out of Deleted. */
   async freeSpace(neededBytes: number, library: Library): Promise<void> {
     const expired = plan.expiredSongs(this.#index, {
       neededBytes,

@@ -17,6 +17,7 @@ import type { Library } from '../../storage/library/library.ts';
 import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
 import type { Trash } from '../copies/trash/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
+import { Nesting } from './disk/nesting.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
 import { checkPutBack, ownFilesIn } from './put-back-check.ts';
@@ -52,6 +53,7 @@ type Job = Pick<RestoreJob, 'cancel' | 'finished' | 'progress'>;
 export interface RestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
+    readonly backupDisks: { readonly connected: readonly { readonly root: string }[] };
     readonly sharing: Readers;
     readonly storedNames: Pick<StoredNames, 'find'>;
     readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
@@ -172,7 +174,7 @@ export class Restore {
         "this computer's music folders are empty or missing; choose a folder with --to DIR",
       );
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
-      const names = await this.#namesOf(source);
+      const names = await this.#namesOf(source, roots);
       const holdings = await (await this.#options.session()).catalog.holdingsOf(source.planned.song);
       const wasHere = holdings.some(({ origin }) => origin === self);
       return names && destinationsInPlace(names, { self, roots, wasHere });
@@ -180,9 +182,16 @@ export class Restore {
     return { to: roots.join(', '), isShared: true, destinationsOf };
   }
 
-  async #namesOf({ description, providers, cache }: Source): Promise<readonly FileName[] | undefined> {
-    if (cache !== undefined) return namesInCache(cache, description);
-    return (await this.#options.session()).storedNames.find(description, providers);
+  async #namesOf(
+    { description, providers, cache }: Source,
+    roots?: readonly string[],
+  ): Promise<readonly FileName[] | undefined> {
+    const { storedNames, backupDisks } = await this.#options.session();
+    const names = await (cache === undefined
+      ? storedNames.find(description, providers)
+      : namesInCache(cache, description));
+    const nesting = await Nesting.on(...backupDisks.connected.map(({ root }) => root));
+    return names && nesting.trueNames(names, roots);
   }
 
   #begin(folders: readonly string[], create: () => Job): RestoreJson {

@@ -27,6 +27,7 @@ import {
 } from '../../../storage/files/read-verified.ts';
 import { entriesOf, isAudioName, isSkippedName } from '../../../storage/scanner/folders/folder.ts';
 import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy } from './disk-file.ts';
+import { Nesting, repeatedStepIn, unnest } from './nesting.ts';
 
 const SIDECAR = /\.(?:jpe?g|png|webp|gif|avif|bmp|lrc|txt|cue)$/i;
 const TOP_FOLDER = new RegExp(`^(?:${MUSIC}|${DELETED}(?:/[^/]+)?)/(?=.)`);
@@ -66,12 +67,14 @@ const contentOf = (entry: IndexEntry): string => (entry.kind === 'song' ? entry.
 
 export class BackupContents {
   readonly #root: string;
+  readonly #nesting: Nesting;
   readonly #entries: ReadonlyMap<string, IndexEntry>;
   readonly #byContent: ReadonlyMap<string, IndexEntry[]>;
   /** By their folded paths, because a disk may list a name in another case or Unicode form than it was given. */
   readonly #paths: ReadonlyMap<string, string[]>;
 
-  private constructor(root: string, entries: readonly IndexEntry[], paths: readonly string[]) {
+  private constructor(root: string, entries: readonly IndexEntry[], paths: readonly string[], nesting: Nesting) {
+    this.#nesting = nesting;
     this.#root = root;
     this.#entries = new Map(entries.map((entry) => [entry.key, entry]));
     this.#byContent = groupBy(entries, contentOf);
@@ -82,7 +85,7 @@ export class BackupContents {
   static async of(root: string): Promise<BackupContents> {
     const paths: string[] = [];
     for await (const path of pathsIn(root)) paths.push(path);
-    return new BackupContents(root, await new IndexFile(root).read(), paths);
+    return new BackupContents(root, await new IndexFile(root).read(), paths, await Nesting.on(root));
   }
 
   songsWith(payload: string): IndexedSong[] {
@@ -92,14 +95,21 @@ export class BackupContents {
   /** @param sparesOf returns further copies of a file */
   songs(sparesOf: (file: string) => FindCopy[]): DiskFile[] {
     const songs = new Map<string, DiskFile>();
+    const nested: [file: string, DiskFile][] = [];
+    const current = new Set<string>();
+    const add = (file: string, song: DiskFile): void => {
+      const key = `${file} ${song.name}`;
+      if (songs.get(key)?.isDeleted !== false) songs.set(key, song);
+      if (!song.isDeleted) current.add(file);
+    };
     for (const entry of this.#entries.values()) {
       if (entry.kind !== 'song' || entry.state === 'retagged') continue;
       const twins = this.songsWith(entry.payload).filter(({ file }) => file === entry.file);
       if (entry.fault === 'edited' && twins.some(({ fault }) => !fault)) continue;
-      const name = nameOf(entry);
-      const key = `${entry.file} ${name}`;
-      if (songs.get(key)?.isDeleted === false) continue;
-      songs.set(key, {
+      const twinNames = twins.flatMap(({ names }) => names);
+      const step = entry.names[0] && this.#nesting.stepOf(entry.names[0], twinNames);
+      const name = unnest(nameOf(entry), step);
+      const song: DiskFile = {
         song: entry.song,
         name,
         names: entry.names,
@@ -107,15 +117,20 @@ export class BackupContents {
         dateAdded: [entry.file, entry.addedMs ?? 0],
         bytes: sizeOf(entry),
         isSong: true,
-        isDeleted: !isInMusic(entry),
-        isInPlace: posix.dirname(entry.path) === posix.dirname(`${MUSIC}/${name}`),
+        isDeleted: !isInMusic(entry) && (step === undefined || isTagsOnly(entry)),
+        isInPlace: Boolean(step) || posix.dirname(entry.path) === posix.dirname(`${MUSIC}/${name}`),
         copies: () => [...this.#intactCopies(entry, twins), ...sparesOf(entry.file), ...this.#editedCopies(twins)],
         sidecars: () =>
           entry.sidecars
             .map((key) => this.#entries.get(key))
-            .flatMap((sidecar) => (sidecar?.kind === 'sidecar' ? this.#sidecar(sidecar) : [])),
-      });
+            .flatMap((sidecar) => (sidecar?.kind === 'sidecar' ? this.#sidecar(sidecar, step) : [])),
+      };
+      if (step) nested.push([entry.file, song]);
+      else add(entry.file, song);
     }
+    // Nesting multiplied files, and numbered some of them.
+    for (const [file, song] of nested.sort(([, a], [, b]) => a.name.length - b.name.length))
+      if (!current.has(file)) add(file, song);
     return [...songs.values()];
   }
 
@@ -126,16 +141,18 @@ export class BackupContents {
       const whole = join(this.#root, path);
       if (listed.has(whole) || path.split('/').some(isSkippedName)) continue;
       const stats = await statRegular(whole).catch(ignoreUnlessAway);
+      const name = path.replace(TOP_FOLDER, '');
+      const step = path.endsWith('/') ? undefined : repeatedStepIn(name);
       yield {
         song: path,
         unlistedAt: whole,
-        name: path.replace(TOP_FOLDER, ''),
+        name: unnest(name, step),
         names: [],
         changedMs: stats?.mtimeMs ?? 0,
         bytes: stats?.size ?? 0,
         // An unreadable folder counts as a song, so that the restore doesn't pass for complete.
         isSong: isAudioName(path) || path.endsWith('/'),
-        isDeleted: path.startsWith(DELETED),
+        isDeleted: path.startsWith(DELETED) && !step,
         copies: () => [async (signal) => ({ ...(await copyAsItIs(whole, signal)), doubt: 'unlisted' })],
       };
     }
@@ -177,7 +194,7 @@ export class BackupContents {
     return entries.flatMap((entry) => this.#placesOf(entry).map((path) => copy(entry, path)));
   }
 
-  #sidecar(entry: IndexedSidecar): DiskSidecar {
+  #sidecar(entry: IndexedSidecar, step: string | undefined): DiskSidecar {
     const copy =
       (path: string): FindCopy =>
       async (signal) => {
@@ -187,7 +204,7 @@ export class BackupContents {
       };
     const twins = this.#byContent.get(entry.content) ?? [];
     return {
-      name: nameOf(entry),
+      name: unnest(nameOf(entry), step),
       changedMs: entry.mtimeMs,
       copies: () => [...twins.flatMap((twin) => this.#placesOf(twin)).map(copy), ...this.#editedCopies([entry])],
     };

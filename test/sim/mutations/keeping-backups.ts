@@ -49,6 +49,12 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     trace: { file: 'backup-disks/removing', claim: 'two files with the same audio are both converted' },
   },
   {
+    name: 'nested-file-emptied',
+    why: 'Emptying the trash removes songs that nobody deleted.',
+    patches: [{ file: DELETIONS, find: 'nesting.includes(entry)', replace: 'false' }],
+    trace: { file: 'backup-disks/removing', claim: 'an emptied trash spares only the files that 0.6 nested' },
+  },
+  {
     name: 'backup-unverified',
     why: 'Damaged audio counts as backed up.',
     patches: [{ file: WRITER, find: 'hasher.finish()', replace: 'Buffer.alloc(0)' }],

@@ -2,6 +2,7 @@
 import t from 'tap';
 import { judgeOf, longerSongsOf, newStates, type Verdict } from '../../../peer/backup-disks/deletions.ts';
 import { outgrown, partToKeep } from '../../../peer/backup-disks/tidy-plan.ts';
+import { Nesting } from '../../../peer/recovery/disk/nesting.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { indexOf, stored } from '../../fixtures/backup-index.ts';
 
@@ -33,9 +34,14 @@ t.test('only a deletion record or a successor makes a file leave', async (t) => 
       filesOf: (song: string) => (live?.startsWith(song) ? [{ origin: owner, description: { file: live } }] : []),
       deletedFilesOf: () => records.map((_, goneAtMs) => ({ file: 'a1', goneAtMs })),
     };
-    const judge = judgeOf(index, { holders } as never, {
-      isEmptied: ({ goneAtMs }) => records[goneAtMs] === 'emptied',
-    });
+    const judge = judgeOf(
+      index,
+      { holders } as never,
+      {
+        isEmptied: ({ goneAtMs }) => records[goneAtMs] === 'emptied',
+      },
+      new Nesting([]),
+    );
     t.equal(judge(stored('a1')), verdict, title);
   }
 });
@@ -64,9 +70,14 @@ t.test('a fragment stands in for the song that it grew into, until that is on th
     ['another computer deleted the short file', { live: 'c', deleted: 'a', beside }, 'deleted'],
   ];
   for (const [title, { emptied = '', beside: others = [], ...songs }, verdict] of cases) {
-    const judge = judgeOf(indexOf(stored('a1'), ...others), afterGrowth(songs), {
-      isEmptied: ({ song }) => emptied.includes(song),
-    });
+    const judge = judgeOf(
+      indexOf(stored('a1'), ...others),
+      afterGrowth(songs),
+      {
+        isEmptied: ({ song }) => emptied.includes(song),
+      },
+      new Nesting([]),
+    );
     t.equal(judge(stored('a1')), verdict, title);
   }
 });

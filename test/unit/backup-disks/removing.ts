@@ -13,7 +13,8 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { writtenDisk } from '../../fixtures/written-disk.ts';
 
 const none = () => [];
-const LIBRARY = { entry: () => undefined, holders: { filesOf: none, deletedFilesOf: none, audiosOf: none } } as never;
+const HOLDERS = { filesOf: none, deletedFilesOf: none, audiosOf: none };
+const LIBRARY = { entry: () => undefined, holders: HOLDERS } as never;
 
 async function benchAt(root: string): Promise<Workbench> {
   const backup = new Backup(root, async () => {});
@@ -46,6 +47,25 @@ t.test('a retagged file keeps its audio if its successor turns out to be damaged
   t.ok(existsSync(join(root, 'Deleted/day/1.mp3')));
   t.notOk(existsSync(join(root, 'Deleted/day/2.mp3')));
 });
+
+for (const isEmptied of [true, false])
+  t.test(`${isEmptied ? 'an emptied trash' : 'a full disk'} spares only the files that 0.6 nested`, async (t) => {
+    const { backup, restore, restored } = await writtenDisk(t);
+    const { root, song } = await backup();
+    for (const [i, folder] of ['Music/'.repeat(30), 'Music/Music/', 'Weezer/Weezer/'].entries())
+      await song(`${folder}A/${i}.mp3`, `song ${i}`, {
+        state: 'deleted',
+        sinceMs: 1,
+        path: `Deleted/day/${folder}A/${i}.mp3`,
+      });
+    const library = { holders: { ...HOLDERS, deletedFilesOf: () => [{}] } } as never;
+    const tidier = new Tidier(await benchAt(root), { isEmptied: () => isEmptied, worthOf: () => 'free' });
+    await tidier.run(library);
+    if (!isEmptied) await tidier.freeSpace(Infinity, library);
+    t.equal((await benchAt(root)).backup.index.songs.length, 1);
+    await restore();
+    t.strictSame(await restored(), { 'A/0.mp3': 'song 0' });
+  });
 
 t.test('two files with the same audio are both converted', async (t) => {
   const { backup, cache, restore, restored } = await writtenDisk(t);

@@ -28,7 +28,7 @@ import type { Library } from '../../storage/library/library.ts';
 import { catchUp, type CatchUpOptions } from './catch-up.ts';
 import { Conversion } from './convert.ts';
 import type { KnownDisks } from './known-disks.ts';
-import { returningAmong } from './returning-files.ts';
+import { markedAsShared, returningAmong } from './returning-files.ts';
 import type { SharedBackups } from './shared-backups.ts';
 
 const DELAY_MS: Millis = 200;
@@ -84,8 +84,8 @@ export class ConnectedDisk {
   readonly #suspects = new Set<string>();
   readonly #lacking = new Map<SongId, number>();
   readonly #incomplete = new Set<SongId>();
-  /** The songs whose files keep returning from a music folder, with that folder's computer. */
-  #returning = new Map<SongId, PeerId>();
+  /** For each computer from whose music folder files keep returning, one of those songs. */
+  readonly #returning = new Map<PeerId, SongId>();
   #inspection: Promise<void> | undefined;
   #inspectedAt: Millis = -Infinity;
   #recheckedAt: Millis = 0;
@@ -125,7 +125,7 @@ export class ConnectedDisk {
   /** The computers that have a music folder inside this backup. */
   get sharers(): PeerId[] {
     const { shared, known } = this.#options;
-    return [...new Set([...shared.sharersOf(this.id, known.here(this.id)?.birthMs), ...this.#returning.values()])];
+    return [...new Set([...shared.sharersOf(this.id, known.here(this.id)?.birthMs), ...this.#returning.keys()])];
   }
 
   get isShared(): boolean {
@@ -254,8 +254,11 @@ export class ConnectedDisk {
     if (machine.scanning()) return this.#task.request();
     if (this.#returning.size > 0) {
       const { backup } = this;
-      const { placements } = await this.#options.source.compare([...this.#returning.keys()], { backup, signal });
-      this.#returning = returningAmong(placements, backup);
+      const { placements } = await this.#options.source.compare([...this.#returning.values()], { backup, signal });
+      if (returningAmong(placements, backup).size === 0) {
+        this.#returning.clear();
+        this.#isAllChanged = true;
+      }
     }
     if (this.state !== 'paused') {
       this.#isWorking = true;
@@ -285,7 +288,9 @@ export class ConnectedDisk {
     this.#isConverted = unconvertedBytes === 0 && !conversionError;
 
     const differences = await this.#options.source.compare(this.#takeSongs(library, isRetry), bench);
-    this.#returning = returningAmong(differences.placements, this.backup);
+    const returning = returningAmong(differences.placements, this.backup);
+    if (returning.size > 0) await this.backup.save(markedAsShared(this.backup.index.songs, returning.values()));
+    for (const [song, { computer }] of returning) this.#returning.set(computer, song);
     if (this.isShared) return this.review();
     const { lacking, incomplete, error = conversionError } = await catchUp(differences, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);

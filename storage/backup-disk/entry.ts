@@ -40,6 +40,8 @@ export interface IndexedSong extends IndexedFile, StoredLayout {
   readonly addedMs?: WallClock;
   /** What each computer calls it. `name` comes from the first, or from the tags if there is none. */
   readonly names: readonly FileName[];
+  /** The id of a music folder that turned out to be inside this backup, so that a name from there means this very file. */
+  readonly sharedFolder?: string;
   /** The keys of its cover, artist picture, lyrics and cue sheet. */
   readonly sidecars: readonly string[];
   /** Its position in the file of chunk hashes. */

@@ -1,6 +1,7 @@
 // Recognises the files that release 0.6 nested. While a backup was shared as music, that release backed it up into
 // itself again and again, until its files were too deep to be scanned and passed for deleted.
 import { basename, dirname, join, sep } from 'node:path';
+import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import { hasBackupName, MUSIC } from '../../../storage/disks/backup-root.ts';
 import { realpath } from '../../../storage/gate/fs.ts';
@@ -43,8 +44,8 @@ export class Nesting {
   }
 
   /** Whether the original of a backed-up file was itself in the backup. */
-  includes({ names }: { readonly names: readonly FileName[] }): boolean {
-    return names.some((name) => this.stepOf(name) !== undefined);
+  includes({ names, sharedFolder }: Pick<IndexedSong, 'names' | 'sharedFolder'>): boolean {
+    return names.some((name) => name.folderId === sharedFolder || this.stepOf(name) !== undefined);
   }
 
   /** What each round put in front of a name. @param twins the same file's names, of which a deeper one may show that */

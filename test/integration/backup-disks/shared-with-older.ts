@@ -1,4 +1,5 @@
 // A music folder inside a backup, where either the folder's computer or the disk's runs release 0.6.
+import { rename } from 'node:fs/promises';
 import t from 'tap';
 import { ALBUMS, caughtUp, laptopWithDisk, musicOn, onDisk, withMusic } from '../../fixtures/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
@@ -12,10 +13,10 @@ const skip = releasedMissing();
 const stateOf = (api: Listener) => async () => (await api.get('storage')).backupDisks[0]?.state;
 
 t.test('a disk pauses when its files keep returning from an older computer', { skip }, async (t) => {
-  const { laptop, disk } = await laptopWithDisk(t);
+  const { laptop, disk, drawer } = await laptopWithDisk(t);
   await laptop.peer.stop();
-  const contents = async () => new Set(Object.values(await musicOn(disk)));
-  const before = await contents();
+  const contents = async (folder: string) => new Set(Object.values(await musicOn(folder)));
+  const before = await contents(disk);
   const old = await releasedComputer(t, SIXTH, {}, '--name', 'old', '--cache', '0');
   await old.api.post('folders/add', { path: onDisk(disk, 'Music') });
   const first = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
@@ -34,9 +35,12 @@ t.test('a disk pauses when its files keep returning from an older computer', { s
   await old.api.post('folders/remove', { path: onDisk(disk, 'Music') });
   await eventually(async () => (await desk.peer.core.status()).catalog.songs, 0);
   t.equal(...(await eventually(stateOf(desk.api), 'complete')));
+  await settled(desk);
+  await rename(disk, drawer);
+  await desk.api.post('storage/disks', { folder: drawer });
   await (await desk.peer.core.session()).trash.empty();
   await caughtUp(desk);
-  t.strictSame(await contents(), before, 'emptying the trash afterwards removes nothing');
+  t.strictSame(await contents(drawer), before, 'emptying the trash removes nothing, even at another mount point');
 });
 
 t.test("status warns of an older writer, and doesn't call the shared songs safe", { skip }, async (t) => {

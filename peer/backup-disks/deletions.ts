@@ -8,7 +8,7 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Holding } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import type { Trash } from '../copies/trash/trash.ts';
-import type { Nesting } from '../recovery/disk/nesting.ts';
+import type { Nesting } from '../recovery/nesting.ts';
 
 const WEEK_MS: Millis = 7 * 86_400_000;
 

@@ -10,7 +10,7 @@ import { open } from '../../storage/gate/fs.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { readAt } from '../../storage/open-files.ts';
 import type { Trash } from '../copies/trash/trash.ts';
-import { Nesting } from '../recovery/disk/nesting.ts';
+import { Nesting } from '../recovery/nesting.ts';
 import { judgeOf, liveFilesOf, longerSongsOf, newStates } from './deletions.ts';
 import type { Workbench } from './placer.ts';
 import * as plan from './tidy-plan.ts';

@@ -26,7 +26,7 @@ import { stateOf } from '../../../storage/stores/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { verdictOn } from '../../copies/eviction/verdict.ts';
 import type { StoredFile } from '../../recovery/stored-files.ts';
-import type { OwnMusic } from '../this-computer/local-music.ts';
+import type { MachineMusic } from '../session/options.ts';
 
 export interface LeftBehindFile extends StoredFile {
   readonly network: string;
@@ -87,13 +87,13 @@ async function unreadableIn(store: OperationStore): Promise<(holding: Holding) =
 export class LeftBehind {
   readonly #caches: NetworkCacheOptions;
   readonly #ownFiles: Pick<FileStore, 'pathsOfFile'>;
-  readonly #music: Pick<OwnMusic, 'originals' | 'suspicion'>;
+  readonly #music: Pick<MachineMusic, 'originals' | 'suspicion'>;
   #files: readonly LeftBehindFile[] = [];
 
   constructor(
     caches: NetworkCacheOptions,
     ownFiles: Pick<FileStore, 'pathsOfFile'>,
-    music: Pick<OwnMusic, 'originals' | 'suspicion'>,
+    music: Pick<MachineMusic, 'originals' | 'suspicion'>,
   ) {
     this.#music = music;
     this.#caches = caches;

@@ -27,7 +27,7 @@ import {
 } from '../../../storage/files/read-verified.ts';
 import { entriesOf, isAudioName, isSkippedName } from '../../../storage/scanner/folders/folder.ts';
 import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy } from './disk-file.ts';
-import { Nesting, repeatedStepIn, unnest } from './nesting.ts';
+import { Nesting, repeatedStepIn, unnest } from '../nesting.ts';
 
 const SIDECAR = /\.(?:jpe?g|png|webp|gif|avif|bmp|lrc|txt|cue)$/i;
 const TOP_FOLDER = new RegExp(`^(?:${MUSIC}|${DELETED}(?:/[^/]+)?)/(?=.)`);

@@ -2,7 +2,7 @@
 import t from 'tap';
 import { judgeOf, longerSongsOf, newStates, type Verdict } from '../../../peer/backup-disks/deletions.ts';
 import { outgrown, partToKeep } from '../../../peer/backup-disks/tidy-plan.ts';
-import { Nesting } from '../../../peer/recovery/disk/nesting.ts';
+import { Nesting } from '../../../peer/recovery/nesting.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { indexOf, stored } from '../../fixtures/backup-index.ts';
 

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import t from 'tap';
 import { folderIdOf } from '../../../peer/copies/names/own-names.ts';
 import { withFolder } from '../../../peer/recovery/destinations.ts';
-import { Nesting } from '../../../peer/recovery/disk/nesting.ts';
+import { Nesting } from '../../../peer/recovery/nesting.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import { writtenDisk } from '../../fixtures/written-disk.ts';
 

@@ -1,12 +1,12 @@
 // Recognises the files that release 0.6 nested. While a backup was shared as music, that release backed it up into
 // itself again and again, until its files were too deep to be scanned and passed for deleted.
 import { basename, dirname, join, sep } from 'node:path';
-import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
-import type { FileName } from '../../../storage/cache/file-name.ts';
-import { hasBackupName, MUSIC } from '../../../storage/disks/backup-root.ts';
-import { realpath } from '../../../storage/gate/fs.ts';
-import { folderIdOf } from '../../copies/names/own-names.ts';
-import { withFolder, withPaths } from '../destinations.ts';
+import type { IndexedSong } from '../../storage/backup-disk/entry.ts';
+import type { FileName } from '../../storage/cache/file-name.ts';
+import { hasBackupName, MUSIC } from '../../storage/disks/backup-root.ts';
+import { realpath } from '../../storage/gate/fs.ts';
+import { folderIdOf } from '../copies/names/own-names.ts';
+import { withFolder, withPaths } from './destinations.ts';
 
 /** A music folder, an artist and an album may share a name, so repetition alone counts from the fifth time. */
 const REPEATED = /^((?:[^/]+\/){1,6}?)\1{4}/;

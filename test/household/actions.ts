@@ -2,11 +2,13 @@
 import type { Action } from './action.ts';
 import { COMPUTER_ACTIONS } from './actions/computers.ts';
 import { DEPARTURE_ACTIONS } from './actions/departures.ts';
+import { FAILING_DISK_ACTIONS } from './actions/failing-disks.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { OUTAGE_ACTIONS } from './actions/outages.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
 import { SHARED_FOLDER_ACTIONS } from './actions/shared-folders.ts';
+import { SLOW_WRITE_ACTIONS } from './actions/slow-writes.ts';
 import { SPARE_ACTIONS } from './actions/spares.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
 import { TRASH_ACTIONS } from './actions/trash.ts';
@@ -14,6 +16,7 @@ import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { CATCHING_UP_ACTIONS } from './backups/actions/catching-up.ts';
 import { PLUGGING_ACTIONS } from './backups/actions/plugging.ts';
 import { RESTORE_ACTIONS } from './backups/actions/restores.ts';
+import { SHARING_ACTIONS } from './backups/actions/sharing.ts';
 import { ALARM_ACTIONS } from './people/actions/alarms.ts';
 import { APART_ACTIONS } from './people/actions/apart.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
@@ -121,7 +124,10 @@ export const ACTIONS: Actions = {
   ...BACKUP_DISK_ACTIONS,
   ...DISK_ACTIONS,
   ...SONG_ACTIONS,
+  ...FAILING_DISK_ACTIONS,
   ...OUTAGE_ACTIONS,
+  ...SHARING_ACTIONS,
+  ...SLOW_WRITE_ACTIONS,
   ...PRIVACY_ACTIONS,
   ...TRAVEL_ACTIONS,
 };

@@ -60,7 +60,7 @@ export async function synced(world: World): Promise<void> {
 /** The number of songs that each house failed to copy after its previous step. Waiting for those again is in vain. */
 const uncopied = new WeakMap<House, number>();
 
-async function copied({ house, model }: World): Promise<void> {
+export async function copied({ house, model }: World): Promise<void> {
   let left = 0;
   await house.time.within(COPYING_MS, async () => {
     left = 0;

@@ -58,6 +58,21 @@ export class Disks {
     this.put(path, song, wav(tags, song, SOUND_BYTES));
   }
 
+  /**
+   * Writes the beginning of a song.
+   * @param isHeaderFinal a download's header has the final length, while a ripper keeps updating it
+   */
+  writePart(path: string, tags: Track, { share, isHeaderFinal }: { share: number; isHeaderFinal: boolean }): void {
+    const whole = wav(tags, tags.title, SOUND_BYTES);
+    const soundBytes = 2 * Math.floor((share * SOUND_BYTES) / 2);
+    const part = whole.subarray(0, soundBytes - SOUND_BYTES);
+    if (!isHeaderFinal) {
+      part.writeUInt32LE(part.length - 8, 4);
+      part.writeUInt32LE(soundBytes, part.length - soundBytes - 4);
+    }
+    this.#store(path, part);
+  }
+
   /** Replaces a file's audio and title with those of a new song, keeping its size and time. */
   overwrite({ path, song }: Found, newSong: string): void {
     const tags = readFileSync(path).subarray(0, -SOUND_BYTES).toString('latin1').replace(song, newSong);
@@ -65,12 +80,16 @@ export class Disks {
     this.put(path, newSong, Buffer.concat([Buffer.from(tags, 'latin1'), sound]), statSync(path).mtimeMs / 1_000);
   }
 
-  put(path: string, song: string, file: Buffer, writtenAt = FIRST_WRITTEN_AT + (this.#writes += 1)): void {
+  put(path: string, song: string, file: Buffer, writtenAt?: number): void {
     this.#songs.set(song, {
       title: song,
       sound: soundOf(file),
       files: [...(this.#songs.get(song)?.files ?? []), file],
     });
+    this.#store(path, file, writtenAt);
+  }
+
+  #store(path: string, file: Buffer, writtenAt = FIRST_WRITTEN_AT + (this.#writes += 1)): void {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, file);
     utimesSync(path, writtenAt, writtenAt);

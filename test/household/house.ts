@@ -1,7 +1,7 @@
 // The real household: whole peers in this process, with their folders, networks and clocks.
 import { randomBytes } from 'node:crypto';
 import { cpSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { Client } from '../../bin/client.ts';
 import { closeNetwork, codeOf, type Network, openNetwork, storeOf } from '../../lib/crypto/network-key.ts';
 import { codeOf as errorCodeOf } from '../../lib/errors.ts';
@@ -40,7 +40,8 @@ export class House {
     this.time = time;
     this.#log = log;
     const name = `household-${randomBytes(6).toString('hex')}`;
-    this.#networks = Array.from({ length: NETWORKS }, (_, i) => (i === 0 ? openNetwork(name) : closeNetwork(name)));
+    // The extra network is for a house that is set up at the very end of a story.
+    this.#networks = Array.from({ length: NETWORKS + 1 }, (_, i) => (i === 0 ? openNetwork(name) : closeNetwork(name)));
   }
 
   homeOf(computer: string): Home & { readonly unplugged: string } {
@@ -104,7 +105,7 @@ export class House {
     this.#running.delete(computer);
     await peer.stop();
     this.#model.computer(computer).syncedAtMs = undefined;
-    this.#model.lastSaw(computer, this.#holdingsOf(this.#model.computer(computer)));
+    this.#model.lastSaw(computer, [...this.#holdingsOf(this.#model.computer(computer)), ...this.#sharedFiles()]);
   }
 
   /** A peer in this process can't be killed, so its data folder is put back to how it was before it stopped. */
@@ -146,7 +147,18 @@ export class House {
 
   /** Also reads the backup disks that are in use. */
   holdings(): Holding[] {
-    return [...this.holdingsOfComputers(), ...this.#model.backupDisks.flatMap((disk) => this.#holdingsOn(disk))];
+    const backedUp = this.#model.backupDisks.flatMap((disk) => this.#holdingsOn(disk));
+    return [...this.holdingsOfComputers(), ...this.#sharedFiles(), ...backedUp];
+  }
+
+  /** The files of a music folder inside a backup are originals, and no longer copies. */
+  #sharedFiles(): Holding[] {
+    return this.#model.backupDisks.flatMap((backupDisk) => {
+      if (!backupDisk.sharing) return [];
+      const { computer, folder } = backupDisk.sharing;
+      const place = { computer, network: this.#model.computer(computer).network, disk: this.places.diskAt(folder) };
+      return this.disks.originalsIn(folder).map((file) => ({ ...file, ...place, kind: 'original', backupDisk }));
+    });
   }
 
   #holdingsOf({ name: computer, network }: Computer): Holding[] {
@@ -164,7 +176,7 @@ export class House {
 
   /** Songs that only an earlier house had stay on the disk, but aren't in this one's library. */
   #holdingsOn(backupDisk: BackupDisk): Holding[] {
-    const { computer, network } = backupDisk;
+    const { computer, network, sharing } = backupDisk;
     if (network === undefined) return [];
     const isFormer = (song: string): boolean => {
       const { owners } = this.#model.song(song);
@@ -173,7 +185,7 @@ export class House {
     const folder = this.places.folderOf(backupDisk);
     const disk = this.places.diskAt(folder);
     return songsOn(folder, this.disks)
-      .filter(({ song }) => !isFormer(song))
+      .filter(({ song, path }) => !isFormer(song) && !(sharing && path.startsWith(sharing.folder + sep)))
       .map((file) => ({ ...file, kind: 'copy', computer, network, backupDisk, disk }));
   }
 

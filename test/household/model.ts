@@ -9,6 +9,8 @@ export interface Song {
   readonly album: string;
   /** Known once a computer has listed the song. */
   id?: string;
+  /** The IDs that it had while its file was still being written. */
+  readonly earlierIds?: readonly string[];
   /** Every computer that has ever had it as a file. */
   readonly owners: Set<string>;
 }
@@ -54,6 +56,8 @@ export interface Network extends UserData {
   readonly unliked: Set<string>;
   readonly deletedPlaylists: Map<string, Deletion & { readonly songs: readonly string[] }>;
   readonly deletedSongs: Map<string, SongDeletion>;
+  /** The songs whose only files are in a backup that is no longer shared. They may leave the library, but not the disk. */
+  readonly unshared: Set<string>;
   /** Its likes, playlists and stations after the latest step. */
   revision?: Revision;
   /** The computers that have left or were forgotten. */
@@ -71,6 +75,7 @@ export const emptyNetwork = (): Network => ({
   playlists: new Map(),
   deletedPlaylists: new Map(),
   deletedSongs: new Map(),
+  unshared: new Set(),
   departed: new Set(),
   lastSeen: new Map(),
 });
@@ -106,7 +111,7 @@ export class Model {
   }
 
   titleOf(id: string): string {
-    return [...this.songs.values()].find((song) => song.id === id)?.title ?? id;
+    return [...this.songs.values()].find((song) => song.id === id || song.earlierIds?.includes(id))?.title ?? id;
   }
 
   backupDisk(name: string): BackupDisk {
@@ -164,20 +169,26 @@ export class Model {
   /** Call this just before a computer goes out of its network's sight. */
   lastSaw(name: string, now: readonly Holding[]): void {
     const holdings = now.filter(
-      (each) => each.computer === name && !each.backupDisk && this.isReachable(each, name) && this.seemsIntact(each),
+      (each) =>
+        each.computer === name &&
+        (!each.backupDisk || each.kind === 'original') &&
+        this.isReachable(each, name) &&
+        this.seemsIntact(each),
     );
     for (const disk of this.backupDisks) if (this.isConnected(disk)) disk.seenOnDay = this.day;
     this.networkOf(name).lastSeen.set(name, { day: this.day, holdings });
   }
 
+  /** The files in a computer's own music folder. */
   originalsOn(computer: string): Holding[] {
-    return this.holdings.filter((holding) => holding.computer === computer && holding.kind === 'original');
+    return this.holdings.filter((each) => each.computer === computer && each.kind === 'original' && !each.backupDisk);
   }
 
   /** Whether a running computer can read this holding, and shares it with the network of `viewer`. */
   isReachable(holding: Holding, viewer: string): boolean {
     const { state, network, disk } = this.computer(holding.computer);
     const isShared = network === holding.network && network === this.computer(viewer).network;
+    if (holding.backupDisk?.sharing) return isShared && state === 'on' && holding.kind === 'original';
     if (holding.backupDisk) return isShared && this.isConnected(holding.backupDisk);
     return state === 'on' && isShared && (holding.kind === 'copy' || disk === 'plugged');
   }
@@ -189,8 +200,10 @@ export class Model {
 
   /** The songs that a computer has to be able to play. */
   playableOn(computer: string): string[] {
-    const { deletedSongs } = this.networkOf(computer);
-    return [...this.songs.keys()].filter((song) => !deletedSongs.has(song) && this.canGet(computer, song));
+    const { deletedSongs, unshared } = this.networkOf(computer);
+    return [...this.songs.keys()].filter(
+      (song) => !deletedSongs.has(song) && !unshared.has(song) && this.canGet(computer, song),
+    );
   }
 
   deletionOn(computer: string): Deletion {
@@ -207,10 +220,12 @@ export class Model {
     this.holdings = this.holdings.filter((holding) => !isDestroyed(holding));
   }
 
-  /** Deleting a file deletes its song, unless another computer of the network has a file of it too. */
+  /** Deleting a file deletes its song, unless another computer of the network or a shared backup has a file of it too. */
   deleteFile(computer: string, song: string): void {
     const names = [computer, ...this.sharersOf(computer).map(({ name }) => name)];
-    this.destroy((each) => names.includes(each.computer) && each.song === song && each.kind === 'original');
+    const isFile = (each: Holding): boolean => each.song === song && each.kind === 'original';
+    this.destroy((each) => isFile(each) && names.includes(each.computer) && !each.backupDisk);
+    if (this.holdings.some((each) => isFile(each) && each.backupDisk && each.isIntact)) return;
     const hasFile = ({ name }: Computer): boolean => this.originalsOn(name).some((other) => other.song === song);
     if (this.othersOf(computer).some(hasFile)) return;
     this.networkOf(computer).deletedSongs.set(song, { ...this.deletionOn(computer), mayGo: false, isEmptied: false });
@@ -268,6 +283,7 @@ export class Model {
     for (const { song, computer } of originals) {
       this.song(song).owners.add(computer);
       this.networkOf(computer).deletedSongs.delete(song);
+      this.networkOf(computer).unshared.delete(song);
     }
   }
 }

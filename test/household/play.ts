@@ -3,6 +3,7 @@ import type { Millis } from '../../lib/time.ts';
 import { SOON_MS } from '../lab/until.ts';
 import type { Action } from './action.ts';
 import { ACTIONS } from './actions.ts';
+import { canFollow } from './backups/actions/sharing.ts';
 import { checkAfterStep } from './checks.ts';
 import { House } from './house.ts';
 import { Model } from './model.ts';
@@ -33,7 +34,7 @@ export async function play(story: readonly Step[], options: PlayOptions = {}): P
     for (const [index, step] of story.entries()) {
       const action = ACTIONS[step.action] as Action;
       const choice = choose(action.choices(world.model), step.taste);
-      if (!choice) continue;
+      if (!choice || !canFollow(model, step.action)) continue;
       const line = { index, text: action.tell(choice) };
       told.push(line);
       log(`== ${line.text}`);

@@ -9,7 +9,11 @@ import {
   SONG_ACTIONS,
   TRAVEL_ACTIONS,
 } from './actions.ts';
+import { WHILE_SHARED } from './backups/actions/sharing.ts';
 import type { Breach } from './rules.ts';
+
+/** Steps that follow each other. Where a step has several actions, one of them is drawn. */
+type Scene = readonly (string | readonly string[])[];
 
 export interface Plot {
   readonly actions: Actions;
@@ -17,6 +21,8 @@ export interface Plot {
   /** About a quarter of these can't happen when their turn comes. */
   readonly randomSteps: number;
   readonly hurryChance: number;
+  /** Each of these happens once, somewhere between the random steps. */
+  readonly scenes?: readonly Scene[];
   readonly ending: readonly string[];
   /** A mutant counts as found when it breaks one of these. */
   readonly rules: readonly Breach['rule'][];
@@ -33,6 +39,20 @@ const USER_DATA = ['like', 'createPlaylist', 'addStation'];
 const FIRST_DISK = ['addComputer', ...ALBUMS, ...USER_DATA, 'addDiskWithData'];
 const TWO_DISKS = [...FIRST_DISK, 'unplugBackupDisk', 'addBackupDisk', 'addAlbum'];
 
+const SLOW_WRITE: Scene = ['writeSlowly', 'emptyTrash'];
+const FAILING_DISK: Scene = ['switchOn', 'addAlbum', 'failDisk', 'repair'];
+const SHARED_BACKUP: Scene = [
+  'plugBackupDiskIn',
+  ['shareBackup', 'shareBackup', 'shareForgottenBackup'],
+  WHILE_SHARED,
+  'deleteSong',
+  WHILE_SHARED,
+  WHILE_SHARED,
+  'emptyTrash',
+  'stopSharingBackup',
+  'emptyTrash',
+];
+
 /** Seeds take these in turn. */
 const TOPICS = ['disks', 'travel', 'songs', 'people', 'backups', 'people', 'songs', 'privacy'] as const;
 type Topic = (typeof TOPICS)[number];
@@ -47,6 +67,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ]),
     randomSteps: 44,
     hurryChance: 0.15,
+    scenes: [SLOW_WRITE, FAILING_DISK],
     // Everything has to come back, also after the waiting periods have run out.
     ending: [
       'switchOn',
@@ -83,6 +104,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 28,
     hurryChance: 0.15,
+    scenes: [SLOW_WRITE, SHARED_BACKUP],
     ending: [
       'switchOn',
       'plugBackupDiskIn',
@@ -126,6 +148,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 16,
     hurryChance: 0.2,
+    scenes: [SLOW_WRITE, SHARED_BACKUP],
     // A house can be rebuilt twice, so these only make up for what hasn't happened yet.
     ending: [
       'rebuildWithData',
@@ -134,6 +157,11 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'saveUserData',
       'rebuildWithData',
       'waitForBackups',
+      'restoreEveryDisk',
+      'playFromBackup',
+      'emptyTrash',
+      'stopSharingBackup',
+      'emptyTrash',
       'restoreEveryDisk',
     ],
     rules: ['loss', 'protection', 'privacy'],

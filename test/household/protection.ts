@@ -24,6 +24,7 @@ export function recentlySeen(model: Model, viewer: string, holdings: readonly Ho
     ...holdings.filter(
       (each) =>
         each.backupDisk &&
+        !each.backupDisk.sharing &&
         !model.isConnected(each.backupDisk) &&
         model.seemsIntact(each) &&
         isRecent(each.backupDisk.seenOnDay),

@@ -38,12 +38,16 @@ const LAST_COPY_DAYS = 7;
 
 /** A computer shows every song, like and playlist that nobody removed, and offers to undo recent deletions. */
 export function missingItems(model: Model, viewer: string, view: View, holdings: readonly Holding[]): Breach[] {
-  const { likes, playlists, deletedPlaylists, deletedSongs, departed } = model.networkOf(viewer);
+  const { likes, playlists, deletedPlaylists, deletedSongs, unshared, departed } = model.networkOf(viewer);
   const { network } = model.computer(viewer);
   const idOf = (song: string): string => model.song(song).id ?? '';
+  const isListed = (song: string): boolean => view.songs.some(({ id }) => id === idOf(song));
+  // While a song is out of the library, its likes and playlist entries show the ID that they were made with.
+  const isAmong = (ids: readonly string[], song: string): boolean =>
+    isListed(song) ? ids.includes(idOf(song)) : ids.some((id) => model.titleOf(id) === song);
   const missing: string[] = [];
   for (const song of model.songs.keys()) {
-    if (view.songs.some(({ id }) => id === idOf(song))) continue;
+    if (unshared.has(song) || isListed(song)) continue;
     const deletion = deletedSongs.get(song);
     const isReachable = model.canGet(viewer, song, holdings);
     const isKnownFile = (holding: Holding): boolean =>
@@ -57,11 +61,11 @@ export function missingItems(model: Model, viewer: string, view: View, holdings:
   }
   for (const name of model.networkOf(viewer).stations)
     if (!view.stations.includes(name)) missing.push(`the station "${name}" is gone`);
-  for (const song of likes) if (!view.likes.includes(idOf(song))) missing.push(`"${song}" is no longer liked`);
+  for (const song of likes) if (!isAmong(view.likes, song)) missing.push(`"${song}" is no longer liked`);
   for (const [name, songs] of playlists) {
     // A restored playlist gets a number if its name is taken.
     const isWhole = (shown: View['playlists'][number]): boolean =>
-      shown.name.startsWith(name) && songs.every((song) => shown.songs.includes(idOf(song)));
+      shown.name.startsWith(name) && songs.every((song) => isAmong(shown.songs, song));
     if (!view.playlists.some(isWhole)) missing.push(`the playlist "${name}" is missing or has lost songs`);
   }
   for (const [name, deletion] of deletedPlaylists) {
@@ -97,6 +101,33 @@ function mustKeep(model: Model, holding: Holding): boolean {
   const isFavourite = likes?.has(song) || [...(playlists?.values() ?? [])].some((songs) => songs.includes(song));
   const days = isFavourite || !model.computer(computer).isShortOfSpace ? TRASH_DAYS : LAST_COPY_DAYS;
   return !deletion.mayGo && !(holding.backupDisk && deletion.isEmptied) && model.day - deletion.day < days;
+}
+
+export interface Emptying {
+  /** The songs that the trash listed. */
+  readonly listed: readonly string[];
+  readonly before: readonly Holding[];
+  readonly after: readonly Holding[];
+}
+
+/**
+ * Emptying the trash removes only what a person has removed from the library. Listing another song is a breach too,
+ * because computers that are off and disks in the drawer remove it later. Caches also evict copies for other reasons.
+ */
+export function wronglyEmptied(model: Model, computer: string, { listed, before, after }: Emptying): Breach[] {
+  const { deletedSongs } = model.networkOf(computer);
+  const isRemoved = ({ song, kind, disk, backupDisk }: Holding): boolean =>
+    (kind === 'original' || backupDisk !== undefined) &&
+    !after.some((each) => each.song === song && each.kind === kind && each.disk === disk && each.isIntact);
+  return before.flatMap((holding) => {
+    const { song, kind, disk, isIntact, network } = holding;
+    if (!isIntact || network !== model.computer(computer).network) return [];
+    if (deletedSongs.has(song) && kind === 'copy') return [];
+    if (isRemoved(holding))
+      return { rule: 'loss', text: `Emptying the trash removed "${song}" from ${disk}, although nobody deleted it.` };
+    if (!listed.includes(song) || deletedSongs.has(song)) return [];
+    return { rule: 'loss', text: `"${song}" was emptied from the trash, although nobody deleted it.` };
+  });
 }
 
 /** The computers of a network show the same things. Each one counts the days in the trash by itself. */

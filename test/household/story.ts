@@ -22,7 +22,7 @@ function drawAction(random: Random, actions: Plot['actions']): string {
 }
 
 export function storyOf(seed: number): Step[] {
-  const { actions, beginnings, randomSteps, hurryChance, ending } = PLOTS[topicOf(seed)];
+  const { actions, beginnings, randomSteps, hurryChance, scenes = [], ending } = PLOTS[topicOf(seed)];
   const random = seededRandom(seed);
   const drawTaste = (): number => integerBetween(random, 0, 2 ** 31);
   const calm = (action: string): Step => ({ action, taste: drawTaste(), isHurried: false });
@@ -37,7 +37,13 @@ export function storyOf(seed: number): Step[] {
         : { action: drawAction(random, actions), taste: drawTaste() };
     middle.push({ ...step, isHurried: random() < hurryChance });
   }
-  return [...beginning, ...middle, ...ending.map(calm)];
+  const end = ending.map(calm);
+  const parts = middle.map((step) => [step]);
+  for (const scene of scenes) {
+    const steps = scene.map((alternatives) => calm(pick(random, [alternatives].flat())));
+    parts.splice(integerBetween(random, 0, parts.length), 0, steps);
+  }
+  return [...beginning, ...parts.flat(), ...end];
 }
 
 /** Sorts seeds by how early their stories have these actions in a row. Those that don't have them come last. */

@@ -31,21 +31,14 @@ const hang: Fault = (folder) => {
 const USES = ['play', 'scan', 'verify', 'restart'] as const;
 
 /** Plays every song that can be had from these holdings, on every computer of the network. */
-async function playFrom(
-  world: World,
-  computer: string,
-  holdings: () => readonly Holding[],
-  when: string,
-): Promise<void> {
+async function playFrom(world: World, computer: string, holdings: readonly Holding[], when: string): Promise<void> {
   const { model } = world;
+  const songs = model.playableOn(computer).filter((song) => model.canGet(computer, song, holdings));
   for (const { name } of [model.computer(computer), ...model.onlineOthersOf(computer)])
-    for (const song of model.playableOn(computer)) {
-      if (!model.canGet(computer, song, holdings())) continue;
-      await fetchAll(world, { songs: [song], computers: [name] }, () => ({
-        rule: 'loss',
-        text: `${when}, "${song}" doesn't play on ${name}, but its bytes are online.`,
-      }));
-    }
+    await fetchAll(world, { songs, computers: [name] }, (song) => ({
+      rule: 'loss',
+      text: `${when}, "${song}" doesn't play on ${name}, but its bytes are online.`,
+    }));
 }
 
 /** What the computers call deleted or damaged, apart from files that really are damaged. */
@@ -92,7 +85,7 @@ function outage(place: 'music folder' | 'backup disk', what: string, begin: Faul
       const { house, model } = world;
       const disk = model.backupDisks.find((one) => one.computer === computer && model.isConnected(one));
       const folder = place === 'backup disk' && disk ? house.places.folderOf(disk) : house.places.musicOf(computer);
-      const elsewhere = (): Holding[] => house.holdings().filter(({ path }) => !path.startsWith(folder + sep));
+      const elsewhere = model.holdings.filter(({ path }) => !path.startsWith(folder + sep));
       const before = { verdicts: await verdicts(world), missing: await missingPlaces(world) };
       const checkVerdicts = async (when: string): Promise<void> => {
         await met(world, { isRealTime: true });
@@ -125,15 +118,13 @@ function outage(place: 'music folder' | 'backup disk', what: string, begin: Faul
         for (const use of new Set([first, 'scan', 'verify'] as const)) await uses[use]();
         await reported(true, `Nobody reports that the ${place} is missing.`);
         await checkVerdicts('Meanwhile');
-        // Until the others hear of the fault, a full cache may swap one song's copy for another's. Now none may go.
-        const lastCopies = elsewhere();
-        await playFrom(world, computer, () => lastCopies, 'Once it is reported');
+        await playFrom(world, computer, elsewhere, 'Once it is reported');
       } finally {
         end();
       }
       await reported(false, `The ${place} works again, but is still reported as missing.`);
       await checkVerdicts('Afterwards');
-      await playFrom(world, computer, () => model.holdings, 'Afterwards');
+      await playFrom(world, computer, model.holdings, 'Afterwards');
     },
   });
 }

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
-import { checkAfterStep, stuck, synced } from '../checks.ts';
+import { checkAfterStep, copied, stuck, synced } from '../checks.ts';
 import type { Holding, Model } from '../model.ts';
-import { type Breach, BreachError } from '../rules.ts';
+import { type Breach, BreachError, wronglyEmptied } from '../rules.ts';
 import { fileOf, intactFiles, withMusicDisk } from './files.ts';
 
 const BACKUP_FILE = 'backup.jsonl.gz';
@@ -245,16 +245,23 @@ export const RECOVERY_ACTIONS = {
 
   emptyTrash: action({
     weight: 1,
-    choices: (model) => computersThat(model, ({ name }) => model.networkOf(name).deletedSongs.size > 0),
+    choices: (model) => computersThat(model),
     tell: ({ computer }) => `The trash is emptied on ${computer}.`,
-    async run({ house, model }, { computer }) {
+    async run(world, { computer }) {
+      const { house, model } = world;
       const client = house.client(computer);
-      const listed = new Set((await house.time.during(client.api('GET /api/trash'))).songs.map(({ id }) => id));
+      const { songs } = await house.time.during(client.api('GET /api/trash'));
+      const ids = new Set(songs.map(({ id }) => id));
       await client.api('POST /api/trash/empty');
       for (const [song, deletion] of model.networkOf(computer).deletedSongs) {
-        deletion.mayGo ||= listed.has(model.song(song).id ?? '');
+        deletion.mayGo ||= ids.has(model.song(song).id ?? '');
         deletion.isEmptied = true;
       }
+      await synced(world);
+      await copied(world);
+      const listed = songs.map(({ id }) => model.titleOf(id));
+      const [breach] = wronglyEmptied(model, computer, { listed, before: model.holdings, after: house.holdings() });
+      if (breach) throw new BreachError(breach);
     },
   }),
 

@@ -2,7 +2,7 @@
 import type { World } from '../action.ts';
 import { type Breach, BreachError, type View } from '../rules.ts';
 import { type BackupDisk, historyOf, reportData, summaryOf } from './model.ts';
-import { lostFromDisk, noticeDeletions, takeReport, unheldSongs } from './rules.ts';
+import { lostFromDisk, noticeDeletions, takeReport, unheldSongs, wrongPause } from './rules.ts';
 
 /** Call this when the running computers are in sync. */
 export function noticeUserData({ house, model }: World): void {
@@ -49,14 +49,15 @@ export async function checkBackups(world: World, views: ReadonlyMap<string, View
     if (view && disk.withData) await takeDataReport(world, disk);
     const library = view?.songs.map(({ id }) => model.titleOf(id)) ?? [];
     const contents = house.contentsOf(disk);
-    if (view) noticeDeletions(model, disk, contents, library);
+    if (view && !disk.sharing) noticeDeletions(model, disk, contents, library);
     const [loss] = lostFromDisk(model, disk, contents);
     if (loss) throw new BreachError(loss);
     breaches.push(...unheldSongs(disk, contents));
     const report = view?.backupDisks.find(({ id }) => id === disk.id);
     if (!report) continue;
     disk.seenOnDay = model.day;
-    breaches.push(...takeReport(model, disk, { report, library, files: contents.files }));
+    breaches.push(...wrongPause(disk, report));
+    if (!disk.sharing) breaches.push(...takeReport(model, disk, { report, library, files: contents.files }));
   }
   for (const computer of model.online) computer.syncedAtMs ??= house.time.wall();
   return breaches;

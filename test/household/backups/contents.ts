@@ -6,8 +6,9 @@ import { type Disks, filesBelow, read } from '../disks.ts';
 import type { Model } from '../model.ts';
 import { type BackupFile, type Contents, summaryOf } from './model.ts';
 
-export const MUSIC = join('spotify-peer backup', 'Music');
-const DELETED = join('spotify-peer backup', 'Deleted');
+export const BACKUP = 'spotify-peer backup';
+export const MUSIC = join(BACKUP, 'Music');
+const DELETED = join(BACKUP, 'Deleted');
 
 /** The fields of docs/reference/backup-format.md that the stories use. */
 interface BackupRecord {

@@ -24,6 +24,7 @@ export interface DiskReport {
   readonly state: string;
   readonly songs: number;
   readonly withData: boolean;
+  readonly sharedBy?: readonly string[] | undefined;
 }
 
 /** What has happened to a song since it was last reported as backed up. */
@@ -70,7 +71,9 @@ export interface BackupDisk {
   reportedData: readonly Revision[];
   /** The stamps of the files that people have put there. */
   readonly foreignFiles: Map<string, string>;
-  /** The stamps of all its files, while no house uses it. */
+  /** The music folder that lies inside its backup, and the computer that shares it. */
+  sharing: { readonly computer: string; readonly folder: string } | undefined;
+  /** The stamps of all its files, while it is shared or no house uses it. */
   leftAs: Contents['stamps'] | undefined;
 }
 
@@ -86,6 +89,7 @@ export const newDisk = (given: Pick<BackupDisk, 'name' | 'place' | 'computer'>):
   reportedSongs: new Map(),
   reportedData: [],
   foreignFiles: new Map(),
+  sharing: undefined,
   leftAs: undefined,
 });
 

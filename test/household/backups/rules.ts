@@ -88,6 +88,13 @@ export const unheldSongs = (disk: BackupDisk, { files }: Contents): Breach[] =>
       : [],
   );
 
+/** A disk is paused for as long as a music folder lies inside its backup, and names the computer that shares it. */
+export function wrongPause({ name, sharing }: BackupDisk, { state, sharedBy = [] }: DiskReport): Breach[] {
+  const [said, actual] = [sharedBy.join(' and ') || 'nobody', sharing?.computer ?? 'nobody'];
+  if (said === actual && (state === 'paused') === Boolean(sharing)) return [];
+  return [{ rule: 'protection', text: `${name} is called ${state} and shared by ${said}, but ${actual} shares it.` }];
+}
+
 /** Checks a connected disk's report against its files. From then on, the songs that it counts have to stay. */
 export function takeReport(
   model: Model,

@@ -19,12 +19,19 @@ t.test('two backup disks keep what was reported, and outlive two computers', asy
   const outcome = await play(story);
   t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
   const happened = outcome.told.map(({ index }) => story[index]?.action);
-  t.ok(happened.includes('swapBackupDisks'));
+  for (const action of ['swapBackupDisks', 'writeSlowly', 'playFromBackup']) t.ok(happened.includes(action), action);
   t.equal(happened.filter((action) => action === 'rebuildWithData').length, 2);
 });
 
 t.test("songs that are added at the same time don't hide a mass deletion from a backup disk", async (t) => {
-  const story = storyOf(1468).filter((_, index) => [0, 1, 2, 6, 24, 25].includes(index));
+  const story = [
+    { action: 'addComputer', taste: 1374712909, isHurried: false },
+    { action: 'addAlbum', taste: 2061379360, isHurried: false },
+    { action: 'addAlbum', taste: 1794688296, isHurried: false },
+    { action: 'addDiskWithData', taste: 522618354, isHurried: false },
+    { action: 'deleteMostSongs', taste: 969884239, isHurried: true },
+    { action: 'addAlbum', taste: 1454184405, isHurried: false },
+  ];
   const outcome = await play(story);
   t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
   t.strictSame(
@@ -33,19 +40,23 @@ t.test("songs that are added at the same time don't hide a mass deletion from a 
   );
 });
 
-t.test('nothing is lost while a music folder hangs', async (t) => {
-  const actions = ['addComputer', 'addComputer', 'addAlbum', 'stallFolder'];
-  const outcome = await play(actions.map((action) => ({ action, taste: 1, isHurried: false })));
-  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
-  t.equal(outcome.told.length, actions.length);
-});
-
-t.test("an undone upload outlasts a crash of the house's only computer", async (t) => {
-  const actions = ['addComputer', 'addAlbum', 'uploadAlbum', 'undoUpload', 'putBack'];
-  const outcome = await play(actions.map((action) => ({ action, taste: 1, isHurried: false })));
-  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
-  t.equal(outcome.told.length, actions.length);
-});
+for (const [claim, actions] of [
+  ['nothing is lost while a music folder hangs', ['addComputer', 'addComputer', 'addAlbum', 'stallFolder']],
+  [
+    "an undone upload outlasts a crash of the house's only computer",
+    ['addComputer', 'addAlbum', 'uploadAlbum', 'undoUpload', 'putBack'],
+  ],
+  [
+    "a full cache keeps a failing disk's songs",
+    ['addComputer', 'addComputer', 'addAlbum', 'addAlbum', 'failDisk', 'repair'],
+  ],
+] as const) {
+  t.test(claim, async (t) => {
+    const outcome = await play(actions.map((action) => ({ action, taste: 1, isHurried: false })));
+    t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+    t.equal(outcome.told.length, actions.length);
+  });
+}
 
 const COMMON = [
   'rename',

@@ -3,7 +3,7 @@ import t from 'tap';
 import { newDisk } from '../../household/backups/model.ts';
 import { type Holding, Model } from '../../household/model.ts';
 import { overstatedProtection } from '../../household/protection.ts';
-import { disagreements, lostBytes, missingItems, type View } from '../../household/rules.ts';
+import { disagreements, lostBytes, missingItems, type View, wronglyEmptied } from '../../household/rules.ts';
 
 const common = { song: 'Rain', network: 0, isIntact: true, path: '' };
 const original: Holding = { ...common, computer: 'attic', disk: 'attic', kind: 'original' };
@@ -115,6 +115,32 @@ t.test('the last copy of a deleted song may make way after a week, unless it is 
   t.strictSame(lostBytes(model, []), []);
   model.networkOf('hall').likes.add('Rain');
   t.equal(lostBytes(model, []).length, 1);
+});
+
+t.test('emptying the trash may only remove the copies of songs that a person deleted', async (t) => {
+  const model = household();
+  const backupDisk = newDisk({ name: 'RED', place: 'a USB disk', computer: 'hall' });
+  const backedUp: Holding = { ...copy, disk: 'RED', backupDisk };
+  const breaches = (listed: string[], before: Holding[], after: Holding[]): string[] =>
+    wronglyEmptied(model, 'hall', { listed, before, after }).map(({ text }) => text);
+  t.strictSame(breaches([], [original, backedUp], [original]), [
+    'Emptying the trash removed "Rain" from RED, although nobody deleted it.',
+  ]);
+  t.strictSame(breaches(['Rain'], [copy], [copy]), ['"Rain" was emptied from the trash, although nobody deleted it.']);
+  t.strictSame(breaches([], [original, copy], [original]), [], 'a cache may evict a copy meanwhile');
+  model.deleteFile('attic', 'Rain');
+  t.strictSame(breaches(['Rain'], [copy, backedUp], []), []);
+  t.equal(breaches(['Rain'], [{ ...backedUp, kind: 'original' }], []).length, 1, 'a shared file is no copy');
+});
+
+t.test('a shared backup keeps a song in the library, but is no protection', async (t) => {
+  const model = household();
+  const backupDisk = newDisk({ name: 'RED', place: 'a USB disk', computer: 'attic' });
+  backupDisk.sharing = { computer: 'attic', folder: '' };
+  model.holdings = [original, { ...original, disk: 'RED', backupDisk }, { ...copy, disk: 'RED', backupDisk }];
+  t.equal(overstated(model), 1);
+  model.deleteFile('attic', 'Rain');
+  t.equal(missing(model, { ...EMPTY, trash: ['rain'] }).length, 1);
 });
 
 t.test('a computer that changes networks has to keep a copy unless its original was safe', async (t) => {

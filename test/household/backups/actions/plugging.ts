@@ -70,7 +70,8 @@ export async function chooseDisk(world: World, disk: BackupDisk, withData: boole
   const body = { folder: house.places.folderOf(disk), withData };
   const { id } = await house.time.during(house.client(disk.computer).api('POST /api/storage/disks', { body }));
   if (id !== (disk.id ?? id)) throw new BreachError({ rule: 'loss', text: `${disk.name} is taken for a new disk.` });
-  Object.assign(disk, { id, withData, network: model.computer(disk.computer).network, leftAs: undefined });
+  Object.assign(disk, { id, withData, network: model.computer(disk.computer).network });
+  if (!disk.sharing) disk.leftAs = undefined;
   disk.hadConsent ||= withData;
   // People also vouch for a folder on the music's own disk, which must not make any song safe.
   const confirming = house.client(disk.computer).api('POST /api/storage/disks/separate', { body: { id } });

@@ -86,11 +86,25 @@ async function safeThanksTo(world: World, disk: BackupDisk): Promise<number> {
   return (await protectedCount(world, disk.computer)) - damaged.length;
 }
 
+export const outlivesComputers = ({ place, reportedSongs }: BackupDisk): boolean =>
+  place !== 'its own disk' && [...reportedSongs.values()].some(mustBeInMusic);
+
+/** Every computer is stolen, and a disk is plugged into the first computer of a new house. */
+export async function startOver(world: World, disk: BackupDisk, computer: string): Promise<void> {
+  const { house, model } = world;
+  for (const stolen of model.online) await house.stop(stolen.name);
+  for (const stolen of model.computers.values()) if (stolen.state !== 'gone') discard(world, stolen.name);
+  for (const each of model.backupDisks) house.giveUp(each);
+
+  const network = model.networks.length;
+  model.addComputer(computer, network);
+  house.places.plugIn(disk, { computer, port: 'usb-1' });
+  await house.install(computer, network);
+}
+
 function rebuild({ weight, withData }: { readonly weight: number; readonly withData: boolean }): Action {
-  const isUsable = ({ place, reportedSongs, reportedData }: BackupDisk): boolean =>
-    place !== 'its own disk' &&
-    [...reportedSongs.values()].some(mustBeInMusic) &&
-    (!withData || reportedData.length > 0);
+  const isUsable = (disk: BackupDisk): boolean =>
+    outlivesComputers(disk) && (!withData || disk.reportedData.length > 0);
   return action({
     weight,
     followUps: ['chooseDiskAgain', 'like', 'unlike', 'swapBackupDisks'],
@@ -104,14 +118,7 @@ function rebuild({ weight, withData }: { readonly weight: number; readonly withD
       const { house, model } = world;
       const disk = model.backupDisk(name);
       const safe = await safeThanksTo(world, disk);
-      for (const stolen of model.online) await house.stop(stolen.name);
-      for (const stolen of model.computers.values()) if (stolen.state !== 'gone') discard(world, stolen.name);
-      for (const each of model.backupDisks) house.giveUp(each);
-
-      const network = model.networks.length;
-      model.addComputer(computer, network);
-      house.places.plugIn(disk, { computer, port: 'usb-1' });
-      await house.install(computer, network);
+      await startOver(world, disk, computer);
       if (withData) await restoreData(world, disk, computer);
       const restored = await restoreSongs(world, disk, {
         computer,

@@ -16,15 +16,26 @@
 // and release 0.1 removes them.
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { decodeHolding, encodeHolding, GONE_SUFFIX, isGoneKey, parseDescriptionKey } from '../../lib/music/song.ts';
+import {
+  decodeHolding,
+  encodeHolding,
+  GONE_SUFFIX,
+  isGoneKey,
+  parseDescriptionKey,
+  parseHoldingKey,
+} from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import { readable } from '../user-data/base/merge.ts';
 import type { Change } from './transaction.ts';
 
 /** Withdraws a description and keeps a record of it. Withdrawing it with `null` leaves no record. */
 export const DELETED = Symbol('deleted');
 
-export type Update = Value | null | typeof DELETED;
+/** Withdraws a file that still exists. It leaves a record only to cancel deletions of its song's other files. */
+export const KEPT = Symbol('kept');
+
+export type Update = Value | null | typeof DELETED | typeof KEPT;
 
 interface Context {
   readonly store: OperationStore;
@@ -35,10 +46,15 @@ interface Context {
 }
 
 /** The record for a description that is deleted at `wallMs`. */
-export function recordOf(key: string, value: Value, wallMs: number, { isLeftOut = false } = {}): Value | undefined {
+export function recordOf(
+  key: string,
+  value: Value,
+  wallMs: number,
+  { isLeftOut = false, isKept = false } = {},
+): Value | undefined {
   const ids = parseDescriptionKey(key);
   try {
-    return ids && encodeHolding({ ...decodeHolding(ids, value), goneAtMs: Math.round(wallMs), isLeftOut });
+    return ids && encodeHolding({ ...decodeHolding(ids, value), goneAtMs: Math.round(wallMs), isLeftOut, isKept });
   } catch (error) {
     // A description that cannot be decoded must still be withdrawn.
     if (error instanceof PeerError) return undefined;
@@ -46,21 +62,41 @@ export function recordOf(key: string, value: Value, wallMs: number, { isLeftOut 
   }
 }
 
+/** The record for a kept file. It takes the time of its song's latest deletion, because clocks may differ. */
+async function cancellationOf(key: string, description: Value, store: OperationStore): Promise<Value | undefined> {
+  const kept = parseHoldingKey(key);
+  if (!kept) return undefined;
+  const times: number[] = [];
+  for await (const operations of store.registers(`holding/${kept.song}/`)) {
+    for (const operation of operations) {
+      const ids = parseDescriptionKey(operation.key);
+      const file = ids && operation.value && readable(operation.value, (value) => decodeHolding(ids, value));
+      if (file?.goneAtMs !== undefined && !file.excerpt && !file.hasGrown) times.push(file.goneAtMs);
+    }
+  }
+  return times.length > 0 ? recordOf(key, description, Math.max(...times), { isKept: true }) : undefined;
+}
+
 /** Turns updates into one batch of changes that also writes and removes the records they affect. */
 export async function withDeletionRecords(
   updates: ReadonlyMap<string, Update>,
   { store, self, wallMs, leftOut }: Context,
 ): Promise<Change[]> {
-  const changes: Change[] = [...updates].map(([key, update]) => ({ key, value: update === DELETED ? null : update }));
+  const changes: Change[] = [...updates].map(([key, update]) => ({
+    key,
+    value: typeof update === 'symbol' ? null : update,
+  }));
   const described = [...updates].filter(([key]) => parseDescriptionKey(key) !== undefined && !isGoneKey(key));
-  // A deletion needs the last description. Any other update needs to know whether there is a record to remove.
+  // A record needs the last description. Any other update needs to know whether there is a record to remove.
   const held = await store.held(
-    described.map(([key, update]) => ({ origin: self, key: update === DELETED ? key : key + GONE_SUFFIX })),
+    described.map(([key, update]) => ({ origin: self, key: typeof update === 'symbol' ? key : key + GONE_SUFFIX })),
   );
   for (const [i, [key, update]] of described.entries()) {
     const before = held[i]?.value;
     if (!before || updates.has(key + GONE_SUFFIX)) continue;
-    const value = update === DELETED ? recordOf(key, before, wallMs, { isLeftOut: leftOut.has(key) }) : null;
+    let value: Value | null | undefined = null;
+    if (update === DELETED) value = recordOf(key, before, wallMs, { isLeftOut: leftOut.has(key) });
+    if (update === KEPT) value = await cancellationOf(key, before, store);
     if (value !== undefined) changes.push({ key: key + GONE_SUFFIX, value });
   }
   return changes;

@@ -63,6 +63,9 @@ export class HolderTable {
       this.#grewInto.delete(row);
       cells.removeRow(row);
     }
+    const keptAtMs = Math.max(
+      ...holdings.map(({ description: { isKept, goneAtMs = -1 } }) => (isKept ? goneAtMs : -1)),
+    );
     for (const { origin, description } of holdings) {
       const row = cells.addRow();
       cells.setId(row, HOLDING.audio, audio);
@@ -75,7 +78,8 @@ export class HolderTable {
       cells.set(row, HOLDING.payloadBytes, description.payloadBytes % 2 ** 32);
       cells.set(row, HOLDING.payloadBytes + 1, Math.floor(description.payloadBytes / 2 ** 32));
       for (const index of [this.#byAudio, this.#byPayload]) index.add(row);
-      if (description.goneAtMs !== undefined && !description.excerpt) this.#goneAt.set(row, description.goneAtMs);
+      const { goneAtMs = -1, excerpt } = description;
+      if (goneAtMs > keptAtMs && !excerpt) this.#goneAt.set(row, goneAtMs);
       if (description.hasGrown && description.successor) this.#grewInto.set(row, description.successor);
     }
   }

@@ -70,6 +70,27 @@ t.test('an album that is deleted because it plays from the disk survives, also w
   t.strictSame(await musicOn(disk), before);
 });
 
+t.test('an album that is deleted because another computer shares the disk survives the end of that', async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t);
+  const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
+  const [path, album, before] = [onDisk(disk, 'Music'), join(laptop.music, 'Reeds'), await musicOn(disk)];
+  await desk.api.post('folders/add', { path });
+  await caughtUp(desk, laptop);
+  await rm(album, { recursive: true });
+  await caughtUp(laptop, desk);
+  await desk.api.post('folders/remove', { path });
+  await caughtUp(desk, laptop);
+  t.equal(await trashOf(laptop), 0);
+  await emptyTrash(laptop);
+  t.strictSame(await musicOn(disk), before);
+
+  await cp(join(path, 'Reeds'), album, { recursive: true });
+  await caughtUp(laptop, desk);
+  await rm(album, { recursive: true });
+  await caughtUp(laptop, desk);
+  t.equal(await trashOf(laptop), 2, 'a later deletion counts');
+});
+
 t.test('a folder that is dropped at a restart, with its disk unplugged, leaves the trash empty', async (t) => {
   const { disk, drawer, fresh } = await diskOfLostLaptop(t);
   await fresh.peer.stop();

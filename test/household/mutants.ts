@@ -104,6 +104,18 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     patches: [{ file: 'peer/backup-disks/deletions.js', find: 'isMassDeletion &&', replace: 'false &&' }],
   },
   {
+    name: 'unshared-backup-is-trashed',
+    why: 'Emptying the trash erases the songs of a backup that is no longer shared as a music folder.',
+    revealedBy: ['stopSharingBackup', 'emptyTrash'],
+    patches: [
+      {
+        file: 'peer/core/this-computer/local-music.js',
+        find: 'this.foldersInBackups.stillHas(file.path, cause)',
+        replace: 'false',
+      },
+    ],
+  },
+  {
     name: 'disk-known-by-path',
     why: 'A disk is taken for the one that had its mount point before.',
     revealedBy: ['addAlbum', 'swapBackupDisks', 'waitForBackups'],

@@ -1,5 +1,5 @@
 // A music folder inside a backup: its songs play, and nothing in the backup changes.
-import { cp, rename, rm, symlink } from 'node:fs/promises';
+import { cp, rename, rm, symlink, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
@@ -130,6 +130,9 @@ t.test('music beside the backup, or in a copy of it, is backed up as usual', asy
 
 t.test('a folder that is moved too deep is reported, and only a deleted song goes to the trash', async (t) => {
   const { laptop, disk } = await laptopWithDisk(t);
+  // Moved files are recognised by their size and time, which these songs may have in common.
+  await utimes(join(laptop.music, 'loose.flac'), 1e9, 1e9);
+  await caughtUp(laptop);
   const deep = join(laptop.music, 'a/'.repeat(33));
   await fill(deep, { 'notes.txt': '' });
   await rename(join(laptop.music, 'Reeds'), join(deep, 'Reeds'));

@@ -17,8 +17,19 @@ import {
 
 export type UserData = BackupSource<People>;
 
+/** The last of the ever longer songs that a file grew into. */
+function finishedSongOf(id: SongId, library: Library): SongId {
+  const songs = new Set([id]);
+  for (const song of songs) {
+    if (library.entry(song)?.exists) return song;
+    for (const { grewInto } of library.holders.deletedFilesOf(song)) if (grewInto) songs.add(grewInto);
+  }
+  return [...songs].at(-1) ?? id;
+}
+
 function songRecord(id: SongId, library: Library): SongRecord | undefined {
   const song = library.song(id) ?? library.entry(id);
+  const grewInto = finishedSongOf(id, library);
   return (
     song && {
       type: 'song',
@@ -27,6 +38,7 @@ function songRecord(id: SongId, library: Library): SongRecord | undefined {
       artist: song.credit.text,
       album: song.albumTags.name,
       durationMs: song.durationMs,
+      ...(grewInto !== id && { grewInto }),
     }
   );
 }

@@ -8,6 +8,8 @@ import { type Actions, BACKUPS } from '../../user-data/kinds.ts';
 export interface SongRecord extends SongTags {
   readonly type: 'song';
   readonly id: SongId;
+  /** The song that an unfinished file grew into. A rebuilt library only knows that one. */
+  readonly grewInto?: SongId;
 }
 
 /** A chosen cover. It comes before the first record that refers to it. */
@@ -48,7 +50,13 @@ export function parseRecord(value: unknown): BackupRecord | undefined {
   const line = parse.object(value);
   const type = line['type'];
   if (typeof type !== 'string') return parse.fail('a type');
-  if (type === 'song') return { type, id: parse.id(line['id']), ...parseTags(line) };
+  if (type === 'song')
+    return {
+      type,
+      id: parse.id(line['id']),
+      ...(line['grewInto'] !== undefined && { grewInto: parse.id(line['grewInto']) }),
+      ...parseTags(line),
+    };
   if (type !== 'cover') return BY_TYPE.get(type)?.parsers[type as KindRecord['type']](line);
   const base64 = parse.text(line['base64'], Infinity);
   // This refuses a picture that is too large.

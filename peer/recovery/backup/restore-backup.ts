@@ -40,6 +40,8 @@ async function findSongs(
   const ids = new Map<SongId, SongId>();
   const unknown = new Map<SongId, SongTags>();
   for (const [i, song] of missing.entries()) {
+    if (song.grewInto) ids.set(song.id, song.grewInto);
+    if (song.grewInto && library.entry(song.grewInto)) continue;
     if (matches[i]) ids.set(song.id, library.recordings.idToStore(matches[i]));
     else unknown.set(song.id, song);
   }

@@ -12,6 +12,7 @@ import type { Tasks } from '../../../lib/async/tasks.ts';
 import { type Network, storeOf } from '../../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
+import { isGoneKey } from '../../../lib/music/song.ts';
 import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
 import { FOLDER_MODE, USER_DATA } from '../../../storage/backup-disk/layout.ts';
 import { type Database, type Section, section, written } from '../../../storage/database.ts';
@@ -148,6 +149,13 @@ export class DiskBackups {
         const names = new Set<unknown>(winners.map(({ key }) => key.slice(SERIES_PREFIX.length)));
         const isIncludedNow = ({ outrankedBy }: Attempt): boolean => names.has(outrankedBy);
         if ([...this.#attempts.values()].some(isIncludedNow)) this.#renew(isIncludedNow);
+      },
+    });
+    replica.listen({
+      prefix: 'holding/',
+      // A file that is gone may have passed its likes on to another song, which the backup has to name.
+      changed: (_, winners) => {
+        if (winners.some(({ key }) => isGoneKey(key))) this.userDataChanged([]);
       },
     });
     this.#renew(() => true);

@@ -50,6 +50,10 @@ for (const [claim, actions] of [
     "a full cache keeps a failing disk's songs",
     ['addComputer', 'addComputer', 'addAlbum', 'addAlbum', 'failDisk', 'repair'],
   ],
+  [
+    'a like from a stalled download outlasts a rebuild',
+    ['addComputer', 'addAlbum', 'addDiskWithData', 'writeSlowly', 'rebuildWithData'],
+  ],
 ] as const) {
   t.test(claim, async (t) => {
     const outcome = await play(actions.map((action) => ({ action, taste: 1, isHurried: false })));

@@ -57,8 +57,9 @@ export async function remove(typed: string, options: FolderOptions): Promise<voi
   if (options.json) return print(JSON.stringify(folders));
   print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
   const removed = before.find((folder) => !folders.some((other) => other.path === folder.path));
-  if (removed?.isInBackup) return print('Its songs stay in the backup, from which you can restore them.');
-  print(`Its songs go to the trash, and other computers keep their copies for up to 30 days.`);
+  if (removed?.isInBackup)
+    return print(`Its songs stay in the backup. To restore them, run: ${program} restore --from DISK --to DIR`);
+  print(`Songs that no other folder has go to the trash, and other computers keep their copies for up to 30 days.`);
   print(`To delete those copies now, search for their title, artist or album with: ${program} empty-trash WORDS`);
 }
 

@@ -63,7 +63,7 @@ function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson): 
     `A music folder on ${sharers} is inside the backup on ${name}, so that backup doesn't make its songs safe.`,
     cannotPause
       ? `${computer.name} runs release 0.6, which can move and erase those songs. Update it now, and don't empty the trash until then.`
-      : `The backup stays unchanged until you stop sharing that folder. On ${sharers}, run: ${program} folders remove DIR`,
+      : `To resume the backup, copy those songs to another music folder, and then run on ${sharers}: ${program} folders remove DIR`,
   ].map(printable);
 }
 

@@ -55,7 +55,9 @@ export class KnownNames {
     const all = songs > BULK_SHARE * (catalog.current?.counts.ownSongs ?? 0) ? await own.all(signal) : undefined;
     return async (copied, owners, earlier) => {
       const names: FileName[] = [];
-      for (const { origin } of owners) {
+      for (const { origin, forgotten } of owners) {
+        // A forgotten computer must not rename other computers' files. It may have been playing them from this very disk.
+        if (forgotten && earlier.length > 0 && !earlier.some(({ computer }) => computer === origin)) continue;
         if (origin === this.#options.self) names.push(...(all?.get(copied.file) ?? (await own.of(copied.file))));
         else names.push(...(await this.#received(copied.file, origin)));
       }

@@ -1,10 +1,10 @@
 // Compares the backup disks with the library, for `status`, `safe`, `storage` and the web app.
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import type { PayloadId, PeerId } from '../../lib/ids.ts';
+import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, WallClock } from '../../lib/time.ts';
-import { isTagsOnly } from '../../storage/backup-disk/entry.ts';
+import { isInMusic, isTagsOnly } from '../../storage/backup-disk/entry.ts';
 import type { Database } from '../../storage/database.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -210,7 +210,7 @@ export class DiskReports {
     [this.#tallies, this.#groups] = [tallies, groups];
   }
 
-  /** Counts the songs that may not be in the library: the deleted ones, and those of computers that are gone. */
+  /** Counts the songs that may not be in the library: deleted and unknown ones, and those of computers that are gone. */
   #beginTally(id: string, { holders }: Library): Tally {
     const { self, catalog, connected } = this.#options;
     const stays = (peer: PeerId): boolean => !catalog.leaves(peer);
@@ -221,10 +221,13 @@ export class DiskReports {
       if (!holders.copiesOf(payload).some(({ peer }) => stays(peer) && !(peer === self && connected.has(id))))
         onlyThere += 1;
     }
-    const held = connected
-      .get(id)
-      ?.backup.index.songs.filter(({ state, song }) => state === 'held' && holders.deletedFilesOf(song).length > 0);
-    return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere, heldSongs: new Set(held?.map(({ song }) => song)).size };
+    const [held, unknown] = [new Set<SongId>(), new Set<SongId>()];
+    for (const { song, state } of connected.get(id)?.backup.index.songs.filter(isInMusic) ?? []) {
+      if (holders.filesOf(song).length > 0) continue;
+      if (holders.deletedFilesOf(song).length === 0) unknown.add(song);
+      else if (state === 'held') held.add(song);
+    }
+    return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere: onlyThere + unknown.size, heldSongs: held.size };
   }
 
   /** Release 0.6 knows nothing of music folders inside a backup, so its reports have no `sharedBy`. */

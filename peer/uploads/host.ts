@@ -33,7 +33,7 @@ export interface UploadHost {
       readonly cache: NetworkCache;
       readonly cachedCopies: CachedCopies;
       readonly sharing: { readonly storedSongs: StoredSongs };
-      readonly backupDisks: { readonly roomBytes: number };
+      readonly backupDisks: { readonly roomBytes: number; readonly connected: readonly { readonly root: string }[] };
       readonly neighbours: { readonly paths: Paths };
       readonly places: { readonly present: View };
       readonly copies: { readonly wanted: number };

@@ -1,12 +1,13 @@
 // Uploads as the API sees them: chooses an inbox, and passes each request to its computer.
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { UPLOADS_KEPT_MAX } from '../../lib/api/upload-limits.ts';
 import type { InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../lib/api/uploads.ts';
 import { command } from '../../lib/system/command.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
+import { hasBackupName } from '../../storage/disks/backup-root.ts';
 import { mkdir, realpath } from '../../storage/gate/fs.ts';
 import { LongRequests } from '../recovery/long-requests.ts';
 import { type Outcome, shownName, stoppedBy } from '../recovery/outcome.ts';
@@ -115,7 +116,8 @@ export class MusicUploads {
   async setting(): Promise<InboxSettingJson> {
     const { usedBytes, isMissing } = await (await this.#load()).space();
     const { path, quotaBytes } = this.#inbox.setting;
-    const suggestedPath = path ?? join(this.#host.musicFolders()[0] ?? join(homedir(), 'Music'), 'Uploads');
+    const music = this.#host.musicFolders().find((folder) => !folder.split(sep).some(hasBackupName));
+    const suggestedPath = path ?? join(music ?? join(homedir(), 'Music'), 'Uploads');
     const isOn = isMissing || (await this.#local.accepts());
     return { path: isOn ? path : null, suggestedPath, quotaBytes, usedBytes, isMissing };
   }
@@ -132,6 +134,9 @@ export class MusicUploads {
 
   /** @returns the real path */
   async #prepare(typed: string): Promise<string> {
+    const backups = (await this.#host.core.session()).backupDisks.connected.map(({ root }) => root);
+    if (await isWithin(typed, backups))
+      throw new PeerError('BAD_USAGE', 'that folder is inside a backup; choose another folder');
     const folder = await writableFolder(typed);
     if (await isWithin(homedir(), [folder]))
       throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it');

@@ -32,12 +32,13 @@ for (const folder of ['.', 'Music']) {
     t.match(await caughtUp(fresh), [{ state: 'paused', sharedBy: ['fresh'] }]);
     await emptyTrash(fresh);
     t.strictSame([await songsOf(fresh), await safeSongsOf(fresh)], [5, 0]);
+    await t.rejects(fresh.api.post('inbox', { path: onDisk(disk, 'Music', 'Uploads') }), /inside a backup/);
     t.strictSame(await hashesIn(disk), before);
     t.match((await fresh.run('status')).stdout, /A music folder on fresh is inside the backup on RED/);
 
     const music = await musicOn(disk);
     t.match((await fresh.run('folders', 'remove', onDisk(disk, folder))).stdout, /stay in the backup/);
-    t.match(await caughtUp(fresh), [{ state: 'complete' }], 'it resumes when the folder is removed');
+    t.match(await caughtUp(fresh), [{ state: 'complete', onlyThere: 4 }], 'it resumes when the folder is removed');
     t.equal(await trashOf(fresh), 0);
     await emptyTrash(fresh);
     t.strictSame(await musicOn(disk), { ...music, ...(await hashesIn(fresh.music)) });
@@ -96,6 +97,7 @@ t.test('a folder that is dropped at a restart, with its disk unplugged, leaves t
   await fresh.peer.stop();
   const playing = await computer(t, 'fresh', { ...fresh, music: onDisk(disk, 'Music') });
   t.equal(await songsOf(playing), 4);
+  t.notMatch((await playing.api.get('inbox')).suggestedPath, disk);
   await playing.peer.stop();
   await rename(disk, drawer);
   const restarted = await computer(t, 'fresh', fresh);
@@ -117,6 +119,20 @@ t.test("another computer's folder pauses the disk while that computer is off, un
   t.strictSame(await hashesIn(disk), before);
   t.match(await restarted.run('forget', 'desk'), { code: 0 });
   t.match(await caughtUp(restarted), [{ state: 'complete', songs: 5 }]);
+});
+
+t.test('forgetting the computer that played from a backup moves none of its files', async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t);
+  const before = await musicOn(disk);
+  for (const album of ['Reeds', 'Kites']) await rm(join(laptop.music, album), { recursive: true });
+  t.match(await caughtUp(laptop), [{ heldSongs: 3 }]);
+  const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
+  await desk.api.post('folders/add', { path: onDisk(disk, 'Music') });
+  t.match(await caughtUp(laptop, desk), [{ heldSongs: 0 }]);
+  await desk.peer.stop();
+  t.match(await laptop.run('forget', 'desk'), { code: 0 });
+  await emptyTrash(laptop);
+  t.strictSame(await musicOn(disk), before);
 });
 
 t.test('music beside the backup, or in a copy of it, is backed up as usual', async (t) => {

@@ -13,10 +13,27 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     trace: { file: 'backup-disks/deletions', claim: 'only a deletion record or a successor' },
   },
   {
+    name: 'original-announced-as-copy',
+    why: 'A song that plays from the backup disk counts as its own copy.',
+    patches: [
+      { file: 'peer/backup-disks/disk-copies.js', find: '!this.#mayBeOriginal(payload, reader)', replace: 'true' },
+    ],
+    trace: { file: 'backup-disks/shared-as-music', claim: "another computer's folder pauses the disk" },
+  },
+  {
+    name: 'unshared-backup-trashed',
+    why: "A backup's songs go to the trash when its folder stops being shared.",
+    patches: [{ file: 'peer/replication/own-registers.js', find: 'if (isKept)', replace: 'if (false)' }],
+    trace: { file: 'backup-disks/shared-as-music', claim: 'a folder that is dropped at a restart' },
+  },
+  {
     name: 'replacement-taken-for-growth',
     why: 'A song that a longer one overwrites skips the trash, and leaves the disk.',
     patches: [{ file: 'storage/scanner/growth.js', find: '=== description.payload', replace: '!== undefined' }],
-    trace: { file: 'scanner/growth', claim: 'a file is a replacement unless every byte of the old audio begins it' },
+    trace: {
+      file: 'storage/scanner/growth',
+      claim: 'a file is a replacement unless every byte of the old audio begins it',
+    },
   },
   {
     name: 'fragment-emptied',

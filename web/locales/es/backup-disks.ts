@@ -47,7 +47,7 @@ export const backupDisks: Texts['backupDisks'] = {
   failing: (name) => `No se puede actualizar el disco de respaldo ${name}.`,
   paused: (name) => `El disco de respaldo ${name} está en pausa y no recibe canciones nuevas.`,
   shared: (name) =>
-    `La copia de seguridad de ${name} está en pausa porque contiene una carpeta de música. No protege las canciones de esa carpeta.`,
+    `La copia de seguridad de ${name} está en pausa porque contiene una carpeta de música. No pone a salvo las canciones de esa carpeta.`,
   cannotPause: (name, computer) =>
     `La copia de seguridad de ${name} contiene una carpeta de música, y ${computer} usa una versión que puede borrar sus canciones. Actualiza ${computer} antes de vaciar la papelera.`,
   unshare: (computers) =>

@@ -52,7 +52,8 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
       </div>
       {isOurs && <Meter label={name} value={songs} max={songs + songsLeft} />}
       <p class="small">{facts.filter(Boolean).join(' · ')}</p>
-      {isOurs && isConnected && (
+      {disk.onlyThere > 0 && isConnected && <p class="small setting-fault">{words.onlyThere(disk.onlyThere)}</p>}
+      {isOurs && isConnected && !isShared && (
         <p class="small">{(canUnplug ? words.canUnplug : words.keepConnected)(computer.name)}</p>
       )}
       {isShared && (

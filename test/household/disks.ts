@@ -51,6 +51,7 @@ export class Disks {
   readonly #songs = new Map<string, Written>();
   /** What each file held when it was last read. Every write changes its stamp, even if it keeps the modification time. */
   readonly #known = new Map<string, { readonly stamp: string; readonly found: Found[] }>();
+  readonly #parts: Buffer[] = [];
   #writes = 0;
 
   /** Writes a song, or gives it other tags. It blocks, so that no scan sees half a file. */
@@ -70,7 +71,13 @@ export class Disks {
       part.writeUInt32LE(part.length - 8, 4);
       part.writeUInt32LE(soundBytes, part.length - soundBytes - 4);
     }
+    this.#parts.push(part);
     this.#store(path, part);
+  }
+
+  /** Whether a file is exactly what `writePart` once wrote. */
+  isPart(path: string): boolean {
+    return this.#parts.some((part) => read(path)?.equals(part));
   }
 
   /** Replaces a file's audio and title with those of a new song, keeping its size and time. */

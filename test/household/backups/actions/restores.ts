@@ -24,7 +24,11 @@ async function restoreSongs(
   const body = { from: house.places.folderOf(disk), to, withDeleted };
   await house.time.during(client.api('POST /api/restore', { body }));
   await finished(world, computer, 'restore');
-  const files = house.disks.originalsIn(to);
+  // A disk that has never had a finished download, as when it is full, can only bring back its beginning.
+  const whole = house.contentsOf(disk).files.flatMap(({ song, path }) => (house.disks.isPart(path) ? [] : song));
+  const files = house.disks
+    .originalsIn(to)
+    .filter(({ song, path }) => whole.includes(song) || !house.disks.isPart(path));
   const expected = [...disk.reportedSongs].flatMap(([song, one]) =>
     (withDeleted && !one.deletion?.isEmptied) || mustBeInMusic(one) ? song : [],
   );

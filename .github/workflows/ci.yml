@@ -38,7 +38,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The history holds the earlier releases, and shows which tests have changed.
+          # Earlier releases are built from the history.
           fetch-depth: 0
       - run: git config --system --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v3

@@ -32,8 +32,4 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: results
-          include-hidden-files: true
-          path: |
-            build/results
-            .ci/full-pass
-            .ci/durations.json
+          path: build/results

@@ -2,8 +2,8 @@
 import { renameSync } from 'node:fs';
 import { outputPathOf, runTogether } from '../test-runner/run.mjs';
 import { select, slowFiles } from '../test-runner/suites.mjs';
-import { PERMISSION_TESTS } from './fixed-set.mjs';
 import { withNewestNode } from './newest-node.mjs';
+import { PERMISSION_TESTS } from './slow-tests.mjs';
 
 /** More failures than this are unlikely to be chance. */
 const RERUNS_MAX = 2;

@@ -1,57 +1,49 @@
-// The steps of the release check, which should take an hour beside the full pass. Slower checks belong in the soak.
+// The steps of the release check. Slower checks belong in the soak.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 
 /**
  * @typedef {object} Step
  * @property {string} name
  * @property {string[]} command
  * @property {NodeJS.ProcessEnv} [env]
- * @property {readonly string[]} covers the files and folders whose change voids a pass
+ * @property {() => string[]} [findMissing] lists what the step needs and this computer lacks
  */
 
 export const HOUSEHOLD = 'build/test/household/main.js';
 export const MACHINES = 'build/test/package/release/machines/main.js';
 
-const BUNDLING = ['scripts/bundle.mjs', 'scripts/external.mjs', 'scripts/notices.mjs'];
-const PRODUCT = ['bin', 'discovery', 'lib', 'peer', 'storage', 'web', 'package.json', 'tsconfig.json', ...BUNDLING];
-const PACKAGING = ['scripts/package.mjs', 'scripts/package', 'bin/service', 'bin/commands/service', ...BUNDLING];
-const SHARED_TEST_CODE = ['test/fixtures', 'test/lab'];
+export const canRunMachines = process.arch === 'x64' && process.getuid?.() === 0 && existsSync('/etc/debian_version');
 
-/** @type {Step} */
-export const FULL_STEP = {
-  name: 'full',
-  command: ['scripts/test-all.mjs'],
-  env: { CI: 'true' },
-  covers: [...PRODUCT, 'test', 'scripts', 'bench'],
-};
+/** @param {string[]} programs */
+const missingPrograms = (...programs) => programs.filter((program) => spawnSync(program, ['--version']).error);
+
+/** @param {'all' | 'release'} group */
+const missingTools = (group) => [
+  ...(execFileSync('.ci/tools', [group, '--missing'], { encoding: 'utf8' }).match(/\S+/g) ?? []),
+  ...missingPrograms('micromamba'),
+];
 
 /** @type {readonly Step[]} */
 export const STEPS = [
-  FULL_STEP,
-  {
-    name: 'stories',
-    command: [HOUSEHOLD, '1', '40'],
-    covers: [...PRODUCT, ...SHARED_TEST_CODE, 'test/household', 'test/sim'],
-  },
+  { name: 'full', command: ['scripts/test-all.mjs'], env: { CI: 'true' }, findMissing: () => missingTools('all') },
+  { name: 'stories', command: [HOUSEHOLD, '1', '40'] },
   {
     name: 'machines',
     command: [MACHINES, 'pulled-disks', 'power-cut'],
-    covers: [...PRODUCT, ...PACKAGING, ...SHARED_TEST_CODE, 'test/package'],
+    findMissing: () => (canRunMachines ? [] : ['root on Debian for x64']),
   },
   {
     name: 'phone-walk',
     command: ['scripts/test.mjs', 'test/browser/away-walk.ts'],
     env: { CI: 'true', SPOTIFY_PEER_LONG: '1' },
-    covers: [...PRODUCT, ...SHARED_TEST_CODE, 'test/browser'],
+    findMissing: () => missingPrograms('chromium', 'ffmpeg'),
   },
-  {
-    name: 'speed',
-    command: ['scripts/bench.mjs', 'worst-cases'],
-    covers: [...PRODUCT, ...SHARED_TEST_CODE, 'bench'],
-  },
+  { name: 'speed', command: ['scripts/bench.mjs', 'worst-cases'] },
   {
     name: 'emulated',
     command: ['scripts/test.mjs', 'release'],
     env: { CI: 'true', TAP_TIMEOUT: '2400' },
-    covers: [...PACKAGING, 'test/package'],
+    findMissing: () => missingTools('release'),
   },
 ];

@@ -1,5 +1,5 @@
 // The soak's items. The time limit is checked between items, so keep each one short.
-import { HOUSEHOLD, MACHINES } from '../release-check/steps.mjs';
+import { canRunMachines, HOUSEHOLD, MACHINES } from '../release-check/steps.mjs';
 import { deal } from '../test-runner/shares.mjs';
 import { select } from '../test-runner/suites.mjs';
 import { variesInSoak } from './varying-tests.mjs';
@@ -14,7 +14,6 @@ const LONG_ITEMS = { unit: 1, integration: 2, browser: 2, lab: 5, audio: 4 };
 /** The groups of trials that the release check leaves out. */
 const MACHINE_TRIALS = ['inhibitor', 'file-systems', 'saves', 'full-copy', 'share', 'service'];
 const BACKUP_DISK_TRIALS = ['catch-up', 'conversion', 'many-songs'];
-const canRunMachines = process.platform === 'linux' && process.arch === 'x64' && process.getuid?.() === 0;
 
 /**
  * @param {string} name
@@ -48,7 +47,7 @@ export const ITEMS = [
   ...Object.entries(LONG_ITEMS).flatMap(([suite, count]) => longFormsOfSuite(suite, count)),
   ...(canRunMachines ? [unseeded('machines', [MACHINES, ...MACHINE_TRIALS])] : []),
   ...(canRunMachines ? BACKUP_DISK_TRIALS.map((group) => unseeded(`machines-${group}`, [MACHINES, group])) : []),
-  // Mutants keep their seeds. With new ones, a mutant could get away by chance, and no fix would close that failure.
+  // Mutants keep their seeds. With new ones, a mutant could get away by chance.
   unseeded('mutants-all', ['scripts/mutants.mjs']),
   unseeded('mutants-household', [HOUSEHOLD, '1', '400', '--mutants']),
 ];

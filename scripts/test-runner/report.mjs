@@ -18,9 +18,6 @@ const SLOWEST_SHOWN = 10;
 /** @param {string} reason */
 const isAllowedSkip = (reason) => ALLOWED_SKIPS.some((allowed) => allowed.test(reason));
 
-/** @param {Result} result */
-const isCompletePass = ({ failed, skips }) => failed === 0 && skips.every(({ reason }) => isAllowedSkip(reason));
-
 export class Report {
   /** @type {Map<string, Result>} by file or command */
   #results = new Map();
@@ -35,25 +32,9 @@ export class Report {
     return this.#total(({ failed }) => failed) === 0 && this.#total(({ passed }) => passed) > 0;
   }
 
-  /** Whether the run succeeded without skipping anything that CI requires. */
-  get isComplete() {
-    return this.isSuccess && [...this.#results.values()].every(isCompletePass);
-  }
-
   /** The files and commands that have failed. */
   get failures() {
     return [...this.#results].filter(([, { failed }]) => failed > 0).map(([what]) => what);
-  }
-
-  /** @returns {import('./durations.mjs').Durations} of the files that passed without lacking a tool */
-  get durations() {
-    const passed = [...this.#results].filter(([, result]) => isCompletePass(result));
-    return Object.fromEntries(passed.flatMap(([file, { seconds }]) => (seconds ? [[file, Math.ceil(seconds)]] : [])));
-  }
-
-  /** @param {string} file */
-  hasRun(file) {
-    return this.#results.has(file);
   }
 
   /** @type {(command: string, hasPassed: boolean) => void} */

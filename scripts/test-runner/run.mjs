@@ -21,8 +21,6 @@ const AROUND_FILE = /^ok \d+ - file( #|$)/;
 const END_OF_FILE = /^ok \d+ - end of file/;
 /** Node 22 and newer keep compiled modules here, which saves each process a third of its loading time. */
 const NODE_COMPILE_CACHE = resolve('build/compile-cache');
-/** For one file. It only catches hangs. */
-const TIMEOUT_SECONDS = Number(process.env['TAP_TIMEOUT'] ?? (process.env['SPOTIFY_PEER_LONG'] ? 2_400 : 600));
 /** Time for a file that timed out to report what hung, before it is killed. */
 const GRACE_SECONDS = 20;
 /** Time to read the remaining output of a process that has exited. */
@@ -34,10 +32,18 @@ const compiled = (file) => `build/${file.replace(/\.ts$/, '.js')}`;
 /** @param {string} file */
 export const outputPathOf = (file) => `build/results/${file.replace(/^test\/|\.ts$/g, '')}.tap`;
 
+/**
+ * The time limit for one file. It only catches hangs.
+ * @param {boolean | undefined} isLong
+ */
+const timeoutSecondsOf = (isLong) =>
+  Number(process.env['TAP_TIMEOUT'] ?? (isLong || process.env['SPOTIFY_PEER_LONG'] ? 2_400 : 600));
+
 /** @param {Selection} selection */
-const environmentOf = ({ suite: { name, downloads }, node }) => ({
+const environmentOf = ({ suite: { name, downloads }, node, isLong }) => ({
   NODE_COMPILE_CACHE,
   ...process.env,
+  ...(isLong && { SPOTIFY_PEER_LONG: '1' }),
   ...(node && { PATH: `${dirname(node)}${delimiter}${process.env['PATH']}` }),
   // Reading these certificates takes longer than the rest of Node's startup.
   ...(!downloads && { NODE_EXTRA_CA_CERTS: undefined }),
@@ -50,7 +56,7 @@ const environmentOf = ({ suite: { name, downloads }, node }) => ({
   // Peers would otherwise notice that they share a disk, and call no song protected.
   SPOTIFY_PEER_SIMULATED_COMPUTER: '1',
   SPOTIFY_PEER_TEST_SUITE: name,
-  TAP_TIMEOUT: String(TIMEOUT_SECONDS),
+  TAP_TIMEOUT: String(timeoutSecondsOf(isLong)),
 });
 
 /**
@@ -61,6 +67,7 @@ const environmentOf = ({ suite: { name, downloads }, node }) => ({
  */
 async function runProcess(selection, report) {
   const { files, node = process.execPath } = selection;
+  const timeoutSeconds = timeoutSecondsOf(selection.isLong);
   const waiting = [...files];
   const isShared = files.length > 1;
   const script = isShared ? [SHARED_PROCESS] : [];
@@ -69,7 +76,7 @@ async function runProcess(selection, report) {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: environmentOf(selection),
   });
-  const deadline = setTimeout(() => child.kill('SIGKILL'), (TIMEOUT_SECONDS + GRACE_SECONDS) * 1_000);
+  const deadline = setTimeout(() => child.kill('SIGKILL'), (timeoutSeconds + GRACE_SECONDS) * 1_000);
 
   const begin = () => {
     const file = /** @type {string} */ (waiting.shift());
@@ -111,7 +118,7 @@ async function runProcess(selection, report) {
 
   // A shared process also exits with 1 after a failure in an earlier file, which has been reported.
   const isExplained = isShared && !report.isSuccess;
-  if (signal !== null) finish(`it was killed by ${signal}; its time limit is ${TIMEOUT_SECONDS} s`);
+  if (signal !== null) finish(`it was killed by ${signal}; its time limit is ${timeoutSeconds} s`);
   else if (isUnfinished) finish(`it ended the process early, with code ${code}`);
   else finish(code === 0 || isExplained ? undefined : `it exited with code ${code}`);
   return waiting;
@@ -121,9 +128,8 @@ async function runProcess(selection, report) {
  * Runs suites side by side. Each stays within its own number of processes, and together they stay within the largest.
  * @param {readonly Selection[]} selections
  * @param {Report} report
- * @param {(share: string[]) => string[]} [admit] chooses which files to run, when their process is about to start
  */
-export async function runTogether(selections, report, admit = (share) => share) {
+export async function runTogether(selections, report) {
   console.log(`== ${countsOf(selections)}`);
   // Suites with fewer processes go first, since they can't catch up at the end.
   const queues = selections
@@ -139,8 +145,8 @@ export async function runTogether(selections, report, admit = (share) => share) 
       const queue = queues.find(({ limit, shares, running }) => shares.length > 0 && running < limit);
       if (queue === undefined) return;
       queue.running += 1;
-      let files = admit(queue.shares.shift() ?? []);
-      while (files.length > 0) files = admit(await runProcess({ ...queue.selection, files }, report));
+      let files = queue.shares.shift() ?? [];
+      while (files.length > 0) files = await runProcess({ ...queue.selection, files }, report);
       queue.running -= 1;
     }
   };

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import module from 'node:module';
 import { PROCESSES } from './concurrency.mjs';
-import { readDurations, secondsOf } from './durations.mjs';
+import { testCodeOf } from './imports.mjs';
 
 /** @typedef {{ parentURL?: string }} Importer */
 /** @typedef {(specifier: string, context: Importer, next: (specifier: string, context: Importer) => object) => object} Resolve */
@@ -20,7 +20,7 @@ const PROCESS_WIDE =
   /\bprocess\.(?!execPath|platform|pid|kill)\w|\(process,|\.prototype\b|'node:(test|v8|module)'|\b(validatedRoutes|startLauncher|windows-rules)\b/;
 
 /** @param {readonly string[]} files */
-const bytesOf = (files) => files.reduce((sum, file) => sum + statSync(file).size, 0);
+const bytesOf = (files) => files.flatMap(testCodeOf).reduce((sum, file) => sum + statSync(file).size, 0);
 
 /**
  * @template T
@@ -42,9 +42,6 @@ export function sharesOf({ suite, files, node }) {
   const shared = canShare ? files.filter((file) => !PROCESS_WIDE.test(readFileSync(file, 'utf8'))) : [];
   const groups = deal(shared, Math.max(processes, Math.ceil(shared.length / FILES_PER_PROCESS)));
   const alone = files.filter((file) => !shared.includes(file)).map((file) => [file]);
-  // The longest start first, so that the run doesn't end with one of them on its own. Size breaks ties between new files.
-  const durations = readDurations();
-  return [...groups, ...alone].sort(
-    (a, b) => secondsOf(b, durations) - secondsOf(a, durations) || bytesOf(b) - bytesOf(a),
-  );
+  // Those with the most test code start first, so that the run is unlikely to end with a long one on its own.
+  return [...groups, ...alone].sort((a, b) => bytesOf(b) - bytesOf(a));
 }

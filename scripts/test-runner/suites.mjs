@@ -18,6 +18,7 @@ import { existsSync, readdirSync } from 'node:fs';
  * @property {Suite} suite
  * @property {string[]} files
  * @property {string} [node] the path of the newest Node, if the files are to run on that
+ * @property {boolean} [isLong] whether the files run in their long form; see test/fixtures/effort.ts
  */
 
 /** @type {Suite['needs']} */

@@ -22,6 +22,7 @@ import {
 } from '../../../discovery/lan-name.ts';
 import { LAN_NAME_CLAIMS_MAX } from '../../../lib/limits.ts';
 import { seededRandom } from '../../../lib/random.ts';
+import { trials } from '../../fixtures/effort.ts';
 
 const [FIRST, SECOND, THIRD] = lanNames('home') as [string, string, string];
 const [ME, MEMBER, STRANGER, SMALLER] = ['10.0.0.5', '10.0.0.6', '10.0.0.7', '10.0.0.2'];
@@ -406,7 +407,7 @@ t.test('networks of one name that claim it at any moments, over any loss, end wi
       const later = lan.machines.map(({ state }) => state.held);
       if (String(later) !== String(held)) throw new Error(`${held} became ${later}`);
     }),
-    { numRuns: 300 },
+    { numRuns: trials(300) },
   );
   t.pass();
 });
@@ -421,7 +422,7 @@ t.test('of two networks that claim one name at once on a good LAN, the greater a
       if (greater.state.held !== FIRST || smaller.state.held !== SECOND) throw new Error(`${greater.state.held} and ${smaller.state.held}`);
       if (greater.names.length !== 1 || smaller.names.length !== 2 || smaller.namedAt > 3_600) throw new Error('it took longer');
     }),
-    { numRuns: 100 },
+    { numRuns: trials(100) },
   );
   t.pass();
 });

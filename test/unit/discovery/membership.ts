@@ -349,8 +349,8 @@ t.test('forty peers together send some eighteen beats a second, and at most ten 
 });
 
 /** When the regular beats of 200 machines are due, each of which has met all others within its first second. */
-function regularBeats(until: number): Driven[] {
-  return Array.from({ length: 200 }, (_, i) => {
+function regularBeats(until: number, { count = 200 } = {}): Driven[] {
+  return Array.from({ length: count }, (_, i) => {
     const driven = new Driven('self', i);
     driven.input({ kind: 'started', now: 0 });
     for (let other = 1; other < 200; other++) {
@@ -371,7 +371,7 @@ t.test('two hundred peers that start together beat all through their period, and
 });
 
 t.test('who answers a newcomer beats at his regular time all the same', async (t) => {
-  for (const driven of regularBeats(1_200).slice(0, 20)) {
+  for (const driven of regularBeats(1_200, { count: 20 })) {
     const { regularAt } = driven.state;
     driven.input({ kind: 'heard', peer: peerId('new'), bootId: bootId('b'), via: 'multicast', now: 1_300 });
     const answered = driven.run(regularAt - 1).filter(({ kind }) => kind === 'beat').length;
@@ -398,7 +398,7 @@ t.test('a silent holder is dead 1.2 s and a verdict after it was heard, 400 ms w
 });
 
 t.test('who is quick is heard every 300 ms, and who becomes slow is taken for dead by nobody, though 20% is lost', async (t) => {
-  for (let seed = 1; seed <= 10; seed++) {
+  for (let seed = 1; seed <= effort({ short: 1, long: 10 }); seed++) {
     const lan = world({ count: 20, seed, loss: 0.2 });
     lan.run(5_000);
     lan.feed(0, { kind: 'pace', quick: true, now: 5_000 });
@@ -512,7 +512,8 @@ function idleBytes({ count, quick, part }: { readonly count: number; readonly qu
   const lan = world({ count, seed: 13 });
   lan.run(10_000);
   if (quick) lan.feed(0, { kind: 'pace', quick, now: 10_000 });
-  lan.run(130_000);
+  const seconds = effort({ short: 20, long: 110 });
+  lan.run(20_000 + 1_000 * seconds);
   const pulse = pulseOf(part);
   const messages = lan.effects.flatMap(({ at, by, effect }): Message[] => {
     if (by !== '0' || at <= 20_000) return [];
@@ -523,7 +524,7 @@ function idleBytes({ count, quick, part }: { readonly count: number; readonly qu
     const head = { epoch: 'ab'.repeat(8) as EpochId, seq: 5_000 };
     return [{ kind: 'beat', port: 17_784, periodMs: effect.everyMs, lamport: 100_000, root: new Uint8Array(8).fill(0xab), head, heard, network: idOf(2) as NetworkId, asks: false, user: true, pulse, offer }];
   });
-  return messages.reduce((sum, message) => sum + encodeMessage(message).byteLength + SEAL_BYTES, 0) / 110;
+  return messages.reduce((sum, message) => sum + encodeMessage(message).byteLength + SEAL_BYTES, 0) / seconds;
 }
 
 t.test('each of twenty idle peers sends less than 150 bytes a second, a holder of two roles less than 500, the coordinator of four less than 520', async (t) => {

@@ -232,7 +232,7 @@ t.test('overlapping imports give the same history before their music as after it
     format === 'iTunes library'
       ? { type: 'playCount', song: { artist, title: title() }, count: 1 + below(12), lastAt: minute(below(40)) }
       : play(title(), below(40));
-  for (let round = 0; round < effort({ short: 8, long: 500 }); round += 1) {
+  for (let round = 0; round < effort({ short: 3, long: 500 }); round += 1) {
     const [before, after] = [importingComputer(t), importingComputer(t)];
     after.addMusic([...REEDS, ...LOCKS]);
     for (let i = 0; i < 4; i += 1) {

@@ -60,7 +60,7 @@ async function addedUp(
 t.test('kept totals equal computed ones through edits, deleted songs and merges', async (t) => {
   const random = seeded(t);
   const below = (count: number): number => Math.floor(random() * count);
-  for (let round = 0; round < effort({ short: 5, long: 100 }); round++) {
+  for (let round = 0; round < effort({ short: 1, long: 100 }); round++) {
     const made = house(t);
     const { corrections, library, people, says, smartLists, totals, read } = made;
     const { playlists } = people;

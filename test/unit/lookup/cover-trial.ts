@@ -1,4 +1,4 @@
-// Looks up 500 real albums among decoys. The names are real, but the decoys and the flaws of the rips are generated,
+// Looks up real albums among decoys. The names are real, but the decoys and the flaws of the rips are generated,
 // each independently of the others, at rates that are guesses.
 import t from 'tap';
 import { readTable } from '../../../bench/catalog-rows.ts';
@@ -6,6 +6,7 @@ import { contentId } from '../../../lib/ids.ts';
 import { splitDisc } from '../../../lib/music/names.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { albumKeyOf } from '../../../storage/library/names.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { externalMissing, externalPath } from '../../fixtures/external-data.ts';
 import { file } from '../../fixtures/library.ts';
 import { CoverHouse, labelledCover } from '../../fixtures/lookup/cover-house.ts';
@@ -19,6 +20,7 @@ interface RealAlbum {
   readonly lengthsMs: number[];
 }
 
+const ALBUMS_PER_CATALOG = effort({ short: 25, long: 250 });
 const BONUS = ['Outtake', 'Rehearsal', 'Home Recording'];
 const OTHER_SONG_MS = 200_000;
 const PERCENT = {
@@ -51,7 +53,7 @@ function albumsIn(catalog: string): RealAlbum[] {
     albums.get(key)!.titles.push(title);
     albums.get(key)!.lengthsMs.push(Math.round(1_000 * Number(duration)));
   }
-  return [...albums.values()].sort((a, b) => chance(a.key) - chance(b.key)).slice(0, 250);
+  return [...albums.values()].sort((a, b) => chance(a.key) - chance(b.key)).slice(0, ALBUMS_PER_CATALOG);
 }
 
 function* releasesOf({ key, title, artist, titles, lengthsMs }: RealAlbum): Generator<Release> {
@@ -124,7 +126,7 @@ t.test(
     }
     const existing = albums.filter(({ key }) => !has(key, 'unknownToService')).length;
     t.comment(`${found} of ${existing} found, ${wrong.length} wrong, among ${house.releases.length} releases`);
-    t.same([albums.length, house.errors, wrong], [500, [], []]);
+    t.same([albums.length, house.errors, wrong], [2 * ALBUMS_PER_CATALOG, [], []]);
     t.ok(found >= 0.9 * existing);
   },
 );

@@ -9,6 +9,7 @@ import { systemClock } from '../../../lib/time.ts';
 import { House } from '../../../peer/playback/house.ts';
 import { HouseClock } from '../../../peer/playback/house-clock.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
+import { effort } from '../../fixtures/effort.ts';
 
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;
@@ -144,7 +145,7 @@ async function houseOf(world: World, { aheadMs = 0, ...options }: MachineOptions
 
 t.test('five machines keep within 1 ms of each other, on a network with 10 ms of jitter', async (t) => {
   const all: number[] = [];
-  for (const seed of [1, 2, 3, 4]) {
+  for (const seed of effort({ short: [1], long: [1, 2, 3, 4] })) {
     const world = new World(seed);
     await houseOf(world);
     all.push(...(await world.spreads(5 * MINUTE)));

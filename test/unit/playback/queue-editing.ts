@@ -5,6 +5,7 @@ import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import { editedContents } from '../../../peer/playback/edit-queue.ts';
 import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
+import { trials } from '../../fixtures/effort.ts';
 import { PHONE, START } from '../../fixtures/house-in-memory.ts';
 
 t.test('songs added by hand play first, also when another album is started', async (t) => {
@@ -136,5 +137,5 @@ t.test('what is stored is what the edits produce', async (t) => {
     }
     return true;
   });
-  await t.resolves(fc.assert(property, { seed: 43, numRuns: 150 }));
+  await t.resolves(fc.assert(property, { seed: 43, numRuns: trials(150) }));
 });

@@ -7,6 +7,7 @@ import { isEvent } from '../../../lib/protocol/kinds.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
 import { encodeSession, mergeSessions, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
 import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { PHONE } from '../../fixtures/house-in-memory.ts';
 
 type Computer = ReturnType<typeof annasQueue>;
@@ -161,7 +162,7 @@ t.test('three devices edit one queue across partitions: no addition is lost, and
       [...expected].every((one) => merged.includes(one))
     );
   });
-  await t.resolves(fc.assert(property, { seed: 43, numRuns: 300 }));
+  await t.resolves(fc.assert(property, { seed: 43, numRuns: effort({ short: 30, long: 300 }) }));
 });
 
 t.test('years of replacing and editing queues add nothing to the storage or the event log', async (t) => {
@@ -178,7 +179,7 @@ t.test('years of replacing and editing queues add nothing to the storage or the 
     const all = a.store.all();
     return { keys: all.length, bytes: all.reduce((sum, { value }) => sum + (value?.byteLength ?? 0), 0) };
   };
-  const [early, late] = [await sizeAfter(20), await sizeAfter(400)];
+  const [early, late] = [await sizeAfter(20), await sizeAfter(effort({ short: 40, long: 400 }))];
   t.equal(late.keys, early.keys);
   t.ok(late.bytes < early.bytes * 1.1, `${early.bytes} bytes, then ${late.bytes}`);
   const logged = a.store.all().filter(({ key }) => key.startsWith('session/') && isEvent(key));

@@ -4,6 +4,7 @@ import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { QueueRunner } from '../../../peer/playback/queue-runner.ts';
 import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { KITCHEN, SONG_MS } from '../../fixtures/house-in-memory.ts';
 
 const ON_KITCHEN = { playing: true, devices: [KITCHEN] };
@@ -55,7 +56,7 @@ t.test('a radio plays on and on, and its storage stays bounded', async (t) => {
   const { update, playThrough, queue, store } = running(t);
   await update(RADIO);
   const heard = [];
-  for (let i = 0; i < 800; i += 1) heard.push(await playThrough());
+  for (let i = 0; i < effort({ short: 450, long: 800 }); i += 1) heard.push(await playThrough());
   t.equal(new Set(heard.slice(0, 300)).size, 300);
   const { entries, playing } = await queue();
   t.ok(playing && entries.length < 400, `${entries.length} entries`);

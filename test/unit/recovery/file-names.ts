@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { safeName } from '../../../peer/recovery/file-names.ts';
+import { trials } from '../../fixtures/effort.ts';
 
 t.test('names that Windows, macOS or the scanner would trip over are changed, and others are not', async (t) => {
   const names = {
@@ -33,7 +34,7 @@ t.test('any text becomes one short, visible path segment', async (t) => {
   t.doesNotThrow(() =>
     fc.assert(
       fc.property(text, (tag) => isSafe(safeName(tag, 'Untitled'))),
-      { seed: 41, numRuns: 1_000 },
+      { seed: 41, numRuns: trials(1_000) },
     ),
   );
 });

@@ -17,7 +17,7 @@ import { TRUE } from '../../../peer/replication/replication.ts';
 import { NETWORK, openReplica, pullAll, replicaOptions, takeDelta } from '../../fixtures/replica.ts';
 import { type Database, openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
-import { seed } from '../../fixtures/effort.ts';
+import { seed, trials } from '../../fixtures/effort.ts';
 
 const text = (value: string): Uint8Array => Buffer.from(value);
 
@@ -213,7 +213,7 @@ t.test('equal digests mean equal winners: whatever the order, the sync paths and
         t.same(winners[1], winners[2]);
       });
     }),
-    { numRuns: 15, seed },
+    { numRuns: trials(15), seed },
   );
 });
 
@@ -303,6 +303,6 @@ t.test('operations survive the wire, and nothing malformed passes it', async (t)
         if (!['BAD_OPERATION', 'BAD_MESSAGE'].includes(codeOf(error) ?? '')) throw error;
       }
     }),
-    { numRuns: 2_000 },
+    { numRuns: trials(2_000) },
   );
 });

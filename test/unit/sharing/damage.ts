@@ -17,6 +17,7 @@ import type { ChunkLink } from '../../../peer/transport/paths.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { type FileChange, LocalFiles, type StoredFile } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
+import { trials } from '../../fixtures/effort.ts';
 import { chunkOf, fillCache, madeSong, type MadeSong, tagged } from '../../fixtures/made-song.ts';
 import { served } from '../../fixtures/served.ts';
 
@@ -206,7 +207,7 @@ t.test('whatever rots in the cache, while it is open or before it starts, no wro
       if (machine.liars.length > 0) throw new Error('an honest provider was blamed');
       await machine.stop();
     }),
-    { numRuns: 40, verbose: 1 },
+    { numRuns: trials(40), verbose: 1 },
   );
   t.ok(healed > 5, `${healed} were healed`);
 });

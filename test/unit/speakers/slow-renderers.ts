@@ -95,7 +95,7 @@ t.test('on any slow device, the chosen song plays and none is skipped', async (t
       );
     },
   );
-  await t.resolves(fc.assert(property, { numRuns: effort({ short: 200, long: 5_000 }) }));
+  await t.resolves(fc.assert(property, { numRuns: effort({ short: 25, long: 5_000 }) }));
 });
 
 async function outcomeOf(quirks: Partial<typeof QUICK>, ...songs: string[]) {

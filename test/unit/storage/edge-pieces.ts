@@ -5,6 +5,7 @@ import t from 'tap';
 import { sha256 } from '../../../lib/music/content.ts';
 import { PIECE_BYTES_MAX } from '../../../lib/limits.ts';
 import { EdgePieces } from '../../../storage/edge-pieces.ts';
+import { effort } from '../../fixtures/effort.ts';
 
 function disk(bytes: number) {
   const content = randomBytes(bytes);
@@ -39,7 +40,7 @@ t.test('pieces from any offset are exact, and end where a piece ends', async (t)
 });
 
 t.test('an edge is read through once, and then each piece once, also when four are asked for at the same time', async (t) => {
-  const count = 200;
+  const count = effort({ short: 20, long: 200 });
   const { was, state, edge } = disk(count * PIECE_BYTES_MAX - 5);
   const pieces = new EdgePieces();
   let next = 0;

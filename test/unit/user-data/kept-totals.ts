@@ -131,7 +131,7 @@ t.test('kept totals equal computed ones through plays, imports, undo, merges, re
       crash,
       restart: () => run.people.close().then(crash),
     };
-    for (let step = 0; step < 120; step++) {
+    for (let step = 0; step < effort({ short: 50, long: 120 }); step++) {
       const [name, change] = oneOf(random, Object.entries(changes));
       await change(oneOf(random, PEOPLE));
       const [found, wanted] = [await run.totals(), await computed(t, disk, library)];

@@ -33,6 +33,7 @@ import {
   parseOrder,
 } from '../../../peer/user-data/playlists/smart/words.ts';
 import { describeFile } from '../../fixtures/description.ts';
+import { trials } from '../../fixtures/effort.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { libraryWith } from '../../fixtures/library.ts';
@@ -446,7 +447,7 @@ t.test('each rule says how many songs it leaves, and in a group of alternatives 
 t.test('every rule and every order can be typed again as it is written', async () => {
   fc.assert(
     fc.property(condition, (each) => assert.deepEqual(parseCondition(conditionWords(each)), each)),
-    { numRuns: 1_000 },
+    { numRuns: trials(1_000) },
   );
   fc.assert(
     fc.property(fc.array(order, { minLength: 1, maxLength: 3 }), (orders) =>
@@ -691,7 +692,7 @@ t.test('what is written for Navidrome gives the same rules when it is read', asy
     fc.property(rules.filter(isKnownThere), (each) =>
       assert.deepEqual(readNsp(Buffer.from(toNsp(each, 'Quay'))), { name: 'Quay', comment: '', rules: each }),
     ),
-    { numRuns: 500 },
+    { numRuns: trials(500) },
   );
   t.throws(() => toNsp(rulesOf({ all: [parseCondition('skips is 0')] }), 'Quay'), {
     code: 'BAD_USAGE',

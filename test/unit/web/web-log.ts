@@ -1,6 +1,7 @@
 // The log of the web app: sentences of events, lists that follow what happens, and notices that come once.
 import fc from 'fast-check';
 import t from 'tap';
+import { trials } from '../../fixtures/effort.ts';
 import { translatedWebModule, webModule } from '../../fixtures/web-module.ts';
 
 // Node 20 has no navigator.
@@ -205,7 +206,7 @@ t.test('an open log shows what the house has, whatever comes late or is replaced
       const shown = Array.from({ length: events.total.value }, (_, i) => events.at(i)?.events.map(placeOf)).flat();
       t.same(shown, [...log].reverse().map(placeOf));
     }),
-    { seed: 21, numRuns: 30 },
+    { seed: 21, numRuns: trials(30) },
   );
 });
 

@@ -428,7 +428,7 @@ t.test('after any change the lists are those that are built anew', async (t) => 
     });
   const songs = new Map<SongId, Song>();
   const kept = emptyLibrary();
-  const changes = effort({ short: 500, long: 5_000 });
+  const changes = effort({ short: 80, long: 5_000 });
   for (let change = 0; change < changes; change++) {
     const next = some();
     if (random() < 0.3) {

@@ -4,7 +4,7 @@ import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { KEYWORDS_MAX } from '../../../../storage/library/search/keywords.ts';
 import { type IndexedSong, SongIndex } from '../../../../storage/library/search/song-index.ts';
-import { seed } from '../../../fixtures/effort.ts';
+import { seed, trials } from '../../../fixtures/effort.ts';
 
 type Copy = readonly [title: string, artist?: string, album?: string, albumArtist?: string];
 const tagsOf = ([title, artist = '', album = '', albumArtist = '']: Copy) => ({ title, artist, album, albumArtist });
@@ -140,7 +140,7 @@ t.test(
           }
         },
       ),
-      { seed, numRuns: 500 },
+      { seed, numRuns: trials(500) },
     );
     t.pass('500 histories');
   },

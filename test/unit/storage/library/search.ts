@@ -13,7 +13,7 @@ import { type IndexedSong, SongIndex } from '../../../../storage/library/search/
 import { SortedNumbers } from '../../../../storage/library/search/sorted-numbers.ts';
 import { lettersMissing, lettersOf, signatureOf, TypoPattern, typosAllowed } from '../../../../storage/library/search/typos.ts';
 import { type Words, wordsOf } from '../../../../storage/library/search/words.ts';
-import { seed } from '../../../fixtures/effort.ts';
+import { effort, seed, trials } from '../../../fixtures/effort.ts';
 import { externalMissing, externalPath } from '../../../fixtures/external-data.ts';
 
 const idOf = (name: string | number): SongId => contentId<SongId>(`song ${name}`);
@@ -211,9 +211,9 @@ t.test('after any changes every search gives exactly what looking at every song 
         throw new Error(`"${words}" gives ${JSON.stringify(shown(found), null, 1)}, naive ${JSON.stringify(shown(expected), null, 1)}`);
       }
     }),
-    { seed, numRuns: 400 },
+    { seed, numRuns: trials(400) },
   );
-  t.pass('400 histories');
+  t.pass('no difference');
 });
 
 t.test('the order of insertion and what was there before change nothing', async (t) => {
@@ -226,7 +226,7 @@ t.test('the order of insertion and what was there before change nothing', async 
       for (const song of songs.map((song) => ({ song, key: random() })).sort((a, b) => a.key - b.key)) other.put(song.song);
       return ['', ...queries].every((words) => one.search(words, { limit: 99 }).join() === other.search(words, { limit: 99 }).join());
     }),
-    { seed, numRuns: 200 },
+    { seed, numRuns: trials(200) },
   );
   t.pass('200 catalogs');
 });
@@ -401,7 +401,7 @@ t.test('the distance of words is the textbook distance, and the filter before it
       const longer = lettersOf(b) - lettersOf(a);
       return Math.abs(longer) <= distance && lettersMissing(signatureOf(a), signatureOf(b)) <= distance - Math.max(0, longer);
     }),
-    { seed, numRuns: 2000 },
+    { seed, numRuns: trials(2000) },
   );
   t.equal(new TypoPattern('a'.repeat(28)).distance(Buffer.from('a'.repeat(27)), 0, 27), 1, 'the longest pattern fits its bits');
 });
@@ -442,7 +442,7 @@ t.test('no text and no number makes a search throw', async (t) => {
       index.delete(song.id);
       return found.includes(song.id);
     }),
-    { seed, numRuns: 500 },
+    { seed, numRuns: trials(500) },
   );
   t.equal(index.songs, 3, 'every text finds what it is the title of');
   for (const limit of [0, -1, Number.NaN, 0.5]) t.strictSame(index.search('love', { limit }), [], `limit ${limit}`);
@@ -459,7 +459,7 @@ t.test('a catalog that comes and goes leaves no room behind', async (t) => {
   const fill = (round: number): IndexedSong[] =>
     Array.from({ length: 3000 }, (_, i) => songOf([`t${Math.floor(random() * 1e6)} of ${round}`, `artist ${round} ${i % 300}`, `album ${i % 500}`, i]));
   let after = 0;
-  for (let round = 0; round < 12; round++) {
+  for (let round = 0; round < effort({ short: 4, long: 12 }); round++) {
     const songs = fill(round);
     for (const song of songs) index.put(song);
     t.equal(index.songs, 3000);
@@ -498,7 +498,7 @@ t.test('the parts agree with plain sets: lists, the sorted sequence and the tabl
       const found = Array.from({ length: 61 }, (_, n) => table.find(mix(n % 7), (other) => other === n)).every((n, i) => n === (members.has(i) ? i : -1));
       return listed && found && Array.from({ length: sorted.length }, (_, i) => sorted.at(i)).join() === ascending(members);
     }),
-    { seed, numRuns: 300 },
+    { seed, numRuns: trials(300) },
   );
   t.pass('300 histories');
 });
@@ -519,7 +519,7 @@ t.test('of a real catalog, songs are among the first when title and artist are t
   t.equal(index.songs, songs.length);
   const random = seededRandom(11);
   let [tried, exact, misspelled] = [0, 0, 0];
-  while (tried < 500) {
+  while (tried < effort({ short: 100, long: 500 })) {
     const song = songs[Math.floor(random() * songs.length)] as (typeof songs)[number];
     if (wordsOf(song.title).words.length === 0 || !/[a-z]{6}/.test(song.title)) continue;
     tried += 1;

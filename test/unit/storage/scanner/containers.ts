@@ -14,7 +14,7 @@ import { findLayout } from '../../../../storage/scanner/formats/layout.ts';
 import { OGG_HEADER_BYTES, parseOggPage } from '../../../../storage/scanner/formats/layout-ogg.ts';
 import { type ScannedFile, scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { apev2, flac, type FixtureTags, id3v1, id3v2, m4a, mp3, ogg, oggFlac, opus, wav } from '../../../fixtures/audio.ts';
-import { seed } from '../../../fixtures/effort.ts';
+import { effort, seed } from '../../../fixtures/effort.ts';
 
 const folder = t.testdir({});
 let files = 0;
@@ -222,7 +222,8 @@ t.test('damaged, cut and random files are songs or refused, and never more', asy
     mp3({ tags: A, seconds: 0.2 }).then((bytes) => Buffer.concat([bytes, apev2(A), id3v1(A)])),
   ]);
   let songs = 0;
-  for (let i = 0; i < 400; i++) {
+  const count = effort({ short: 80, long: 400 });
+  for (let i = 0; i < count; i++) {
     const original = originals[i % originals.length] as Buffer;
     const bytes = Buffer.from(i % 11 === 0 ? Buffer.alloc(integerBetween(random, 0, 4_000)) : original.subarray(0, i % 3 === 0 ? integerBetween(random, 0, original.byteLength) : undefined));
     // Most damage in the head, where the sizes are.
@@ -239,5 +240,5 @@ t.test('damaged, cut and random files are songs or refused, and never more', asy
       if (!['BAD_FILE', 'NOT_AUDIO'].includes(codeOf(error) ?? '')) t.fail(`SEED=${seed}, file ${i}: ${(error as Error).stack}`);
     }
   }
-  t.ok(songs > 50 && songs < 400, `${songs} of 400 still are songs`);
+  t.ok(songs > count / 8 && songs < count, `${songs} of ${count} still are songs`);
 });

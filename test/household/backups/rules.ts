@@ -18,7 +18,7 @@ const loss = (text: string): Breach => ({ rule: 'loss', text });
 export const mustBeInMusic = ({ deletion, isHeld = false }: ReportedSong): boolean =>
   !deletion || (isHeld && !deletion.isEmptied);
 
-function mayGo(model: Model, disk: BackupDisk, { deletion, isHeld }: ReportedSong): boolean {
+export function mayGo(model: Model, disk: BackupDisk, { deletion, isHeld }: ReportedSong): boolean {
   if (!deletion) return false;
   return deletion.isEmptied || (!isHeld && disk.limitBytes !== undefined && model.day - deletion.day >= TRASH_DAYS);
 }

@@ -9,7 +9,7 @@ import { checkAfterStep, protectedCount } from '../../checks.ts';
 import { NETWORKS } from '../../house.ts';
 import { BreachError } from '../../rules.ts';
 import type { BackupDisk, Revision } from '../model.ts';
-import { mustBeInMusic, restorableData } from '../rules.ts';
+import { mayGo, mustBeInMusic, restorableData } from '../rules.ts';
 import { caughtUp } from './catching-up.ts';
 import { chooseDisk, consentText } from './plugging.ts';
 
@@ -29,7 +29,9 @@ async function restoreSongs(
   const files = house.disks
     .originalsIn(to)
     .filter(({ song, path }) => whole.includes(song) || !house.disks.isPart(path));
-  const expected = [...disk.reportedSongs].flatMap(([song, one]) =>
+  // A full disk may have removed a deleted song meanwhile, if its 30 days were up.
+  const kept = [...disk.reportedSongs].filter(([song, one]) => whole.includes(song) || !mayGo(world.model, disk, one));
+  const expected = kept.flatMap(([song, one]) =>
     (withDeleted && !one.deletion?.isEmptied) || mustBeInMusic(one) ? song : [],
   );
   const wrong = [

@@ -1,6 +1,6 @@
 // A context menu. On a phone it is a bottom sheet.
 import { signal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useCloseOnBack } from './close-on-back.ts';
 import { Icon, type IconName } from './icon.tsx';
 import './menu.css';
@@ -56,7 +56,8 @@ function Menu({ label, items, at }: OpenMenu) {
   const box = useRef<HTMLDivElement>(null);
   const buttons = (): HTMLElement[] => [...(box.current?.querySelectorAll<HTMLElement>('button') ?? [])];
   useCloseOnBack(close);
-  useEffect(() => {
+  // A plain effect would take the focus a frame later, and miss a key pressed in between.
+  useLayoutEffect(() => {
     const { current } = box;
     if (current === null) return;
     const { offsetWidth, offsetHeight } = current;

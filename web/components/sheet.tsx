@@ -1,7 +1,7 @@
 // A modal dialog. On a phone it is a bottom sheet.
 import { signal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { common } from '../locales/texts.ts';
 import { useCloseOnBack } from './close-on-back.ts';
 import { IconButton } from './controls.tsx';
@@ -20,7 +20,7 @@ interface SheetProps extends MayWorkOffline {
 export function Sheet({ title, isWide = false, worksOffline, onClose, children }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const titleId = useId();
-  useEffect(() => dialog.current?.showModal(), []);
+  useLayoutEffect(() => dialog.current?.showModal(), []);
   useCloseOnBack(() => dialog.current?.close());
   return (
     <dialog

@@ -26,6 +26,28 @@ appTest('keys change shuffle, repeat and the volume, and a new search replaces t
   t.equal(await field.inputValue(), 'spoons');
 });
 
+appTest('menus and dialogs take the focus as soon as they appear, so that they miss no key', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open();
+  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
+  const openers = {
+    '.menu': () => page.getByRole('button', { name: 'More options for Kettle' }).click(),
+    '.sheet': () => page.keyboard.press('?'),
+  };
+  for (const [selector, open] of Object.entries(openers)) {
+    // An observer runs before the browser can deliver another event.
+    await page.evaluate(`new MutationObserver((_, observer) => {
+      globalThis.hadFocus = document.querySelector('${selector}')?.contains(document.activeElement);
+      if (hadFocus !== undefined) observer.disconnect();
+    }).observe(document.body, { childList: true, subtree: true })`);
+    await open();
+    await page.locator(selector).waitFor();
+    t.equal(await page.evaluate('hadFocus'), true, selector);
+    await page.keyboard.press('Escape');
+    await page.locator(selector).waitFor({ state: 'detached' });
+  }
+});
+
 appTest("an album's tile and a playlist in the sidebar have the menus of their pages", async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
   await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Chill' });

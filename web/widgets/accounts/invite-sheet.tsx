@@ -1,7 +1,7 @@
 // The dialogs that invite a person: with a single-use link to a private house, or with the address of an open one.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Output } from '../../../lib/api/request.ts';
 import { RANKS, type UserJson } from '../../../lib/api/users.ts';
 import { api } from '../../api/client.ts';
@@ -27,7 +27,7 @@ function Link({ path, about }: { readonly path: string; readonly about: string }
   const isReady = addresses !== undefined || error !== undefined;
   const intro = useRef<HTMLParagraphElement>(null);
   // The form that had the focus is gone.
-  useEffect(() => intro.current?.focus(), [isReady]);
+  useLayoutEffect(() => intro.current?.focus(), [isReady]);
   if (!isReady) return null;
   const origin = isRemote.value ? location.origin : (addresses?.[0]?.url ?? originForPhones.value);
   const url = (origin ?? location.origin) + path;

@@ -1,6 +1,6 @@
 // Makes a password for one music app of a person, and shows it once.
 import { useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { AppPasswordJson } from '../../../lib/api/users.ts';
 import { api } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
@@ -18,7 +18,7 @@ export function NewApp({ user }: { readonly user: string }) {
   const isShown = made.value !== null;
   const wasShown = useRef(isShown);
   // The button that was pressed is gone.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (wasShown.current === isShown) return;
     wasShown.current = isShown;
     place.current?.querySelector<HTMLElement>('h3, input')?.focus({ preventScroll: true });

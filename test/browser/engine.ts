@@ -14,6 +14,7 @@ import {
   type Damaged,
   type FadeIns,
   isSame,
+  type Joins,
   type SliceDifference,
   withoutWaits,
 } from './engine-parts/types.ts';
@@ -53,6 +54,24 @@ t.test('the audio engine', withChromium, async (t) => {
       t.same(found, { played: 300, clicks: 0 }, `at ${sampleRate} Hz`);
     }
   });
+
+  for (const sampleRate of [44_100, 48_000]) {
+    await t.test(`slices join exactly at ${sampleRate} Hz, at any speed`, async (t) => {
+      for (const behindSeconds of [0, 0.01, -0.01]) {
+        const { shortenedBy, ...faults } = await call<Joins>('renderJoins', sampleRate, { behindSeconds });
+        t.same(faults, { doubled: 0, silent: 0 }, `${behindSeconds} s behind`);
+        t.equal(shortenedBy, Math.round(behindSeconds * sampleRate));
+      }
+    });
+
+    await t.test(`a slice that starts late never overlaps the next at ${sampleRate} Hz`, async (t) => {
+      for (const options of [{ lateSeconds: 0.086 }, { lateSeconds: 0.3 }, { lateSeconds: 0.086, isDropped: true }]) {
+        const { shortenedBy, ...faults } = await call<Joins>('renderJoins', sampleRate, options);
+        t.same(faults, { doubled: 0, silent: 0 }, JSON.stringify(options));
+        t.ok(shortenedBy > 0 && shortenedBy < sampleRate / 2, `${shortenedBy} samples are left out`);
+      }
+    });
+  }
 
   await t.test('a song moves on, whatever a browser says of its loudspeakers', async (t) => {
     const MAC =

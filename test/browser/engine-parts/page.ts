@@ -23,6 +23,7 @@ import type {
 } from './types.ts';
 
 export { renderFadeIns } from './fade-ins.ts';
+export { renderJoins } from './joins.ts';
 
 const audioUrl = ({ id }: TestSong): string => urlOf('GET /api/songs/:id/audio', { params: { id } });
 

@@ -81,3 +81,19 @@ export interface Crossfaded extends Pick<Stepped, 'click'> {
   /** The songs that became current by themselves. */
   readonly begun: readonly { readonly id: string; readonly isInFade: boolean }[];
 }
+
+export interface JoinOptions {
+  /** How late the audio thread learns of the slices. */
+  readonly lateSeconds?: number;
+  /** How far the song is behind other devices, which changes its speed. */
+  readonly behindSeconds?: number;
+  /** Whether the song is stopped just before its last slice. */
+  readonly isDropped?: boolean;
+}
+
+/** Numbers of samples. */
+export interface Joins {
+  readonly doubled: number;
+  readonly silent: number;
+  readonly shortenedBy: number;
+}

@@ -2,10 +2,10 @@
 import { Fader } from './crossfade.ts';
 import { EXACT_SECONDS, gainOfSlice, heardTime, JUMP_SECONDS, type Wanted } from './in-step.ts';
 import type { Speaker } from './speaker.ts';
-import { FADE_SECONDS, type Piece, playedOf, type Sound, type Track } from './track.ts';
+import { endAt, FADE_SECONDS, type Piece, playedOf, type Sound, type Track } from './track.ts';
 
 /** Time between the call that starts a sound and its first sample. On a busy computer, the audio thread can learn of
- *  the call a few buffers late, and the first slice would then overlap the second. */
+ *  the call a few buffers late, and the first slice would then be cut short. */
 const START_SECONDS = 0.04;
 /** Time until sound that is scheduled once more replaces what was scheduled. There is no hurry, and a busy page that
  *  came too late would click. */
@@ -14,10 +14,6 @@ const CHANGE_SECONDS = 0.08;
 const CHANGED_MS = 200;
 /** With less time left than this, the next song follows without a crossfade. */
 const CROSSFADE_SECONDS_MIN = 0.2;
-
-/** Time at which a sound has to stop for the next one to begin with this sample. Browsers round it up, and one that is
- *  a trace too late doubles the sample, which ticks. */
-const endAt = (sample: number, rate: number): number => (sample - 0.25) / rate;
 
 export class Tape {
   readonly #wanted: Wanted;
@@ -86,10 +82,10 @@ export class Tape {
       source.playbackRate.value = samples / length;
       source.connect(gain).connect(fader.input);
       source.start(begin.start / rate, begin.skip / rate);
-      // At another speed, a browser may come to the end of the slice one sample late.
-      if (length !== samples) source.stop(endAt(begin.start + length, rate));
+      // A slice would overlap the next if it started late, which `currentTime` may not show, or ran at another speed.
+      source.stop(endAt(begin.start + length, rate));
       if (context.currentTime * rate >= begin.start) {
-        // The page was held up for so long that the sound began late, and would reach into the next slice.
+        // The page was held up for so long that the sound began late, and would be cut short.
         source.disconnect();
         continue;
       }

@@ -40,6 +40,10 @@ const GAIN_CHANGE_SECONDS = 0.1;
 /** Samples of a slice that are over at a time of the speaker, also before and after the piece. */
 export const playedOf = ({ skip, start, speed }: Piece, time: number): number => skip + (time - start) * speed;
 
+/** Time at which a sound has to stop for the next one to begin with this sample. Browsers round it up, and one that is
+ *  a trace too late doubles the sample, which ticks. */
+export const endAt = (sample: number, rate: number): number => (sample - 0.25) / rate;
+
 /** Time of a speaker that is heard now, in samples. */
 const heardOf = ({ sound: { speaker } }: Piece): number => heardTime(speaker.context) * speaker.context.sampleRate;
 
@@ -101,12 +105,12 @@ export class Track {
   /** Ends the song without a click: now, or just as another piece starts. */
   drop(next?: Piece): void {
     this.abandon();
-    for (const { source, sound } of this.pieces.splice(0)) {
-      const { currentTime, state } = sound.speaker.context;
+    for (const { source, sound, end } of this.pieces.splice(0)) {
+      const { currentTime, sampleRate, state } = sound.speaker.context;
       const at = Math.max(currentTime, next ? startOn(sound.speaker, next) - DROP_SECONDS : 0);
       source.onended = null;
       this.gain?.gain.setTargetAtTime(0, at, FADE_SECONDS / 2);
-      source.stop(at + DROP_SECONDS);
+      source.stop(Math.min(at + DROP_SECONDS, endAt(end, sampleRate)));
       if (state !== 'running') source.disconnect();
     }
   }

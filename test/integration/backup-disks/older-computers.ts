@@ -1,4 +1,4 @@
-// A backup disk in a house where another computer still runs release 0.4 or 0.5.
+// A backup disk in a house where another computer still runs release 0.4, 0.5 or 0.6.
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
@@ -6,7 +6,7 @@ import { ALBUMS, caughtUp, musicOn, song, withMusic } from '../../fixtures/backu
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { FIFTH, FOURTH, releasedMissing } from '../../fixtures/released.ts';
+import { FIFTH, FOURTH, releasedMissing, SIXTH } from '../../fixtures/released.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const skip = releasedMissing();
@@ -35,7 +35,7 @@ t.test(`the songs of a ${FOURTH} computer are stored under their tags until it i
   t.strictSame(...(await eventually(() => filesOn(disk), files)));
 });
 
-for (const release of [FOURTH, FIFTH] as const) {
+for (const release of [FOURTH, FIFTH, SIXTH] as const) {
   t.test(`a ${release} computer plays a song that only the disk has`, { skip }, async (t) => {
     const [desk, { music: disk }] = [await withMusic(t, 'desk', {}, { cacheBytes: 0 }), await home(t)];
     await desk.api.post('storage/disks', { folder: disk });

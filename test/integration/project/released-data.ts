@@ -19,7 +19,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
-import { FIFTH, FIRST, FOURTH, type Release, RELEASES, SECOND, THIRD } from '../../fixtures/released.ts';
+import { FIFTH, FIRST, FOURTH, type Release, RELEASES, SECOND, SIXTH, THIRD } from '../../fixtures/released.ts';
 import { scrobbleServer } from '../../fixtures/scrobble-server.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, original, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
@@ -33,6 +33,8 @@ const FIXTURE = join(import.meta.dirname, '../../../../test/fixtures/released-da
 const ORIGIN = '/mnt/released-data';
 /** No interface has this name: another run of this test has the same identity, and the two must not meet. */
 const ALONE = { network: 'house', interfaces: ['none'] };
+
+const hasFormat4 = (release: Release): boolean => RELEASES.indexOf(release) >= RELEASES.indexOf(FOURTH);
 
 /** What people made in each network. Nora also deleted a playlist, and took back a song of another, a star and a rating. */
 const OPEN_NETWORK = {
@@ -91,8 +93,11 @@ async function copyOf(t: Test, release: Release): Promise<string> {
   const { data: root } = await home(t);
   await cp(join(FIXTURE, release), root, { recursive: true });
   if (!existsSync(join(root, 'disk'))) return root;
-  const relocate = (key: string, value: string): string =>
-    key === 'folder' || key === 'path' ? join(root, value.slice(ORIGIN.length)) : value;
+  const relocate = (key: string, value: string): unknown => {
+    // The copied disk would otherwise count as a clone.
+    if (key === 'birthMs') return 0;
+    return ['folder', 'path', 'root'].includes(key) ? join(root, value.slice(ORIGIN.length)) : value;
+  };
   for (const folder of ['attic', 'killed'])
     for (const file of ['settings.json', 'inbox/setting.json']) await editJson(join(root, folder, file), relocate);
   // Git doesn't store this empty folder, without which the inbox counts as unplugged.
@@ -128,7 +133,7 @@ for (const release of RELEASES) {
       const peer = await open(t, release, 'attic', { music: join(music, 'attic') });
       t.hasStrict(await shownBy(peer), { ...OPEN_NETWORK, ...CLOSED_NETWORK });
       // A pinned song on an old backup disk is converted, and then copied into the cache.
-      if (release === FOURTH || release === FIFTH)
+      if (hasFormat4(release))
         await eventually(async () => (await (await peer.core.session()).copiesApi.pins())[0]?.state, 'here');
       const [pin] = await (await peer.core.session()).copiesApi.pins();
       t.match(pin, { title: 'Paper Boats', state: 'here' }, 'and the only copy of a song whose machine is gone');
@@ -219,6 +224,7 @@ for (const [release, folder] of [
   [THIRD, 'killed'],
   [FOURTH, 'killed'],
   [FIFTH, 'killed'],
+  [SIXTH, 'killed'],
 ] as const) {
   t.test(`${release}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
     const peer = await open(t, release, folder);
@@ -232,7 +238,7 @@ for (const [release, folder] of [
     const accounts = await peer.core.people(({ accounts }) =>
       accounts.all().map(({ name, rank }) => `${name} ${rank}`),
     );
-    const renamed = release === FOURTH || release === FIFTH ? ['Johanna member'] : [];
+    const renamed = hasFormat4(release) ? ['Johanna member'] : [];
     t.strictSame(accounts.sort(), ['Ida guest', ...renamed, 'Nora owner', 'Theo member'], 'Max stays removed');
     const accepts = async (name: string, password: string): Promise<boolean> =>
       (await new Browser(peer.httpUrl).logIn(name, password)) === 200;
@@ -300,7 +306,7 @@ async function checkJohanna(t: Test, peer: Peer, api: Listener): Promise<void> {
   t.strictSame(await api.get('alarms?profile=Theo'), []);
 }
 
-for (const release of [THIRD, FOURTH, FIFTH] as const) {
+for (const release of [THIRD, FOURTH, FIFTH, SIXTH] as const) {
   t.test(
     `${release}: private data stays private, a long queue is whole, and a song in the trash can be restored`,
     async (t) => {
@@ -360,11 +366,11 @@ for (const release of [THIRD, FOURTH, FIFTH] as const) {
       { album: 'Last Stop', year: 2019 },
     );
     await checkPrivacy(t, peer, { Nora: password, Theo: password });
-    if (release === FOURTH || release === FIFTH) await checkJohanna(t, peer, api);
+    if (hasFormat4(release)) await checkJohanna(t, peer, api);
   });
 }
 
-for (const release of [FOURTH, FIFTH] as const) {
+for (const release of [FOURTH, FIFTH, SIXTH] as const) {
   t.test(
     `${release}: a station, an alarm, a rename, scrobbling, the inbox and the full copy keep working`,
     async (t) => {

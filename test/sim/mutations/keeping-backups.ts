@@ -23,7 +23,13 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
   {
     name: 'unshared-backup-trashed',
     why: "A backup's songs go to the trash when its folder stops being shared.",
-    patches: [{ file: 'peer/replication/own-registers.js', find: 'if (isKept)', replace: 'if (false)' }],
+    patches: [
+      {
+        file: 'peer/replication/own-registers.js',
+        find: 'return this.replaced({ song, file, cueTracks }, cueTracks);',
+        replace: ';',
+      },
+    ],
     trace: { file: 'backup-disks/shared-as-music', claim: 'a folder that is dropped at a restart' },
   },
   {

@@ -6,7 +6,7 @@ import { broken } from '../../sim/mutation.ts';
 import { MUTATIONS } from '../../sim/mutations.ts';
 import { testFileOf } from '../../sim/named-test.ts';
 
-const TOP_LEVEL_TITLE = /^(?:await )?(?:t\.)?test\(\s*(['"])((?:\\.|(?!\1).)*)\1/gm;
+const TOP_LEVEL_TITLE = /^(?:await |for .*\n  )?(?:t\.)?test\(\s*(['"`])((?:\\.|(?!\1).)*)\1/gm;
 
 t.test('every mutation fits the code', async (t) => {
   for (const mutation of MUTATIONS) t.doesNotThrow(() => broken(mutation), mutation.name);

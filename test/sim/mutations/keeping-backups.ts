@@ -26,7 +26,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     patches: [
       {
         file: 'peer/replication/own-registers.js',
-        find: 'return this.replaced({ song, file, cueTracks }, cueTracks);',
+        find: 'return this.replaced({ song, file, cueTracks }, cueTracks, { isKept });',
         replace: ';',
       },
     ],

@@ -75,7 +75,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     name: 'nested-file-emptied',
     why: 'Emptying the trash removes songs that nobody deleted.',
     patches: [{ file: DELETIONS, find: 'nesting.includes(entry)', replace: 'false' }],
-    trace: { file: 'backup-disks/removing', claim: 'an emptied trash spares only the files that 0.6 nested' },
+    trace: { file: 'backup-disks/removing', claim: 'spares only the files that 0.6 nested' },
   },
   {
     name: 'backup-unverified',

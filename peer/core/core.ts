@@ -64,7 +64,7 @@ import { countCopyOnly, isLastCopier } from '../copies/protection/copy-only.ts';
 import { Uploads } from '../../storage/files/import-files.ts';
 import { leftOutIn, massDeletionIn } from '../copies/trash/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
-import { DiskBackups } from '../recovery/disk-data/disk-backups.ts';
+import { UserDataOnDisks } from '../backup-disks/user-data-on-disks.ts';
 import { DiskSetup } from '../recovery/disk-data/disk-setup.ts';
 import { PutBack } from '../recovery/put-back.ts';
 import { repairOriginal } from '../recovery/repair.ts';
@@ -142,7 +142,7 @@ export class Core {
   readonly putBack: PutBack = new PutBack(this);
   readonly verification: Verification;
   readonly backups: Backups;
-  readonly diskBackups: DiskBackups;
+  readonly userDataOnDisks: UserDataOnDisks;
   readonly diskSetup: DiskSetup;
   readonly imports: Imports;
   readonly wishlists: Wishlists;
@@ -264,7 +264,7 @@ export class Core {
       session,
       match: (entries) => this.playlistFiles.match(entries),
     });
-    this.diskBackups = new DiskBackups({
+    this.userDataOnDisks = new UserDataOnDisks({
       ...machine,
       location: options.cacheLocation,
       session,
@@ -273,7 +273,7 @@ export class Core {
       log,
       onChange: () => this.emit('cache'),
     });
-    shutdown.add(() => this.diskBackups.stop());
+    shutdown.add(() => this.userDataOnDisks.stop());
     this.diskSetup = new DiskSetup(this);
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
     this.followedFiles = openFollowedFiles(this, options);
@@ -388,7 +388,7 @@ export class Core {
       if (kind === 'userData' && (changes?.some((one) => one.kind === 'alarms' || one.kind === 'accounts') ?? true))
         this.alarms.check();
       if (kind === 'userData' || kind === 'playing') this.scrobbling.wake();
-      if (kind === 'userData') this.diskBackups.userDataChanged(changes);
+      if (kind === 'userData') this.userDataOnDisks.userDataChanged(changes);
       // A queue shows its station's name, and stops when the station is removed.
       if (changes?.some((change) => change.kind === 'stations')) this.emit('playing');
       if (kind !== 'playing') return;
@@ -399,7 +399,7 @@ export class Core {
 
   /** Connects the parts that outlive sessions to a new one. */
   subscribeTo(session: Session): void {
-    this.diskBackups.subscribeTo(session);
+    this.userDataOnDisks.subscribeTo(session);
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
     session.neighbours.serve(this.followedFiles.handlers());

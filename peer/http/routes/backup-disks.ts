@@ -8,7 +8,7 @@ export const backupDiskHandlers: Handlers<typeof backupDiskRoutes> = {
 
   'POST /api/storage/disks': async ({ body, core }) => {
     const { diskId } = await core.storage.addDisk(body.folder, body);
-    if (body.withData !== undefined) await core.diskBackups.set(body.withData);
+    if (body.withData !== undefined) await core.userDataOnDisks.set(body.withData);
     const disk = (await core.session()).backupDisks.reports.all.find(({ id }) => id === diskId);
     if (!disk) throw new PeerError('NOT_FOUND', 'the disk was forgotten meanwhile');
     return disk;
@@ -20,10 +20,10 @@ export const backupDiskHandlers: Handlers<typeof backupDiskRoutes> = {
     return backupDisks.reports.all;
   },
 
-  'GET /api/storage/disks/data': ({ query, core }) => core.diskBackups.savedOn(query.id),
+  'GET /api/storage/disks/data': ({ query, core }) => core.userDataOnDisks.savedOn(query.id),
 
   'POST /api/storage/disks/data/delete': async ({ body, core }) => {
-    await core.diskBackups.deleteFrom(body.id);
+    await core.userDataOnDisks.deleteFrom(body.id);
     return (await core.session()).backupDisks.reports.all;
   },
 

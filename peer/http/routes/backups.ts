@@ -28,9 +28,9 @@ export const backupHandlers: Handlers<typeof backupRoutes> = {
   'POST /api/backups/part': async ({ body, query, core: { backups } }) =>
     backups.merge(await backups.automatic.pathOf(body.automatic), requirePart(query)),
 
-  'GET /api/storage/data': ({ core }) => core.diskBackups.describe(),
+  'GET /api/storage/data': ({ core }) => core.userDataOnDisks.describe(),
 
-  'POST /api/storage/data': ({ body, core }) => core.diskBackups.set(body.withData),
+  'POST /api/storage/data': ({ body, core }) => core.userDataOnDisks.set(body.withData),
 
   'POST /api/backup-disk/list': ({ body }) => readBackupDisk(body.from),
 

@@ -44,7 +44,7 @@ t.test('a peer stops its services, hands over its roles, says goodbye, and then 
   const session = await core.session();
   const steps = [
     ['bookmarks', core.autoBookmarks, 'stop'],
-    ['backups', core.diskBackups, 'stop'],
+    ['backups', core.userDataOnDisks, 'stop'],
     ['handover', session, 'handOver'],
     ['membership', session.neighbours, 'rest'],
     ['roles', session.roles, 'stop'],

@@ -44,7 +44,7 @@ export const BACKUP_DISK: readonly Mutation[] = [
     name: 'damaged-database-saved-on-disk',
     why: 'A damaged database replaces the good backups on the disk.',
     patches: [
-      { file: 'peer/recovery/disk-data/disk-backups.js', find: 'health.damage !== undefined', replace: 'false' },
+      { file: 'peer/backup-disks/user-data-on-disks.js', find: 'health.damage !== undefined', replace: 'false' },
     ],
     trace: { file: 'recovery/data-on-disk', claim: 'a damaged database writes nothing to the disk, and says why' },
   },
@@ -52,7 +52,7 @@ export const BACKUP_DISK: readonly Mutation[] = [
     name: 'lost-changes-replace-disk-backups',
     why: 'The only backups that have the lost changes are replaced.',
     patches: [
-      { file: 'peer/recovery/disk-data/disk-backups.js', find: 'lossAtMs === stored.lossAtMs', replace: 'true' },
+      { file: 'peer/backup-disks/user-data-on-disks.js', find: 'lossAtMs === stored.lossAtMs', replace: 'true' },
     ],
     trace: {
       file: 'recovery/data-on-disk',

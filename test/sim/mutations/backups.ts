@@ -13,7 +13,7 @@ export const BACKUP_FAULTS: readonly Mutation[] = [
     why: 'A rebuilt database overwrites the backups that could restore it.',
     patches: [
       {
-        file: 'peer/recovery/disk-data/disk-backups.js',
+        file: 'peer/backup-disks/user-data-on-disks.js',
         find: "randomBytes(4).toString('hex')",
         replace: "'00000000'",
       },

@@ -5,32 +5,40 @@
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
-import type { SavedDataJson } from '../../../lib/api/backup-disks.ts';
-import type { DataOnDiskJson } from '../../../lib/api/backups.ts';
-import type { Task } from '../../../lib/async/task.ts';
-import type { Tasks } from '../../../lib/async/tasks.ts';
-import { type Network, storeOf } from '../../../lib/crypto/network-key.ts';
-import { messageOf, PeerError } from '../../../lib/errors.ts';
-import type { Log } from '../../../lib/log.ts';
-import { isGoneKey } from '../../../lib/music/song.ts';
-import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
-import { FOLDER_MODE, USER_DATA } from '../../../storage/backup-disk/layout.ts';
-import { type Database, type Section, section, written } from '../../../storage/database.ts';
-import { exists, makeFolder } from '../../../storage/files/durable.ts';
-import { stat } from '../../../storage/gate/fs.ts';
-import { withGate } from '../../../storage/gate/gates.ts';
-import { redactStation } from '../../user-data/stations/station-secrets.ts';
-import type { DatabaseHealth } from '../database-health.ts';
-import { backupName, backupsFolder, backupsIn, CHECK_MS, numbered, numberOf, saveDated } from '../backup/automatic.ts';
-import { type BackupSession, userDataOf } from '../backup/backups.ts';
-import { exportUserData, type UserData } from '../backup/export.ts';
-import { checkHeader, encodeBackup, type PrivateHouse, type Series } from '../backup/file.ts';
-import { includedSeries, inclusion, SERIES_PREFIX } from '../backup/included-series.ts';
-import type { BackupRecord } from '../backup/records.ts';
-import { failureText } from '../target-folder.ts';
-import { moveOldSeries } from './old-series.ts';
-import { deleteSavedData, describeSavedData } from './saved-data.ts';
-import { SeriesReader, standingOn } from './series.ts';
+import type { SavedDataJson } from '../../lib/api/backup-disks.ts';
+import type { DataOnDiskJson } from '../../lib/api/backups.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
+import { type Network, storeOf } from '../../lib/crypto/network-key.ts';
+import { messageOf, PeerError } from '../../lib/errors.ts';
+import type { Log } from '../../lib/log.ts';
+import { isGoneKey } from '../../lib/music/song.ts';
+import { type Clock, type Millis, sleep } from '../../lib/time.ts';
+import { FOLDER_MODE, USER_DATA } from '../../storage/backup-disk/layout.ts';
+import { type Database, type Section, section, written } from '../../storage/database.ts';
+import { exists, makeFolder } from '../../storage/files/durable.ts';
+import { stat } from '../../storage/gate/fs.ts';
+import { withGate } from '../../storage/gate/gates.ts';
+import { redactStation } from '../user-data/stations/station-secrets.ts';
+import type { DatabaseHealth } from '../recovery/database-health.ts';
+import {
+  backupName,
+  backupsFolder,
+  backupsIn,
+  CHECK_MS,
+  numbered,
+  numberOf,
+  saveDated,
+} from '../recovery/backup/automatic.ts';
+import { type BackupSession, userDataOf } from '../recovery/backup/backups.ts';
+import { exportUserData, type UserData } from '../recovery/backup/export.ts';
+import { checkHeader, encodeBackup, type PrivateHouse, type Series } from '../recovery/backup/file.ts';
+import { includedSeries, inclusion, SERIES_PREFIX } from '../recovery/backup/included-series.ts';
+import type { BackupRecord } from '../recovery/backup/records.ts';
+import { failureText } from '../recovery/target-folder.ts';
+import { moveOldSeries } from '../recovery/disk-data/old-series.ts';
+import { deleteSavedData, describeSavedData } from '../recovery/disk-data/saved-data.ts';
+import { SeriesReader, standingOn } from '../recovery/disk-data/series.ts';
 
 /** A backup of this size takes about a second, so it is also renewed hourly, after a catch-up and at a stop. */
 const SMALL_BYTES_MAX = 1_000_000;
@@ -55,7 +63,7 @@ interface DiskSession extends BackupSession {
   };
 }
 
-export interface DiskBackupsOptions {
+export interface UserDataOnDisksOptions {
   readonly location: { readonly chosenFolder: string; readonly isChosen: boolean; readonly isMissing: boolean };
   readonly settings: {
     readonly copies: { readonly withDataIn?: string | undefined };
@@ -104,8 +112,8 @@ async function* withoutSecrets(data: UserData): AsyncGenerator<BackupRecord> {
   }
 }
 
-export class DiskBackups {
-  readonly #options: DiskBackupsOptions;
+export class UserDataOnDisks {
+  readonly #options: UserDataOnDisksOptions;
   readonly #task: Task;
   readonly #rows: Section;
   #writing: Readable | undefined;
@@ -116,7 +124,7 @@ export class DiskBackups {
   readonly #stopping = new AbortController();
   #isSaving = false;
 
-  constructor(options: DiskBackupsOptions) {
+  constructor(options: UserDataOnDisksOptions) {
     this.#options = options;
     const { database, tasks, log } = options;
     const onError = (error: unknown): void => log('trouble', { what: FAILURE, why: messageOf(error) });

@@ -2,7 +2,7 @@
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
 import { program } from '../program.ts';
-import { formatBytes, plural, printable, quoted } from './text.ts';
+import { formatBytes, plural, printable, quoted, timeLeft } from './text.ts';
 
 export type Paint = (line: string) => string;
 
@@ -26,7 +26,10 @@ function stateText(disk: DiskJson): string {
   const left = plural(disk.songsLeft, 'song');
   const run = `run this on ${printable(disk.computer.name)}: ${program} storage --full-copy --folder DIR`;
   return {
-    copying: disk.bytesLeft === 0 ? 'is catching up.' : `is catching up, with ${formatBytes(disk.bytesLeft)} to go.`,
+    copying:
+      disk.bytesLeft === 0
+        ? 'is catching up.'
+        : `is catching up, with ${formatBytes(disk.bytesLeft)} to go${timeLeft(disk)}.`,
     complete: 'is up to date.',
     waiting: `is waiting for ${left} that can't be fetched right now.`,
     full: `is full, and needs ${formatBytes(disk.neededBytes)} more. Free up space on it, or add a larger disk.`,

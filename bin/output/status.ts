@@ -12,7 +12,7 @@ import { wrapped } from './doctor.ts';
 import { exposureNotices } from './exposure.ts';
 import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
-import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
+import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf, timeLeft } from './text.ts';
 import { leftOutSongsText } from './left-out.ts';
 import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText, wipedTagsText } from './recovery.ts';
 import { verificationLines } from './verification.ts';
@@ -199,7 +199,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   const label = (text: string): string => colors.dim(fit(text, LABEL_COLUMNS));
   const nameOf = (id: string): string => printable(id === peer.id ? peer.name : (members.find((member) => member.id === id)?.name ?? shortId(id)));
   const shown = (title: string, text: string): string => `${label(title)}${text}`;
-  const scan = catalog.scan == null ? 'scanning' : `scanning, ${catalog.scan.done.toLocaleString('en')} of ${plural(catalog.scan.total, 'file')}`;
+  const scan = catalog.scan == null ? 'scanning' : `scanning, ${catalog.scan.done.toLocaleString('en')} of ${plural(catalog.scan.total, 'file')}${timeLeft(catalog.scan)}`;
   const printed: Printed = { width, colors, nameOf };
   const behind = members.filter(({ state, apart, inSync }) => state === 'alive' && apart == null && !inSync).map(({ id }) => nameOf(id));
   const lines = [

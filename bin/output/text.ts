@@ -1,6 +1,7 @@
 // Texts in a terminal: measured, cut to fit, and cleaned of escape sequences. Titles and names come from files of other
 // machines, so an escape sequence in them may be an attack.
 import { quotePowerShell } from '../../lib/system/powershell.ts';
+import { roughDuration } from '../../lib/text/rough-duration.ts';
 
 /** Finds whole characters. The first text makes it, because that takes 10 ms. */
 let segmenter: Intl.Segmenter | undefined;
@@ -65,6 +66,10 @@ export function formatSpan(ms: number): string {
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   return ms < 9_950 ? `${Number((ms / 1000).toFixed(1))} s` : formatAge(ms);
 }
+
+/** Continues a line about progress. */
+export const timeLeft = ({ secondsLeft }: { readonly secondsLeft?: number | undefined }): string =>
+  secondsLeft === undefined ? '' : `, about ${roughDuration(secondsLeft)} left`;
 
 export { formatBytes } from '../../lib/text/bytes-text.ts';
 

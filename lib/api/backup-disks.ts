@@ -40,6 +40,7 @@ const DiskSchema = object(
     completeAtMs: { ...nullable(count), description: 'When it last had every song' },
   },
   {
+    secondsLeft: { ...count, description: 'The estimated rest of the copying, once its speed is known' },
     sharedBy: array(text, { description: 'The computers with a music folder inside this backup, which pauses it' }),
     cannotPause: {
       ...flag,

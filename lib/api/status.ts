@@ -240,7 +240,7 @@ const StatusSchema = object(
           description: 'Progress of rebuilding the library index, which searches wait for; null if it is ready',
         },
         scan: {
-          ...nullable(object({ done: count, total: count })),
+          ...nullable(object({ done: count, total: count }, { secondsLeft: count })),
           description: 'Files read and files found by the current scan; null if no scan is running',
         },
         problems: {

@@ -93,9 +93,10 @@ export function parseStoredDisk(value: unknown): StoredDisk | undefined {
 
 export function parseReport(value: unknown): DiskReport {
   const report = withDefaults(value, { ...NO_REPORT, error: '', seenAtMs: 0, completeAtMs: 0 });
-  const { sharedBy } = Object(value);
+  const { sharedBy, secondsLeft } = Object(value);
   return {
     ...report,
+    ...(Number.isSafeInteger(secondsLeft) && secondsLeft >= 0 && { secondsLeft }),
     ...(Array.isArray(sharedBy) && { sharedBy: sharedBy.map(String) }),
     state: DISK_STATES.includes(report.state) ? report.state : 'waiting',
     error: report.error || null,

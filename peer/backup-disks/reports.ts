@@ -20,6 +20,7 @@ import { Inventories, whileAway } from './inventory.ts';
 import type { KnownDisks } from './known-disks.ts';
 import { separationOf } from './separation.ts';
 import type { SharedBackups } from './shared-backups.ts';
+import { TimeLeft } from './time-left.ts';
 
 export interface DiskReportsOptions {
   readonly self: PeerId;
@@ -44,6 +45,7 @@ interface Tally {
   bytesLeft: number;
   onlyThere: number;
   heldSongs: number;
+  secondsLeft?: number;
 }
 
 export class DiskReports {
@@ -53,6 +55,7 @@ export class DiskReports {
   #tallies = new Map<string, Tally>();
   /** The number of songs by their holders, and then by the ids of the disks that have them. */
   #groups = new Map<string, Map<string, number>>();
+  readonly #timesLeft = new WeakMap<ConnectedDisk, TimeLeft>();
   #isCounted = false;
   #isCountPartial = false;
   #restsUntil = 0;
@@ -208,6 +211,15 @@ export class DiskReports {
       }
     }
     [this.#tallies, this.#groups] = [tallies, groups];
+    for (const [id, tally] of tallies) this.#estimate(connected.get(id), tally);
+  }
+
+  #estimate(disk: ConnectedDisk | undefined, tally: Tally): void {
+    if (!disk) return;
+    const timeLeft = this.#timesLeft.get(disk) ?? new TimeLeft();
+    this.#timesLeft.set(disk, timeLeft);
+    timeLeft.update(this.#options.clock.now(), disk.state === 'copying' ? tally.bytesLeft : 0);
+    if (timeLeft.seconds !== undefined) tally.secondsLeft = timeLeft.seconds;
   }
 
   /** Counts the songs that may not be in the library: deleted and unknown ones, and those of computers that are gone. */

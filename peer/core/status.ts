@@ -35,7 +35,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
   const { self, uptimeMs, key, appPassword, copies, music, nameOf } = facts;
   const { catalog, roles, neighbours, otherNetworks, replica, sharing } = session;
   const { chunks } = session.cache;
-  const { scanning, problems, rereading, filesDone, filesTotal } = music.progress;
+  const { scanning, problems, rereading, filesDone, filesTotal, secondsLeft } = music.progress;
   return {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
     network: {
@@ -74,7 +74,13 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       ...catalog.counts,
       indexingPercent: catalog.indexingPercent,
       scanning: music.scanning(),
-      scan: scanning ? { done: filesDone, total: filesTotal } : null,
+      scan: scanning
+        ? {
+            done: filesDone,
+            total: filesTotal,
+            ...(secondsLeft !== null && { secondsLeft: Math.max(0, Math.ceil(secondsLeft)) }),
+          }
+        : null,
       problems,
       rereading,
     },

@@ -106,7 +106,7 @@ t.test('a table of songs fits its terminal, and says how many more there are', a
 
 t.test('status names the peers by name, and what is wrong', async (t) => {
   const text = statusText(STATUS, { width: 90, colors: plain });
-  for (const part of [/kitchen/, /open/, /using multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +none$/m, /^web app +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files/, /2 files can't be shared/, /1.6 GB of 10.7 GB/, /studio +online +- +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +offline .* seen 2 min ago/]) {
+  for (const part of [/kitchen/, /open/, /using multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +none$/m, /^web app +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files, about 5 min left/, /2 files can't be shared/, /1.6 GB of 10.7 GB/, /studio +online +- +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +offline .* seen 2 min ago/]) {
     t.match(text, part);
   }
   for (const line of text.split('\n')) t.ok(widthOf(line) <= 90, line);

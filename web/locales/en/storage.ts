@@ -76,6 +76,7 @@ export const folders = {
   reading: (done: string, total: string): string =>
     `Scanning: ${done} of about ${total} files. You can start listening now.`,
   looking: 'Checking for new files. You can start listening now.',
+  timeLeft: (time: string): string => `About ${time} left`,
   progress: 'Scan progress',
   listened: (done: string, total: string): string => `Analysed ${done} of ${total} songs for recommendations.`,
   unmeasured: (count: string): string => `${count} left to measure for loudness.`,

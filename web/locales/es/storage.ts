@@ -72,6 +72,7 @@ export const folders: Texts['folders'] = {
   shared: (computer, songs) => `${computer} comparte ${common.songs(songs)}.`,
   reading: (done, total) => `Analizando: ${done} de unos ${total} archivos. Ya puedes empezar a escuchar.`,
   looking: 'Buscando archivos nuevos. Ya puedes empezar a escuchar.',
+  timeLeft: (time) => `Tiempo restante: ${time} aprox.`,
   progress: 'Progreso del análisis',
   listened: (done, total) => `Se han analizado ${done} de ${total} canciones para las recomendaciones.`,
   unmeasured: (count) => `Falta medir el volumen de ${count}.`,

@@ -1,6 +1,7 @@
 // The house's backup disks, in the picture of the house and in Settings.
 import type { VNode } from 'preact';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
+import { roughDuration } from '../../../lib/text/rough-duration.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { session } from '../../api/session.ts';
@@ -10,7 +11,7 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { size, timeOrDay } from '../../locales/format.ts';
-import { backupDisks as words } from '../../locales/later-texts.ts';
+import { backupDisks as words, folders } from '../../locales/later-texts.ts';
 import { AddDiskButton } from './add-disk.tsx';
 import { askToForget } from './forget-disk.tsx';
 import './disk-list.css';
@@ -33,6 +34,7 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
   const canConfirm = !isShared && isConnected && session.value?.machine && computer.id === status.value?.peer.id;
   const facts = [
     isOurs && words.progress(songs, songs + songsLeft),
+    state === 'copying' && disk.secondsLeft !== undefined && folders.timeLeft(roughDuration(disk.secondsLeft)),
     state === 'full' && words.needs(size(disk.neededBytes)),
     completeAtMs !== null && words.lastComplete(timeOrDay(completeAtMs)),
   ];

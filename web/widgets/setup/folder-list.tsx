@@ -1,6 +1,7 @@
 // The music folders of the computer that serves this page, with buttons to add and remove them.
 import type { ComponentChildren, VNode } from 'preact';
 import type { FolderJson } from '../../../lib/api/computer.ts';
+import { roughDuration } from '../../../lib/text/rough-duration.ts';
 import { apiHere } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -111,6 +112,7 @@ export function ScanProgress(): VNode | null {
     <div class="folder-list">
       <p>{words.reading(number(scan.done), number(scan.total))}</p>
       <Meter label={words.progress} value={scan.done} max={scan.total} />
+      {scan.secondsLeft !== undefined && <p class="small soft">{words.timeLeft(roughDuration(scan.secondsLeft))}</p>}
     </div>
   );
 }

@@ -1,23 +1,18 @@
 // Finds the members that others are connected to while this computer is not. A few connected members are asked for their
 // connections, and only when somebody wants the status, so an idle computer sends nothing.
-//
-// `links` null -> [[peer 16, name, distant, ms since last heard, tunnel address or '', runs release 0.1 or 0.2], …]:
-// the members that the responder has been connected to for at least 5 s
 import { DISTANT_EVERY_MS } from '../../discovery/members.ts';
 import type { UnreachableJson } from '../../lib/api/status.ts';
-import { checker } from '../../lib/check.ts';
-import { idToBytes, type PeerId } from '../../lib/ids.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX, NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import type { Neighbour } from '../transport/transport.ts';
 
-const LINKS_METHOD = 'links';
 /** A computer that has just started is still connecting to the others, so younger connections prove nothing. */
 const SETTLED_MS: Millis = 5_000;
 /** The web app requests the status after every change, which must not keep a mobile link busy. */
 const FRESH_MS: Millis = 10_000;
-const TIMEOUT_MS: Millis = 2_000;
 /** The timeout for a status's answers. Later ones are used for the next status. */
 const WAIT_MS: Millis = 500;
 /** Members asked on this LAN, and as many elsewhere. The second covers for one that is silent or lacks a connection
@@ -26,8 +21,6 @@ const WITNESSES = 2;
 /** Others notice a power cut at different times. A member only counts as running if it was heard this much later. */
 const OUTLIVED_MS: Millis = DISTANT_EVERY_MS + 2_000;
 const ADDRESS_CHARACTERS_MAX = 45;
-
-const check = checker('BAD_MESSAGE');
 
 /** A connection to a member, as the computer that has it sees it. */
 export interface Link {
@@ -50,29 +43,22 @@ export interface ReachabilityOptions {
   readonly links: () => readonly Link[];
   readonly members: () => readonly Pick<Neighbour, 'peer' | 'state' | 'lastHeardMs'>[];
   readonly isLinked: (peer: PeerId) => boolean;
-  readonly ask: (peer: PeerId, method: string, timeoutMs: Millis) => Promise<unknown>;
+  readonly ask: (peer: PeerId, method: string, params: unknown, timeoutMs: Millis) => Promise<unknown>;
 }
 
-const linkValue = ({ peer, name, distant, lastHeardMs, tunnel, isOlder }: Link): unknown => [
-  idToBytes(peer),
-  name,
-  distant,
-  Math.round(lastHeardMs),
-  tunnel,
-  isOlder,
-];
+const linkCodec = codec.tuple<Link>({
+  peer: codec.binaryId(),
+  name: codec.text(NAME_CHARACTERS_MAX),
+  distant: codec.flag,
+  lastHeardMs: { ...codec.count, encode: Math.round },
+  tunnel: codec.text(ADDRESS_CHARACTERS_MAX),
+  isOlder: codec.flag,
+});
 
-function parseLink(value: unknown): Link {
-  const [peer, name, distant, lastHeardMs, tunnel, isOlder] = check.list(value, 6);
-  return {
-    peer: check.id<PeerId>(peer),
-    name: check.text(name, NAME_CHARACTERS_MAX),
-    distant: distant === true,
-    lastHeardMs: check.count(lastHeardMs),
-    tunnel: check.text(tunnel, ADDRESS_CHARACTERS_MAX),
-    isOlder: isOlder === true,
-  };
-}
+const REQUESTS = {
+  /** Lists the members that the responder has been connected to for at least `SETTLED_MS`. */
+  links: { audience: 'connected', since: '0.3', timeoutMs: 2_000, params: codec.nothing, value: codec.list(linkCodec) },
+} satisfies RequestTable;
 
 export class Reachability {
   readonly #options: ReachabilityOptions;
@@ -84,9 +70,8 @@ export class Reachability {
     this.#options = options;
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
-    const answer: Handler = () => ({ kind: 'value', value: this.#settledLinks().map(linkValue) });
-    return new Map([[LINKS_METHOD, answer]]);
+  handlers(): Methods {
+    return serverOf(REQUESTS, { links: () => this.#settledLinks() });
   }
 
   /** Call this when a connection to a member has opened. */
@@ -122,7 +107,7 @@ export class Reachability {
     await this.#check.done;
   }
 
-  #settledLinks(): readonly Link[] {
+  #settledLinks(): Link[] {
     const now = this.#options.clock.now();
     return this.#options.links().filter(({ peer }) => now - (this.#linkedAt.get(peer) ?? -Infinity) >= SETTLED_MS);
   }
@@ -136,15 +121,11 @@ export class Reachability {
   }
 
   async #ask(witness: Link): Promise<readonly UnreachableJson[]> {
-    let links: readonly Link[];
-    try {
-      const answer = await this.#options.ask(witness.peer, LINKS_METHOD, TIMEOUT_MS);
-      links = check.list(answer).slice(0, MEMBERS_MAX).map(parseLink);
-    } catch {
-      // A member that doesn't answer, or doesn't know the method, has no evidence to give.
-      return [];
-    }
+    const remote = callsTo(witness.peer, REQUESTS, this.#options);
+    // A member that doesn't answer, or doesn't know the method, has no evidence to give.
+    const links = await remote.links(null).catch(() => []);
     return links
+      .slice(0, MEMBERS_MAX)
       .filter((link) => this.#isMissing(link))
       .map((link) => ({
         id: link.peer,

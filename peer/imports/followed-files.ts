@@ -1,20 +1,16 @@
 // Starts to follow a playlist file on whichever computer has it in a music folder, and runs this computer's follower.
-//
-// `follow-playlist` [person's name, profile, playlist name or null, is private, hash of the path or null, hashes of a
-//                   copy's name and content or null] -> the result as JSON, or null if the responder lacks the file
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/system/home-path.ts';
-import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
-import { PLAYLIST_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
+import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import { FRAME_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import type { Millis } from '../../lib/time.ts';
 import { stat } from '../../storage/gate/fs.ts';
 import { lookUpRealPath } from '../../storage/gate/look-up.ts';
 import type { Members } from '../members/members.ts';
-import type { Handler } from '../transport/stream/connection.ts';
 import { checkProfile, type Profile } from '../user-data/base/profile.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { playlistName } from '../user-data/playlists/playlist-records.ts';
@@ -25,12 +21,28 @@ import { FollowableFiles, type FollowableFilesOptions } from './following/files.
 import { Follower, type FollowerOptions } from './following/follower.ts';
 import { type Followed, type FollowRequest, missingIn, startFollowing } from './start-following.ts';
 
-const FOLLOW_METHOD = 'follow-playlist';
-/** The other computer may have to walk its music folders, and to wait for a disk. */
-const ANSWER_MS: Millis = 60_000;
 const ARRIVAL = { tries: 200, everyMs: 50 } as const;
 
-const check = checker('BAD_MESSAGE');
+const anyText = codec.text(FRAME_BYTES_MAX);
+
+const REQUESTS = {
+  /** Names the file by the hash of its path, or by those of a copy. Returns the result as JSON, or null if the
+   *  responder lacks the file. It may have to walk its music folders, and to wait for a disk. */
+  'follow-playlist': {
+    audience: 'connected',
+    since: '0.5.0',
+    timeoutMs: 60_000,
+    params: codec.tuple({
+      person: codec.text(PROFILE_CHARACTERS_MAX),
+      profile: codec.checked(checkProfile),
+      name: codec.nullable(codec.text(PLAYLIST_NAME_CHARACTERS_MAX)),
+      isPrivate: codec.flag,
+      hash: codec.nullable(anyText),
+      copy: codec.nullable(codec.tuple({ name: anyText, content: anyText })),
+    }),
+    value: codec.nullable(anyText),
+  },
+} satisfies RequestTable;
 
 const foldersUpFrom = (folder: string): string[] =>
   folder === dirname(folder) ? [folder] : [folder, ...foldersUpFrom(dirname(folder))];
@@ -61,42 +73,38 @@ export class FollowedFiles {
    *  @throws PeerError if the file is not a playlist */
   async follow({ path, copy }: FileRef, request: FollowRequest): Promise<Followed | undefined> {
     const { who, isPrivate } = request;
-    const name = request.name === undefined ? undefined : playlistName(request.name);
+    const name = request.name === undefined ? null : playlistName(request.name);
     const here = (await this.#atPath(path)) ?? (await this.#withContent(copy));
     if (here !== undefined) return this.#start(here, request);
     // A path that came with a copy is one of the sender's, and means nothing on other computers.
-    const hashes = copy ? [null, [copy.name, copy.content]] : [pathHash(path ?? ''), null];
+    const hashes = copy ? { hash: null, copy } : { hash: pathHash(path ?? ''), copy: null };
+    const params = { person: who.name, profile: who.profile, name, isPrivate, ...hashes };
     const members = await this.#options.members();
     for (const peer of [...members.online()].sort()) {
-      const followed = await this.#ask(peer, [who.name, who.profile, name ?? null, isPrivate, ...hashes]);
-      if (followed) return followed;
+      const remote = callsTo(peer, REQUESTS, members);
+      const answer = await remote['follow-playlist'](params).catch((error: unknown) => {
+        // Only complaints about the file itself are passed on.
+        if (codeOf(error) === 'BAD_USAGE' || codeOf(error) === 'TOO_LARGE') throw error;
+      });
+      if (answer) return this.#waitForSync(JSON.parse(answer) as Followed);
     }
     return undefined;
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
-    const answer: Handler = async (params) => {
-      const [person, profile, name, isPrivate, hash, copy] = check.list(params, 6);
-      const who = { name: check.text(person, PROFILE_CHARACTERS_MAX), profile: checkProfile(profile) };
-      const wanted = name === null ? undefined : check.text(name, PLAYLIST_NAME_CHARACTERS_MAX);
-      const [copyName, content] = copy === null ? [] : check.list(copy, 2).map(String);
-      const path = await (copyName && content ? this.#withContent({ name: copyName, content }) : this.#withHash(hash));
-      if (path === undefined) return { kind: 'value', value: null };
-      const followed = await this.#start(path, { who, name: wanted, isPrivate: isPrivate === true });
-      // The names of the missing songs may not fit into a frame, and arrive with the playlist anyway.
-      return { kind: 'value', value: JSON.stringify({ ...followed, missing: [] }) };
-    };
-    return new Map([[FOLLOW_METHOD, answer]]);
+  handlers(): Methods {
+    return serverOf(REQUESTS, {
+      'follow-playlist': async ({ person, profile, name, isPrivate, hash, copy }) => {
+        const path = await (copy ? this.#withContent(copy) : this.#withHash(hash));
+        if (path === undefined) return null;
+        const who = { name: person, profile };
+        const followed = await this.#start(path, { who, name: name ?? undefined, isPrivate });
+        // The names of the missing songs may not fit into a frame, and arrive with the playlist anyway.
+        return JSON.stringify({ ...followed, missing: [] });
+      },
+    });
   }
 
-  async #ask(peer: PeerId, params: readonly unknown[]): Promise<Followed | undefined> {
-    const members = await this.#options.members();
-    const answer = await members.ask(peer, FOLLOW_METHOD, params, ANSWER_MS).catch((error: unknown) => {
-      // Releases before 0.5 refuse this request. Only complaints about the file itself are passed on.
-      if (codeOf(error) === 'BAD_USAGE' || codeOf(error) === 'TOO_LARGE') throw error;
-    });
-    if (typeof answer !== 'string') return undefined;
-    const followed = JSON.parse(answer) as Followed;
+  async #waitForSync(followed: Followed): Promise<Followed> {
     for (
       let i = 0;
       i < ARRIVAL.tries && !(await this.#options.people()).playlists.following.isFollowed(followed.id);

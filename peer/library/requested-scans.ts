@@ -1,18 +1,20 @@
 // Scans that music apps ask for. An app sees one library, so every online computer checks its folders. Each computer
 // limits its own rate, because some apps ask whenever they sync.
-//
-// `scan` true to request a scan, or false only to ask -> whether the responder is scanning, or waiting to. Since 0.5.
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Members } from '../members/members.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 
 /** The pause after a scan. All requests that arrive until it ends share the next one. */
 export const SCAN_PAUSE_MS: Millis = 60_000;
-const SCAN_METHOD = 'scan';
-const ANSWER_MS: Millis = 2_000;
+
+const REQUESTS = {
+  /** True requests a scan, and false only asks. Returns whether the responder is scanning, or waiting to. */
+  scan: { audience: 'connected', since: '0.5.0', timeoutMs: 2_000, params: codec.flag, value: codec.flag },
+} satisfies RequestTable;
 
 export interface RequestedScansOptions {
   /** Resolves when the changes have been found. */
@@ -50,12 +52,13 @@ export class RequestedScans {
     return this.#isScanningHere || this.#scanning.size > 0;
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
-    const answer: Handler = async (start) => {
-      if (start === true) this.#request();
-      return { kind: 'value', value: this.#isScanningHere };
-    };
-    return new Map([[SCAN_METHOD, answer]]);
+  handlers(): Methods {
+    return serverOf(REQUESTS, {
+      scan: (start) => {
+        if (start) this.#request();
+        return this.#isScanningHere;
+      },
+    });
   }
 
   get #isScanningHere(): boolean {
@@ -83,9 +86,8 @@ export class RequestedScans {
   async #ask(peers: Iterable<PeerId>, { start }: { readonly start: boolean }): Promise<void> {
     const members = await this.#options.members();
     const answers = [...peers].map(async (peer) => {
-      // Releases before 0.5 refuse this request.
-      const isScanning = await members.ask(peer, SCAN_METHOD, start, ANSWER_MS).catch(() => false);
-      if (isScanning === true) this.#scanning.add(peer);
+      const remote = callsTo(peer, REQUESTS, members);
+      if (await remote.scan(start).catch(() => false)) this.#scanning.add(peer);
       else this.#scanning.delete(peer);
     });
     await Promise.all(answers);

@@ -1,19 +1,15 @@
 // Makes the computers of a house take turns at each service, because rate limits apply to the home's public address.
 // A turn needs the consent of every computer that answers. All of them therefore know of each request and each
 // `Retry-After`, and nothing has to be handed over when one fails. These messages never say what is looked up.
-//
-// `lookup-begin` service             -> 0 if the turn is granted, or the milliseconds to wait before asking again
-// `lookup-end`   [service, pause ms] -> null
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { LOOKUP_PAUSE_MS_MAX, LOOKUP_TIMEOUT_MS } from '../../lib/limits.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import type { Members } from '../members/members.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import { isService, type Service, SERVICES } from './services.ts';
 
-const BEGIN_METHOD = 'lookup-begin';
-const END_METHOD = 'lookup-end';
 const ANSWER_MS: Millis = 2_000;
 const POLL_MS: Millis = 200;
 /** The computer that had the last turn waits this much longer, so that it can't starve the others. */
@@ -22,6 +18,27 @@ const YIELD_MS: Millis = 50;
 const TURN_MS: Millis = LOOKUP_TIMEOUT_MS + ANSWER_MS;
 /** A computer that has just started needs this long to meet the others. */
 const START_MS: Millis = 2_000;
+
+/** A newer version may name a service that is unknown here. */
+const knownService = codec.checked((wire) => (isService(wire) ? wire : null));
+
+const REQUESTS = {
+  /** Returns 0 if the turn is granted, or the milliseconds to wait before asking again. */
+  'lookup-begin': {
+    audience: 'connected',
+    since: '0.6.0',
+    timeoutMs: ANSWER_MS,
+    params: knownService,
+    value: codec.number,
+  },
+  'lookup-end': {
+    audience: 'connected',
+    since: '0.6.0',
+    timeoutMs: ANSWER_MS,
+    params: codec.tuple({ service: knownService, pauseMs: codec.number }),
+    value: codec.nothing,
+  },
+} satisfies RequestTable;
 
 export interface TurnsOptions {
   readonly self: PeerId;
@@ -61,7 +78,10 @@ export class Turns {
     const { self, members, clock } = this.#options;
     this.#release(service, self, pauseMs);
     this.#readyAt.set(service, clock.now() + pauseMs + YIELD_MS);
-    for (const peer of members.online()) void this.#ask(peer, END_METHOD, [service, pauseMs]);
+    for (const peer of members.online()) {
+      const remote = callsTo(peer, REQUESTS, members);
+      remote['lookup-end']({ service, pauseMs }).catch(() => undefined);
+    }
   }
 
   /** Ends the turns of a computer that has gone offline, possibly just after sending a request. */
@@ -70,38 +90,28 @@ export class Turns {
       if (holder.peer === peer) this.#release(service, peer, SERVICES[service].gapMs);
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
-    const begin: Handler = (service, { peer }) => ({
-      kind: 'value',
-      value: isService(service) ? this.#grant(service, peer) : 0,
+  handlers(): Methods {
+    return serverOf(REQUESTS, {
+      'lookup-begin': (service, { peer }) => (service ? this.#grant(service, peer) : 0),
+      'lookup-end': ({ service, pauseMs }, { peer }) => {
+        if (service) this.#release(service, peer, pauseMs);
+        return null;
+      },
     });
-    const end: Handler = (params, { peer }) => {
-      const [service, pauseMs] = Array.isArray(params) ? params : [];
-      if (isService(service) && Number.isFinite(pauseMs)) this.#release(service, peer, pauseMs);
-      return { kind: 'value', value: null };
-    };
-    return new Map([
-      [BEGIN_METHOD, begin],
-      [END_METHOD, end],
-    ]);
   }
 
   /** Every computer asks in the same order, so that two can't each collect half of the consents. */
   async #askEveryone(service: Service): Promise<Millis> {
     const { self, members } = this.#options;
     for (const peer of [self, ...members.online()].sort()) {
-      const waitMs = peer === self ? this.#grant(service, self) : await this.#ask(peer, BEGIN_METHOD, service);
-      if (typeof waitMs === 'number' && waitMs > 0) {
+      const remote = callsTo(peer, REQUESTS, members);
+      const waitMs = peer === self ? this.#grant(service, self) : await remote['lookup-begin'](service).catch(() => 0);
+      if (waitMs > 0) {
         this.end(service, 0);
         return waitMs;
       }
     }
     return 0;
-  }
-
-  /** Releases up to 0.5 refuse these requests, and look nothing up. */
-  #ask(peer: PeerId, method: string, params: unknown): Promise<unknown> {
-    return this.#options.members.ask(peer, method, params, ANSWER_MS).catch(() => undefined);
   }
 
   #waitFor(service: Service, peer: PeerId): Millis {

@@ -1,5 +1,6 @@
 // The members of a network: who is online, what they are called, and how to reach them. Other parts subscribe here to
 // learn when a member comes, goes or moves.
+import { withAudience } from '../transport/requests/declared.ts';
 import { EventEmitter } from 'node:events';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
@@ -64,7 +65,7 @@ export class Members extends EventEmitter<MembersEvents> {
       connectionTo: (peer) => neighbours.links.settledWith(peer),
       onChange: (peer) => this.#moved(peer),
     });
-    neighbours.serve(this.distantLinks.handlers());
+    neighbours.serve(withAudience('connected', this.distantLinks.handlers()));
     shutdown.addFirst(() => this.distantLinks.stop());
     neighbours.on('message', (heard) => this.#heard(heard));
     neighbours.on('member', (change) => this.#stateChanged(change));

@@ -1,26 +1,31 @@
 // Makes one `network trust` enough for the whole house. While this computer is on a LAN that it doesn't trust, it asks
 // the known computers there whether a person has confirmed that LAN. They also recognise its home for a computer that
 // can't identify the router itself.
-//
-// `trust` [subnet as text, router's hardware address as text, or null without a router, or `unidentified`]
-//   -> true if the responder is on that LAN, a person has confirmed it, and the requester is a known computer.
-// `unidentified` means the LAN that the two are connected on. The answer is then `setup` if the responder trusts it
-// without confirmation.
 import { identityOf, type Lan } from '../../discovery/lan-watcher.ts';
-import { checker } from '../../lib/check.ts';
 import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Connection, Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
+import type { Connection } from '../transport/stream/connection.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
 
-const TRUST_METHOD = 'trust';
-/** Sent in place of the router's hardware address. Release 0.3 answers false. */
+/** Sent in place of the router, it means the LAN that the two are connected on. Release 0.3 answers false. */
 const UNIDENTIFIED = 'unidentified';
 const ASK_EVERY_SECONDS = 2;
-const ANSWER_MS: Millis = 2_000;
 
-const check = checker('BAD_FRAME');
+const address = codec.text(255);
+
+const REQUESTS = {
+  /** `router` is a hardware address. Returns true if the responder is on that LAN, a person has confirmed it, and the
+   *  requester is a known computer. For `UNIDENTIFIED`, returns `setup` if it is trusted without confirmation. */
+  trust: {
+    audience: 'connected',
+    since: '0.3',
+    timeoutMs: 2_000,
+    params: codec.tuple({ subnet: address, router: codec.nullable(address) }),
+    value: codec.oneOf([true, false, 'setup'] as const),
+  },
+} satisfies RequestTable;
 
 export interface SharedTrustOptions {
   readonly lans: TrustedLans;
@@ -38,17 +43,17 @@ export class SharedTrust {
     this.#options = options;
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
+  handlers(): Methods {
     const { lans, connections, isHousehold } = this.#options;
-    const answer: Handler = (params, { peer }) => {
-      const [subnet, router] = check.list(params, 2);
-      if (!isHousehold(peer)) return { kind: 'value', value: false };
-      if (router !== UNIDENTIFIED) return { kind: 'value', value: lans.isConfirmed(subnet, router) };
-      const link = [...connections()].find(({ purpose, hello }) => purpose === 'control' && hello.peer === peer);
-      const trust = link && lans.trustAt(subnet, link.endpoints.local);
-      return { kind: 'value', value: trust === 'setup' ? trust : trust === 'confirmed' };
-    };
-    return new Map([[TRUST_METHOD, answer]]);
+    return serverOf(REQUESTS, {
+      trust({ subnet, router }, { peer }) {
+        if (!isHousehold(peer)) return false;
+        if (router !== UNIDENTIFIED) return lans.isConfirmed(subnet, router);
+        const link = [...connections()].find(({ purpose, hello }) => purpose === 'control' && hello.peer === peer);
+        const trust = link && lans.trustAt(subnet, link.endpoints.local);
+        return trust === 'setup' ? trust : trust === 'confirmed';
+      },
+    });
   }
 
   start(): void {
@@ -81,9 +86,12 @@ export class SharedTrust {
     // Release 0.3 can still say whether it is behind a router that this computer used to recognise.
     const routers = isUnidentified ? [UNIDENTIFIED, ...lookalikes.flatMap(({ router }) => router ?? [])] : [lan.router];
     const results = await Promise.allSettled(
-      neighbours.flatMap((one) =>
-        routers.map((router) => one.request(TRUST_METHOD, [lan.cidr, router], { timeoutMs: ANSWER_MS })),
-      ),
+      neighbours.flatMap((one) => {
+        const remote = callsTo(one.hello.peer, REQUESTS, {
+          ask: (_, method, params, timeoutMs) => one.request(method, params, { timeoutMs }),
+        });
+        return routers.map((router) => remote.trust({ subnet: lan.cidr, router }));
+      }),
     );
     const answers = results.map((result) => result.status === 'fulfilled' && result.value);
     // The owner may have decided meanwhile, and their word comes first.

@@ -1,25 +1,22 @@
 // The clock of the house: the same time on every machine, so that several rooms can play in step. No machine is the
 // master. Each one compares its clock with those of some others and moves towards their mean. If clocks are far apart,
 // the latest one counts, so that two houses that meet agree at once, and a machine that slept catches up.
-//
-// `time` null -> [shared clock in ms, 1 if it has settled]
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import { LRUCache } from 'lru-cache';
 import { checker } from '../../lib/check.ts';
 import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/clocks/following-clock.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX } from '../../lib/limits.ts';
 import { type Clock, type Millis, untilNextMultiple } from '../../lib/time.ts';
-import type { Handler } from '../transport/stream/connection.ts';
 import { UnsupportedBackoff } from './compat/unsupported-backoff.ts';
 
-const TIME_METHOD = 'time';
 /** Machines that are compared at a time. */
 const COMPARED = 3;
 /** A machine that met nobody for so long is a house by itself. */
 const ALONE_MS: Millis = 30_000;
 /** Between looks for other machines while there are none. They share the process's one wake-up per second. */
 const ALONE_PAUSE_MS: Millis = 1_000;
-const PATIENCE_MS: Millis = 2_000;
 /** A comparison ends once the gap between its bounds is within this of the shortest round trip to that machine. */
 const EXACT_MS: Millis = 0.5;
 /** A clock that has not been read for this long is idle, because nothing is playing. */
@@ -33,6 +30,19 @@ const ONE_QUESTION_MS: Millis = Number.MAX_VALUE;
 const TIME_MAX: Millis = 2 ** 43;
 
 const check = checker('BAD_MESSAGE');
+const time = codec.checked((wire) =>
+  typeof wire === 'number' && wire >= 0 && wire < TIME_MAX ? wire : check.fail('a time'),
+);
+
+const REQUESTS = {
+  time: {
+    audience: 'connected',
+    since: '0.2',
+    timeoutMs: 2_000,
+    params: codec.nothing,
+    value: codec.tuple({ time, isSettled: codec.bit }),
+  },
+} satisfies RequestTable;
 
 /** Other machines of the network, as its session reaches them. */
 export interface Others {
@@ -78,9 +88,8 @@ export class HouseClock {
   }
 
   /** Answers to other machines. */
-  handlers(): ReadonlyMap<string, Handler> {
-    const tell: Handler = () => ({ kind: 'value', value: [this.#clock.now(), Number(this.#isSettled)] });
-    return new Map([[TIME_METHOD, tell]]);
+  handlers(): Methods {
+    return serverOf(REQUESTS, { time: () => ({ time: this.#clock.now(), isSettled: this.#isSettled }) });
   }
 
   start(): void {
@@ -144,10 +153,9 @@ export class HouseClock {
   async #compare(members: Others, peer: PeerId, isRough: boolean): Promise<Compared | undefined> {
     let isSettled = false;
     const ask = async (): Promise<Millis> => {
-      const [time, settled] = check.list(await members.ask(peer, TIME_METHOD, null, PATIENCE_MS), 2);
-      if (typeof time !== 'number' || !(time >= 0 && time < TIME_MAX)) return check.fail('a time');
-      isSettled = settled === 1;
-      return time;
+      const answer = await callsTo(peer, REQUESTS, members).time(null);
+      isSettled = answer.isSettled;
+      return answer.time;
     };
     try {
       const rough =

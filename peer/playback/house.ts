@@ -1,16 +1,14 @@
 // What happens in the house at this moment: who listens where, and which machine sends music to which. Nothing is told
 // unless somebody asks: a page asks its machine, and that one asks the others, once a second at most.
-//
-// `activity`       null -> see activity.ts
-// `speaker-volume` [device, percent] -> null, once a network speaker that the responder sees has accepted the volume
 import { checker } from '../../lib/check.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
+import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Succession } from '../coordination/assignment.ts';
 import type { SentBytes } from '../sharing/sent-bytes.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type Activity, encodeActivity, type Listener, decodeActivity } from './activity.ts';
 import { HouseClock, type Others } from './house-clock.ts';
@@ -20,18 +18,32 @@ import { type LengthOf, positionAt, queuesByDevice } from './position.ts';
 import { SpeakerSound } from './speaker-sound.ts';
 import { UnsupportedBackoff } from './compat/unsupported-backoff.ts';
 
-const ACTIVITY_METHOD = 'activity';
-const VOLUME_METHOD = 'speaker-volume';
-/** Longer than a computer waits for a network speaker, so that the speaker's own error gets through. */
-const VOLUME_TIMEOUT_MS: Millis = 15_000;
 /** Age up to which an answer counts for the next page, too. */
 const FRESH_MS: Millis = 900;
 /** An open page asks every second, which would cost 2 MB an hour for each machine on another LAN. */
 const DISTANT_FRESH_MS: Millis = 10_000;
-/** A machine that is slower is left out this time. */
-const PATIENCE_MS: Millis = 700;
 
 const check = checker('BAD_MESSAGE');
+const volume = codec.checked((wire) => (check.count(wire) <= 100 ? Number(wire) : check.fail('a volume')));
+
+const REQUESTS = {
+  /** A computer that responds too slowly is left out this time. */
+  activity: {
+    audience: 'connected',
+    since: '0.2',
+    timeoutMs: 700,
+    params: codec.nothing,
+    value: { encode: encodeActivity, decode: decodeActivity },
+  },
+  /** The timeout is longer than a computer waits for a network speaker, so that the speaker's own error gets through. */
+  'speaker-volume': {
+    audience: 'connected',
+    since: '0.3',
+    timeoutMs: 15_000,
+    params: codec.tuple({ id: codec.binaryId<DeviceId>(), percent: volume }),
+    value: codec.nothing,
+  },
+} satisfies RequestTable;
 
 /** The part of a session that is needed here. */
 export interface HouseSession {
@@ -83,28 +95,19 @@ export class House {
   }
 
   /** What other machines may ask. */
-  handlers(): ReadonlyMap<string, Handler> {
-    return new Map<string, Handler>([
-      ...this.time.handlers(),
-      ...this.sound.handlers(),
-      [ACTIVITY_METHOD, async () => ({ kind: 'value', value: encodeActivity(await this.#own()) })],
-      [
-        VOLUME_METHOD,
-        async (params) => {
-          const [id, percent] = check.list(params, 2);
-          if (check.count(percent) > 100) check.fail('a volume');
-          await this.#setVolumeHere(check.id<DeviceId>(id), percent as number);
-          return { kind: 'value', value: null };
-        },
-      ],
-    ]);
+  handlers(): Methods {
+    const own = serverOf(REQUESTS, {
+      activity: () => this.#own(),
+      'speaker-volume': ({ id, percent }) => this.#setVolumeHere(id, percent).then(() => null),
+    });
+    return new Map([...own, ...this.time.handlers(), ...this.sound.handlers()]);
   }
 
   /** Sets a network speaker's volume through a computer that sees it. @throws PeerError */
   async setSpeakerVolume({ id, machine }: { id: DeviceId; machine: PeerId }, percent: number): Promise<void> {
     const { self, session } = this.#options;
     if (machine === self()) await this.#setVolumeHere(id, percent);
-    else await (await session()).members.ask(machine, VOLUME_METHOD, [idToBytes(id), percent], VOLUME_TIMEOUT_MS);
+    else await callsTo(machine, REQUESTS, (await session()).members)['speaker-volume']({ id, percent });
     this.#latest = undefined;
   }
 
@@ -187,7 +190,7 @@ export class House {
 
   async #askOne(session: HouseSession, peer: PeerId, now: Millis): Promise<Activity | undefined> {
     try {
-      return decodeActivity(await session.members.ask(peer, ACTIVITY_METHOD, null, PATIENCE_MS));
+      return await callsTo(peer, REQUESTS, session.members).activity(null);
     } catch (error) {
       this.#backoff.refused(peer, error, now);
       return undefined;

@@ -1,21 +1,23 @@
 // Asks a speaker whether it can be heard, through any computer that reaches it. A queue that is playing proves nothing:
 // its speaker may be muted, or may never start.
-//
-// `speaker-sound` [device, 1 to unmute it first] -> `audible`, `muted` or `silent`
-import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { type DeviceId, idToBytes, type PeerId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import type { DeviceId, PeerId } from '../../lib/ids.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import type { Activity } from './activity.ts';
 import type { Others } from './house-clock.ts';
 import { type OpenDevices, type Sound, SOUNDS } from './open-devices.ts';
 
-const SOUND_METHOD = 'speaker-sound';
-/** Longer than a computer waits for a speaker that ignores requests about muting. */
-const SOUND_TIMEOUT_MS: Millis = 15_000;
-
-const check = checker('BAD_MESSAGE');
+const REQUESTS = {
+  /** The timeout is longer than a computer waits for a speaker that ignores requests about muting. */
+  'speaker-sound': {
+    audience: 'connected',
+    since: '0.5.0',
+    timeoutMs: 15_000,
+    params: codec.tuple({ id: codec.binaryId<DeviceId>(), unmutes: codec.bit }),
+    value: codec.oneOf(SOUNDS),
+  },
+} satisfies RequestTable;
 
 export interface SpeakerSoundOptions {
   readonly self: () => PeerId;
@@ -31,12 +33,8 @@ export class SpeakerSound {
     this.#options = options;
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
-    const answer: Handler = async (params) => {
-      const [id, unmutes] = check.list(params, 2);
-      return { kind: 'value', value: await this.#checkHere(check.id<DeviceId>(id), unmutes === 1) };
-    };
-    return new Map([[SOUND_METHOD, answer]]);
+  handlers(): Methods {
+    return serverOf(REQUESTS, { 'speaker-sound': ({ id, unmutes }) => this.#checkHere(id, unmutes) });
   }
 
   /** @returns undefined if only computers on release 0.4 or earlier reach the speaker
@@ -53,8 +51,7 @@ export class SpeakerSound {
     for (const { peer } of sightings.sort((a, b) => Number(b.isDriver) - Number(a.isDriver))) {
       try {
         if (peer === self()) return await this.#checkHere(id, unmutes);
-        const answer = await members.ask(peer, SOUND_METHOD, [idToBytes(id), Number(unmutes)], SOUND_TIMEOUT_MS);
-        return SOUNDS.find((sound) => sound === answer) ?? check.fail("a speaker's sound");
+        return await callsTo(peer, REQUESTS, members)['speaker-sound']({ id, unmutes });
       } catch (error) {
         if (codeOf(error) !== 'UNSUPPORTED') throw error;
       }

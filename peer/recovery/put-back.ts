@@ -1,7 +1,4 @@
 // Puts songs from the trash back, by asking the computer that had each of them.
-//
-// `put-back` [song ids of 16 bytes each, joined; whether only to check] -> [songs put back, songs without a copy,
-// obstacle or null, name of its computer], once the files are written. Releases before 0.5 refuse it.
 import { checker } from '../../lib/check.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { hex, ID_BYTES, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
@@ -10,7 +7,8 @@ import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Trash } from '../copies/trash/trash.ts';
 import type { Members } from '../members/members.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import { LongRequests } from './long-requests.ts';
 import {
   done,
@@ -26,7 +24,6 @@ import {
 import type { Restore } from './restore.ts';
 import type { UploadsInTrash } from './undone-uploads.ts';
 
-const PUT_BACK_METHOD = 'put-back';
 /** Computers that share a folder each notice its deletions, at slightly different times. */
 const SAME_DELETION_MS: Millis = 600_000;
 
@@ -41,10 +38,22 @@ export interface PutBackHost {
 
 const check = checker('BAD_MESSAGE');
 
-function parseSongs(value: unknown): SongId[] {
-  const bytes = check.bytes(value, { atMost: RESTORE_SONGS_MAX * ID_BYTES });
-  return (hex(bytes).match(/.{32}/g) ?? []) as SongId[];
-}
+const joinedIds: codec.Codec<readonly SongId[]> = {
+  encode: (songs) => Buffer.concat(songs.map(idToBytes)),
+  decode: (wire) =>
+    (hex(check.bytes(wire, { atMost: RESTORE_SONGS_MAX * ID_BYTES })).match(/.{32}/g) ?? []) as SongId[],
+};
+
+const REQUESTS = {
+  /** Responds once the files are written. A trial only checks for obstacles. */
+  'put-back': {
+    audience: 'house',
+    since: '0.5.0',
+    timeoutMs: OUTCOME_TIMEOUT_MS,
+    params: codec.tuple({ songs: joinedIds, isTrial: codec.flag }),
+    value: { encode: encodeOutcome, decode: parseOutcome },
+  },
+} satisfies RequestTable;
 
 export class PutBack {
   readonly #host: PutBackHost;
@@ -54,14 +63,8 @@ export class PutBack {
     this.#host = host;
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
-    const putBack: Handler = async (params, { peer }) => {
-      if ((await this.#host.session()).members.mayBeApart(peer))
-        throw new PeerError('FORBIDDEN', 'that computer is not in this house');
-      const [songs, isTrial] = check.list(params, 2);
-      return { kind: 'value', value: encodeOutcome(await this.#here(parseSongs(songs), isTrial === true)) };
-    };
-    return new Map([[PUT_BACK_METHOD, putBack]]);
+  handlers(): Methods {
+    return serverOf(REQUESTS, { 'put-back': ({ songs, isTrial }) => this.#here(songs, isTrial) });
   }
 
   /** Nothing is written unless every computer is ready. @throws PeerError NOT_FOUND */
@@ -110,9 +113,8 @@ export class PutBack {
     const { members } = await this.#host.session();
     const name = shownName(members, peer);
     if (!members.isOnline(peer)) return stopped('offline', name);
-    return members
-      .ask(peer, PUT_BACK_METHOD, [Buffer.concat(songs.map(idToBytes)), isTrial], OUTCOME_TIMEOUT_MS)
-      .then(parseOutcome, (error: unknown) => stoppedBy(error, name));
+    const remote = callsTo(peer, REQUESTS, members);
+    return remote['put-back']({ songs, isTrial }).catch((error: unknown) => stoppedBy(error, name));
   }
 
   async #here(songs: readonly SongId[], isTrial: boolean): Promise<Outcome> {

@@ -1,16 +1,14 @@
 // Relays stations to players. Each player gets its own connection to the station, so it starts with the headers and the
 // few seconds of buffer that the station sends first. A dropout is bridged without ending the player's stream.
-//
-// `station-status` station 16 -> [title or null, problem or null], as the responder last saw them while relaying it
 import type { NowPlayingJson } from '../../lib/api/station-relay.ts';
-import { checker } from '../../lib/check.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
-import { idToBytes, type SongId } from '../../lib/ids.ts';
+import type { SongId } from '../../lib/ids.ts';
 import { STATION_OUTAGE_MS_MAX, STATION_STREAMS_MAX, STATION_TITLE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import { failure, type Internet } from '../internet/internet.ts';
 import type { Members } from '../members/members.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import type { Station } from '../user-data/stations/station.ts';
 import { connectTo, type StationAudio, type StationFormat } from './connection.ts';
 
@@ -24,17 +22,24 @@ export interface RelayOptions {
   readonly onAudio?: () => void;
 }
 
-const STATUS_METHOD = 'station-status';
-const STATUS_TIMEOUT_MS: Millis = 700;
 /** A title or a problem is forgotten after this long without audio or another attempt. */
 const STATUS_MS: Millis = 20_000;
 const RETRY_MS: Millis = 1_000;
 const RETRY_MS_MAX: Millis = 10_000;
 const UNKNOWN: NowPlayingJson = { title: null, problem: null };
 
-const check = checker('BAD_MESSAGE');
-const textOrNull = (value: unknown): string | null =>
-  value === null ? null : check.text(value, STATION_TITLE_CHARACTERS_MAX);
+const textOrNull = codec.nullable(codec.text(STATION_TITLE_CHARACTERS_MAX));
+
+const REQUESTS = {
+  /** Returns what the responder last saw while relaying the station. */
+  'station-status': {
+    audience: 'connected',
+    since: '0.4.0',
+    timeoutMs: 700,
+    params: codec.binaryId<SongId>(),
+    value: codec.tuple({ title: textOrNull, problem: textOrNull }),
+  },
+} satisfies RequestTable;
 
 export class StationRelay {
   readonly #options: RelayOptions;
@@ -75,23 +80,13 @@ export class StationRelay {
     const members = await this.#options.members();
     const answers = [...members.online()]
       .filter((peer) => members.supports(peer, 'stations'))
-      .map(async (peer) => {
-        const [title, problem] = check.list(
-          await members.ask(peer, STATUS_METHOD, idToBytes(id), STATUS_TIMEOUT_MS),
-          2,
-        );
-        return { title: textOrNull(title), problem: textOrNull(problem) };
-      });
+      .map((peer) => callsTo(peer, REQUESTS, members)['station-status'](id));
     const all = [this.localStatusOf(id), ...(await Promise.all(answers.map((answer) => answer.catch(() => UNKNOWN))))];
     return all.find(({ title }) => title) ?? all.find(({ problem }) => problem) ?? UNKNOWN;
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
-    const answer: Handler = async (id) => {
-      const { title, problem } = this.localStatusOf(check.id<SongId>(id));
-      return { kind: 'value', value: [title, problem] };
-    };
-    return new Map([[STATUS_METHOD, answer]]);
+  handlers(): Methods {
+    return serverOf(REQUESTS, { 'station-status': (id) => this.localStatusOf(id) });
   }
 
   async *#withReconnects(id: SongId, first: StationAudio, signal: AbortSignal): AsyncIterable<Buffer> {

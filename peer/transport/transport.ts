@@ -1,6 +1,7 @@
 // Machines that are here, and every way to them: membership with all that feeds it and that it decides about. Datagrams, streams,
 // names and addresses that were heard of meet here, and nothing above knows by which of them a peer was found, lost or
 // spoken to.
+import { guarded, type Methods, withAudience } from './requests/declared.ts';
 import { EventEmitter } from 'node:events';
 import { LRUCache } from 'lru-cache';
 import { AddressBook } from '../../discovery/address-book.ts';
@@ -67,8 +68,8 @@ export interface NeighbourhoodOptions {
   readonly lans: TrustedLans;
   /** Whether a peer is already known as a computer of this network. */
   readonly isKnown: (peer: PeerId) => boolean;
-  /** Members that are, or may be, in a separate network with the same key. */
-  readonly apart: () => Iterable<PeerId>;
+  /** Whether a peer is, or may be, in a separate network with the same key. */
+  readonly mayBeApart: (peer: PeerId) => boolean;
   readonly beat: (said: Said) => Beat;
   readonly pulse: () => Pulse;
   readonly random: Random;
@@ -205,12 +206,12 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       controlTo: (peer) => this.#streams.connectionTo(peer, 'control'),
       isOnline: (peer) => this.presence.lives(peer),
     });
-    this.serve(this.links.handlers());
-    this.#handlers.set(WEB_ADDRESSES_METHOD, (params, { peer }) => {
+    const updateAddresses: Handler = (params, { peer }) => {
       this.webPages.update(peer, decodeAddresses(params));
       this.emit('webAddresses');
       return { kind: 'value', value: null };
-    });
+    };
+    this.serve(withAudience('connected', [...this.links.handlers(), [WEB_ADDRESSES_METHOD, updateAddresses]]));
     this.#attach();
   }
 
@@ -237,9 +238,9 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     for (const connection of this.connections) if (connection.purpose === 'control') this.#sendWebAddresses(connection);
   };
 
-  /** Others may ask this. */
-  serve(handlers: ReadonlyMap<string, Handler>): void {
-    for (const [method, handler] of handlers) this.#handlers.set(method, handler);
+  /** Answers these methods, each only for its audience. */
+  serve(methods: Methods): void {
+    for (const [name, method] of methods) this.#handlers.set(name, guarded(method, this.#options.mayBeApart));
   }
 
   #attach(): void {
@@ -296,7 +297,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     const { identity: { peer }, name, networkName: network, port, httpPort } = this.#options;
     this.#hasStarted = true;
     this.links.start();
-    this.names.watchGateway({ network, isMember: (host) => this.#book.isPeersHost(host, new Set([...this.#moved, ...this.#options.apart()])) });
+    this.names.watchGateway({ network, isMember: (host) => this.#book.isPeersHost(host, new Set([...this.#moved, ...[...this.presence.living()].filter(this.#options.mayBeApart)])) });
     this.names.publish({ peer, name, network, version: PROTOCOL_VERSION, port, httpPort });
     this.names.browse();
     this.#moveBeacon();

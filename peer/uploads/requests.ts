@@ -1,4 +1,5 @@
 // The requests with which computers forward uploads.
+import { clientOf, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DeletedSongJson } from '../../lib/api/recovery.ts';
 import { type OfferedFile, type UploadJson, type UploadsJson } from '../../lib/api/uploads.ts';
@@ -11,8 +12,6 @@ import { encodeOutcome, type Outcome, OUTCOME_TIMEOUT_MS, parseOutcome } from '.
 import type { ChunkLink, Paths } from '../transport/paths.ts';
 import * as codec from '../transport/requests/codecs.ts';
 import { checked, type Codec, count, deflatedJson, flag, list, nullable, tuple } from '../transport/requests/codecs.ts';
-import { clientOf, type RequestTable, serverOf } from '../transport/requests/declared.ts';
-import type { Handler } from '../transport/stream/connection.ts';
 import type { Piece } from './staging.ts';
 
 /** A disk may have to spin up first. A dead connection is noticed sooner. */
@@ -91,7 +90,6 @@ function keptSongOf(value: unknown): KeptSong {
 
 const label = codec.text(1_024);
 const uploadRef = { id: label, caller: nullable(label) };
-const uploadAction = checked((wire) => ACTIONS.find((known) => known === wire) ?? check.fail('an action'));
 const uploadJson = checked((wire) => wire as UploadJson);
 const offeredFile = tuple({ path: codec.text(UPLOAD_PATH_CHARACTERS_MAX), bytes: count, modifiedMs: count });
 const offeredFiles = deflatedJson(list(offeredFile, { least: 1, most: UPLOAD_FILES_MAX }));
@@ -120,7 +118,7 @@ const REQUESTS = {
     audience: 'connected',
     since: '0.4.0',
     timeoutMs,
-    params: tuple({ ...uploadRef, action: uploadAction }),
+    params: tuple({ ...uploadRef, action: codec.oneOf(ACTIONS) }),
     response: deflatedJson(uploadJson),
   },
   /** Returns the file's length so far. Bytes at any other offset are ignored. */
@@ -212,12 +210,8 @@ export function remoteReceiver(peer: PeerId, paths: Pick<Paths, 'chunkLink' | 's
   };
 }
 
-/** @param isApart whether a computer may belong to another house */
-export function handlersOf(
-  receiver: Receiver,
-  isApart: (peer: PeerId) => Promise<boolean>,
-): ReadonlyMap<string, Handler> {
-  return serverOf(REQUESTS, isApart, {
+export function handlersOf(receiver: Receiver): Methods {
+  return serverOf(REQUESTS, {
     'upload-list': () => receiver.list(),
     'upload-offer': ({ person, files, mayCreate }) => receiver.offer(person, files, mayCreate),
     upload: ({ action, ...upload }) => receiver.act(upload, action),

@@ -110,7 +110,7 @@ export class MusicUploads {
   }
 
   handlers(): ReturnType<typeof handlersOf> {
-    return handlersOf(this.#local, async (peer) => (await this.#host.core.session()).members.mayBeApart(peer));
+    return handlersOf(this.#local);
   }
 
   async setting(): Promise<InboxSettingJson> {

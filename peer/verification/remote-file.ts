@@ -1,15 +1,16 @@
 // Verifies a file on another computer. Releases up to 0.3 can't do that on request, so their copy is downloaded and
 // hashed here. They check each chunk as they read it, and replace those that are damaged.
+import { callsTo } from '../transport/requests/declared.ts';
 import { createHash } from 'node:crypto';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, VERIFY_TIMEOUT_MS } from '../../lib/limits.ts';
+import { PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX } from '../../lib/limits.ts';
 import { chunkCount, fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import type { Edge } from '../../storage/local-files.ts';
 import { CHUNK_METHOD, chunkParams, EDGE_METHOD, edgeParams } from '../sharing/requests.ts';
 import type { ChunkLink, Paths } from '../transport/paths.ts';
-import { type Answer, decodeAnswer, VERIFY_METHOD, verifyParams } from './verify-request.ts';
+import { type Answer, VERIFY_REQUESTS } from './verify-request.ts';
 
 export interface RemoteFile {
   readonly peer: PeerId;
@@ -24,12 +25,11 @@ export async function verifyRemoteFile(
   signal: AbortSignal,
 ): Promise<Answer> {
   try {
-    const options = { signal, timeoutMs: VERIFY_TIMEOUT_MS };
-    return decodeAnswer(
-      await paths.sync(peer, (link) =>
-        link.request(VERIFY_METHOD, verifyParams(description, { isCopy: !isOriginal }), options),
-      ),
-    );
+    const remote = callsTo(peer, VERIFY_REQUESTS, {
+      ask: (_, method, params, timeoutMs) =>
+        paths.sync(peer, (link) => link.request(method, params, { signal, timeoutMs })),
+    });
+    return await remote.verify({ payload: description.payload, file: description.file, isCopy: !isOriginal });
   } catch (error) {
     if (codeOf(error) !== 'UNSUPPORTED') return 'unavailable';
   }

@@ -1,16 +1,13 @@
 // The request with which a leaving computer has another one read a file that it relies on.
-//
-//     verify   [payload 16, file 16, whether to read the copy even if there is an original]   one of ANSWERS, as text
-import { checker } from '../../lib/check.ts';
-import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
+import type { FileId, PayloadId } from '../../lib/ids.ts';
+import { VERIFY_TIMEOUT_MS } from '../../lib/limits.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isFileError, type Pace } from '../../storage/files/read-hashes.ts';
 import { isOriginal, type OriginalVerdict } from '../../storage/files/verify-original.ts';
-import type { Handler } from '../transport/stream/connection.ts';
+import * as codec from '../transport/requests/codecs.ts';
+import { type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import type { Originals } from './originals.ts';
-
-export const VERIFY_METHOD = 'verify';
 
 /** `damaged`: an original is damaged. `unchecked`: the file is there, but was not read.
  *  `unavailable`: worth asking again, as when a damaged copy is being replaced. */
@@ -22,21 +19,22 @@ export interface FileIds {
   readonly file: FileId;
 }
 
-export const verifyParams = ({ payload, file }: FileIds, { isCopy }: { readonly isCopy: boolean }): unknown => [
-  idToBytes(payload),
-  idToBytes(file),
-  isCopy,
-];
-
-export const decodeAnswer = (value: unknown): Answer => ANSWERS.find((answer) => answer === value) ?? 'unavailable';
+export const VERIFY_REQUESTS = {
+  /** With `isCopy`, the responder reads its copy even if it has an original. */
+  verify: {
+    audience: 'connected',
+    since: '0.4.0',
+    timeoutMs: VERIFY_TIMEOUT_MS,
+    params: codec.tuple({ payload: codec.binaryId<PayloadId>(), file: codec.binaryId<FileId>(), isCopy: codec.flag }),
+    value: codec.oneOf(ANSWERS),
+  },
+} satisfies RequestTable;
 
 export interface VerifyHandlerOptions {
   readonly files: Pick<FileStore, 'copiesOf'>;
   readonly cache: Pick<ChunkCache, 'filesOf' | 'verify'>;
   readonly originals: Pick<Originals, 'verify'>;
 }
-
-const check = checker('BAD_MESSAGE');
 
 export async function verifyHere(
   { files, cache, originals }: VerifyHandlerOptions,
@@ -57,15 +55,14 @@ export async function verifyHere(
   return verdicts.has('damaged') ? 'damaged' : 'unavailable';
 }
 
-export function verifyHandler(options: VerifyHandlerOptions): Handler {
-  return async (params, { signal }) => {
-    const [payload, file, isCopy] = check.list(params, 2);
-    const ids = { payload: check.id<PayloadId>(payload), file: check.id<FileId>(file), isCopy: isCopy === true };
-    const stopIfCancelled = (): void => signal.throwIfAborted();
-    const value = await verifyHere(options, ids, stopIfCancelled).catch((error: unknown): Answer => {
-      if (signal.aborted || isFileError(error)) return 'unavailable';
-      throw error;
-    });
-    return { kind: 'value', value };
-  };
+export function verifyHandlers(options: VerifyHandlerOptions): Methods {
+  return serverOf(VERIFY_REQUESTS, {
+    verify(ids, { signal }) {
+      const stopIfCancelled = (): void => signal.throwIfAborted();
+      return verifyHere(options, ids, stopIfCancelled).catch((error: unknown): Answer => {
+        if (signal.aborted || isFileError(error)) return 'unavailable';
+        throw error;
+      });
+    },
+  });
 }

@@ -1,20 +1,10 @@
-// Requests about file names. Releases before 0.5 refuse both as unsupported.
-//
-//     keep-names    [[payload, file, names], ...]   from a file's owner to a computer that has a copy of it
-//     stored-names  [payload, file] -> names        from a computer that is restoring the file
-//
-// `names` is a list of `FileName` as JSON text.
-//
-// An owner sends `keep-names` for new copies, after moves, and for all copies once per session. The response is null.
-// `stored-names` returns the names that the asker may have (disclosure.ts), or fails with EXISTS if it may have none
-// and no original is missing.
+// Requests about file names. The names are sent as a list of `FileName` in JSON.
 import { checker } from '../../../lib/check.ts';
-import { type FileId, idToBytes, type PayloadId } from '../../../lib/ids.ts';
-import { NAMES_MESSAGE_BYTES_MAX } from '../../../lib/limits.ts';
+import type { FileId, PayloadId } from '../../../lib/ids.ts';
+import { NAMES_MESSAGE_BYTES_MAX, REQUEST_TIMEOUT_MS } from '../../../lib/limits.ts';
 import { type FileName, parseFileNames } from '../../../storage/cache/file-name.ts';
-
-export const KEEP_NAMES_METHOD = 'keep-names';
-export const STORED_NAMES_METHOD = 'stored-names';
+import * as codec from '../../transport/requests/codecs.ts';
+import { type RequestTable } from '../../transport/requests/declared.ts';
 
 export interface CopiedFile {
   readonly payload: PayloadId;
@@ -44,15 +34,31 @@ export function parseNames(value: unknown): FileName[] {
   }
 }
 
-export const encodeCopiedFile = ({ payload, file }: CopiedFile): unknown[] => [idToBytes(payload), idToBytes(file)];
+const fileNames: codec.Codec<readonly FileName[]> = { encode: encodeNames, decode: parseNames };
+const copiedFile = { payload: codec.binaryId<PayloadId>(), file: codec.binaryId<FileId>() };
 
-export function parseCopiedFile(value: unknown): CopiedFile {
-  const [payload, file] = check.list(value, 2);
-  return { payload: check.id<PayloadId>(payload), file: check.id<FileId>(file) };
-}
+export const NAME_REQUESTS = {
+  /** A file's owner sends this for new copies, after moves, and for all copies once per session. */
+  'keep-names': {
+    audience: 'connected',
+    since: '0.5.0',
+    timeoutMs: REQUEST_TIMEOUT_MS,
+    params: codec.list(codec.tuple({ ...copiedFile, names: fileNames })),
+    value: codec.nothing,
+  },
+  /** Returns the names that a restoring computer may have (disclosure.ts), or fails with EXISTS if it may have none
+   *  and no original is missing. */
+  'stored-names': {
+    audience: 'house',
+    since: '0.5.0',
+    timeoutMs: REQUEST_TIMEOUT_MS,
+    params: codec.tuple(copiedFile),
+    value: fileNames,
+  },
+} satisfies RequestTable;
 
-export function* keepNamesRequests(files: readonly NamedFile[]): Generator<unknown[]> {
-  const request: unknown[] = [];
+export function* keepNamesRequests(files: readonly NamedFile[]): Generator<NamedFile[]> {
+  const request: NamedFile[] = [];
   let bytes = 0;
   for (const file of files) {
     const names = encodeNames(file.names);
@@ -60,11 +66,8 @@ export function* keepNamesRequests(files: readonly NamedFile[]): Generator<unkno
       yield request.splice(0);
       bytes = 0;
     }
-    request.push([...encodeCopiedFile(file), names]);
+    request.push(file);
     bytes += Buffer.byteLength(names);
   }
   if (request.length > 0) yield request;
 }
-
-export const parseKeepNames = (params: unknown): NamedFile[] =>
-  check.list(params).map((each) => ({ ...parseCopiedFile(each), names: parseNames(check.list(each, 3)[2]) }));

@@ -6,8 +6,9 @@ import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Members } from '../../members/members.ts';
 import type { Replica } from '../../replication/replica.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { callsTo } from '../../transport/requests/declared.ts';
 import { Backlog } from './backlog.ts';
-import { KEEP_NAMES_METHOD, keepNamesRequests, type NamedFile } from './messages.ts';
+import { keepNamesRequests, NAME_REQUESTS, type NamedFile } from './messages.ts';
 import type { OwnFileNames } from './own-names.ts';
 
 export interface NameSenderOptions {
@@ -98,6 +99,6 @@ export class NameSender {
         if (names.length > 0) named.push({ payload, file, names });
       }
     }
-    for (const request of keepNamesRequests(named)) await members.ask(peer, KEEP_NAMES_METHOD, request);
+    for (const request of keepNamesRequests(named)) await callsTo(peer, NAME_REQUESTS, members)['keep-names'](request);
   }
 }

@@ -4,20 +4,10 @@ import type { FileId, PayloadId, PeerId } from '../../../lib/ids.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import { readLabel } from '../../../storage/cache/labels.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
-import type { Handler } from '../../transport/stream/connection.ts';
+import { callsTo, type Methods, serverOf } from '../../transport/requests/declared.ts';
 import { namesToDisclose } from './disclosure.ts';
 import { Labeller, type LabellerOptions } from './labeller.ts';
-import {
-  type CopiedFile,
-  encodeCopiedFile,
-  encodeNames,
-  KEEP_NAMES_METHOD,
-  type NamedFile,
-  parseCopiedFile,
-  parseKeepNames,
-  parseNames,
-  STORED_NAMES_METHOD,
-} from './messages.ts';
+import { type CopiedFile, NAME_REQUESTS, type NamedFile } from './messages.ts';
 import { NameSender, type NameSenderOptions } from './name-sender.ts';
 import { type MusicFolders, OwnFileNames } from './own-names.ts';
 
@@ -73,35 +63,27 @@ export class StoredNames {
     shutdown.add(machine.files.onChange(onChange));
   }
 
-  handlers(): ReadonlyMap<string, Handler> {
+  handlers(): Methods {
     const { self, catalog, members, shutdown } = this.#options;
-    const keep: Handler = async (params, { peer }) => {
-      if (shutdown.hasBegun) throw new PeerError('CLOSED', 'spotify-peer is stopping');
-      const files = parseKeepNames(params).map((file) => ({
-        ...file,
-        names: file.names.filter(({ computer }) => computer === peer),
-      }));
-      await Promise.all([this.labeller, ...this.#keepers].map((keeper) => keeper.keep(files, peer))).catch(
-        (cause: unknown) => {
-          throw new PeerError('DATA_FOLDER_UNUSABLE', 'the file names could not be saved', { cause });
-        },
-      );
-      return { kind: 'value', value: null };
-    };
-    const stored: Handler = async (params, { peer }) => {
-      if (members.mayBeApart(peer)) throw new PeerError('FORBIDDEN', 'that computer is not in this house');
-      const file = parseCopiedFile(params);
-      const isOnline = (owner: PeerId): boolean => owner === self || members.isOnline(owner);
-      const names = await this.#stored(file);
-      return {
-        kind: 'value',
-        value: encodeNames(await namesToDisclose(names, file, { asker: peer, catalog, isOnline })),
-      };
-    };
-    return new Map([
-      [KEEP_NAMES_METHOD, keep],
-      [STORED_NAMES_METHOD, stored],
-    ]);
+    return serverOf(NAME_REQUESTS, {
+      'keep-names': async (named, { peer }) => {
+        if (shutdown.hasBegun) throw new PeerError('CLOSED', 'spotify-peer is stopping');
+        const files = named.map((file) => ({
+          ...file,
+          names: file.names.filter(({ computer }) => computer === peer),
+        }));
+        await Promise.all([this.labeller, ...this.#keepers].map((keeper) => keeper.keep(files, peer))).catch(
+          (cause: unknown) => {
+            throw new PeerError('DATA_FOLDER_UNUSABLE', 'the file names could not be saved', { cause });
+          },
+        );
+        return null;
+      },
+      'stored-names': async (file, { peer }) => {
+        const isOnline = (owner: PeerId): boolean => owner === self || members.isOnline(owner);
+        return namesToDisclose(await this.#stored(file), file, { asker: peer, catalog, isOnline });
+      },
+    });
   }
 
   async #stored(copied: CopiedFile): Promise<readonly FileName[]> {
@@ -117,7 +99,7 @@ export class StoredNames {
     let isAnswered = providers.includes(self);
     for (const peer of providers.filter((each) => each !== self && members.isOnline(each))) {
       try {
-        const names = parseNames(await members.ask(peer, STORED_NAMES_METHOD, encodeCopiedFile(file)));
+        const names = await callsTo(peer, NAME_REQUESTS, members)['stored-names'](file);
         if (names.length > 0) return names;
         isAnswered = true;
       } catch (error) {

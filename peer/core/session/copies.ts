@@ -13,10 +13,11 @@ import { Places } from '../../copies/protection/places.ts';
 import { Trash } from '../../copies/trash/trash.ts';
 import { UnreadableFiles } from '../../copies/holders/unreadable-files.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
+import { withAudience } from '../../transport/requests/declared.ts';
 import { CachedCopies } from '../../verification/cached-copies.ts';
 import { DepartureCheck } from '../../verification/departure-check.ts';
 import { verifyRemoteFile } from '../../verification/remote-file.ts';
-import { VERIFY_METHOD, verifyHandler } from '../../verification/verify-request.ts';
+import { verifyHandlers } from '../../verification/verify-request.ts';
 import type { MemberParts } from './members.ts';
 import type { RoleParts } from './roles.ts';
 import type { Sharing } from './sharing.ts';
@@ -108,7 +109,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     copies.disksChanged();
     emit('cache');
   });
-  neighbours.serve(copies.handlers());
+  neighbours.serve(withAudience('connected', copies.handlers()));
 
   const backupDisks: BackupDisks = new BackupDisks({
     ...context,
@@ -122,7 +123,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   backupDisks.on('room', () => copies.resized());
   backupDisks.on('progress', () => outdatedCopies.resume());
   const cachedCopies: CachedCopies = new CachedCopies({ ...context, cache: chunks, disks: backupDisks.copies, copies });
-  neighbours.serve(new Map([[VERIFY_METHOD, verifyHandler({ ...machine, cache: cachedCopies })]]));
+  neighbours.serve(verifyHandlers({ ...machine, cache: cachedCopies }));
   const unreadable = new UnreadableFiles({
     ...context,
     files: machine.files,

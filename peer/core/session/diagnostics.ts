@@ -41,7 +41,7 @@ export function openDiagnostics(context: SessionContext & MemberParts): Diagnost
     links: () => controlLinks(context),
     members: () => neighbours.members,
     isLinked: (peer) => neighbours.isLinked(peer),
-    ask: (peer, method, timeoutMs) => members.ask(peer, method, null, timeoutMs),
+    ask: members.ask,
   });
   neighbours.on('linked', (peer) => reachability.linked(peer));
   neighbours.serve(reachability.handlers());

@@ -55,7 +55,7 @@ export function openMembers(
     }),
     pulse: () => later().roles.pulse(),
     isKnown: (peer) => household.has(peer),
-    apart: () => [...neighbours.presence.living()].filter(members.mayBeApart),
+    mayBeApart: (peer) => members.mayBeApart(peer),
   });
   shutdown.addFirst(() => household.addOrigins());
   shutdown.addFirst(() => neighbours.rest());

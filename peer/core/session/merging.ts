@@ -1,23 +1,38 @@
 // Prepares the merge of two open networks, which exchange no data until they are one.
-//
-// `network.people` null -> [[name, …], [[key of a privacy setting, level, time of its last write, time of its choice], …]]
 import { checker } from '../../../lib/check.ts';
 import type { NetworkId, PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { KEY_BYTES_MAX, PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { comparable, UNNAMED_PROFILE } from '../../../lib/typed-names.ts';
 import type { Replica } from '../../replication/replica.ts';
-import type { Handler } from '../../transport/stream/connection.ts';
+import * as codec from '../../transport/requests/codecs.ts';
+import { callsTo, type RequestTable, serverOf } from '../../transport/requests/declared.ts';
 import type { MemberParts } from './members.ts';
 import type { NetworkData } from '../networks/people/stored-people.ts';
 import { keepStrictest, privacySettingsIn } from '../networks/people/strictest.ts';
 
-const PEOPLE_METHOD = 'network.people';
-const TIMEOUT_MS = 5_000;
 /** This many names and settings fit into one frame. */
 const LISTED_MAX = 1_000;
 
 const check = checker('BAD_MESSAGE');
+
+/** A privacy setting, with the times of its last write and of its choice. The latter may be missing. */
+const setting = codec.tuple({
+  key: codec.text(KEY_BYTES_MAX),
+  level: codec.count,
+  lamport: codec.checked(check.lamport),
+  chosenAt: codec.checked((wire) => (wire === undefined ? undefined : check.count(wire))),
+});
+
+const REQUESTS = {
+  'network.people': {
+    audience: 'connected',
+    since: '0.4.0',
+    timeoutMs: 5_000,
+    params: codec.nothing,
+    value: codec.tuple({ names: codec.list(codec.text(PROFILE_CHARACTERS_MAX)), settings: codec.list(setting) }),
+  },
+} satisfies RequestTable;
 
 type Parts = NetworkData & MemberParts & { readonly replica: Replica };
 
@@ -28,9 +43,7 @@ export class Merging {
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    parts.neighbours.serve(
-      new Map<string, Handler>([[PEOPLE_METHOD, async () => ({ kind: 'value', value: await this.#own() })]]),
-    );
+    parts.neighbours.serve(serverOf(REQUESTS, { 'network.people': () => this.#own() }));
     parts.members.on('beat', (peer, { lamport }) => {
       const network = parts.otherNetworks.of(peer);
       if (network) this.#times.set(network, Math.max(lamport, this.#times.get(network) ?? 0));
@@ -56,17 +69,12 @@ export class Merging {
     await otherNetworks.unite(network);
   }
 
-  async #own(): Promise<unknown> {
+  async #own() {
     const { people, store } = this.#parts;
     await people.settled();
     const names = new Set(people.profiles.all().flatMap(({ profile }) => people.profiles.namesOf(profile)));
-    const settings = [...(await privacySettingsIn(store))].map(([key, one]) => [
-      key,
-      one.level,
-      one.lamport,
-      one.chosenAt,
-    ]);
-    return [[...names].slice(0, LISTED_MAX), settings.slice(0, LISTED_MAX)];
+    const settings = [...(await privacySettingsIn(store))].map(([key, one]) => ({ ...one, key }));
+    return { names: [...names].slice(0, LISTED_MAX), settings: settings.slice(0, LISTED_MAX) };
   }
 
   async #ask(network: NetworkId) {
@@ -76,20 +84,10 @@ export class Merging {
   }
 
   async #askPeer(peer: PeerId) {
-    const [names, rows] = check.list(await this.#parts.members.ask(peer, PEOPLE_METHOD, null, TIMEOUT_MS), 2);
-    const settings = check.list(rows).map((row) => {
-      const [key, level, lamport, chosenAt = lamport] = check.list(row, 3);
-      const setting = {
-        level: check.count(level),
-        lamport: check.lamport(lamport),
-        chosenAt: check.count(chosenAt),
-        winners: [],
-      };
-      return [check.text(key, KEY_BYTES_MAX), setting] as const;
-    });
-    return {
-      names: check.list(names).map((name) => check.text(name, PROFILE_CHARACTERS_MAX)),
-      settings: new Map(settings),
-    };
+    const { names, settings } = await callsTo(peer, REQUESTS, this.#parts.members)['network.people'](null);
+    const entries = settings.map(
+      ({ key, level, lamport, chosenAt = lamport }) => [key, { level, lamport, chosenAt, winners: [] }] as const,
+    );
+    return { names, settings: new Map(entries) };
   }
 }

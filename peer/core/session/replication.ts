@@ -6,6 +6,7 @@ import type { Copies } from '../../copies/copies.ts';
 import { OwnRegisters } from '../../replication/own-registers.ts';
 import { Settled } from '../../replication/settled.ts';
 import { Traffic } from '../../replication/traffic.ts';
+import { withAudience } from '../../transport/requests/declared.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
 
@@ -72,6 +73,6 @@ export function openSync(context: SessionContext & MemberParts, ownRegisters: Ow
     onNetwork: () => emit('network'),
     onProgress: () => emit('scan'),
   });
-  neighbours.serve(traffic.handlers());
+  neighbours.serve(withAudience('connected', traffic.handlers()));
   return { traffic, settled };
 }

@@ -6,6 +6,7 @@ import { CoordinationReports } from '../../coordination/reports.ts';
 import type { Suggestions } from '../../recommendations/suggestions.ts';
 import { mayOpenEpoch } from '../../replication/epoch-budget.ts';
 import type { Change } from '../../replication/transaction.ts';
+import { withAudience } from '../../transport/requests/declared.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
 
@@ -50,7 +51,7 @@ export function openRoles(
     onService: (failure) => log('service', failure),
   });
   roles.on('role', (change) => reports.role(change));
-  neighbours.serve(roles.handlers());
+  neighbours.serve(withAudience('connected', roles.handlers()));
   shutdown.addFirst(() => roles.stop());
 
   const mayVote = (peer: PeerId): boolean => !members.mayBeApart(peer) && !members.isDistant(peer);

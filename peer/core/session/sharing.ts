@@ -1,4 +1,5 @@
 // Opens the exchange of audio, tags and artwork with other computers, in both directions.
+import { withAudience } from '../../transport/requests/declared.ts';
 import { join } from 'node:path';
 import { storeOf } from '../../../lib/crypto/network-key.ts';
 import { type FileId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
@@ -122,7 +123,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
   ] as const;
   for (const [method, handler] of [...chunks, ...artwork])
     handlers.set(method, async (params, asker) => ({ kind: 'bytes', ...(await handler(params, asker)) }));
-  neighbours.serve(handlers);
+  neighbours.serve(withAudience('connected', handlers));
   return {
     storedSongs: local,
     sources,

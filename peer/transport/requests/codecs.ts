@@ -20,12 +20,18 @@ export const checked = <T>(decode: (wire: unknown) => T): Codec<T> => ({ encode:
 
 export const nothing: Codec<null> = checked(() => null);
 export const flag: Codec<boolean> = checked((wire) => wire === true);
+/** A flag that is sent as 0 or 1. */
+export const bit: Codec<boolean> = { encode: Number, decode: (wire) => wire === 1 };
+export const number: Codec<number> = checked((wire) => (Number.isFinite(wire) ? Number(wire) : check.fail('a number')));
 export const count: Codec<number> = checked((wire) => check.count(wire));
 export const bytes: Codec<Uint8Array> = checked((wire) => check.bytes(wire, { atMost: FRAME_BYTES_MAX }));
 export const text = (charactersMax: number): Codec<string> => checked((wire) => check.text(wire, charactersMax));
 export const binaryId = <T extends string>(): Codec<T> => ({ encode: idToBytes, decode: check.id<T> });
 export const hexId = <T extends string>(): Codec<T> =>
   checked((wire) => (isId(wire) ? (wire as T) : check.fail('an id')));
+
+export const oneOf = <T>(values: readonly T[]): Codec<T> =>
+  checked((wire) => values.find((value) => value === wire) ?? check.fail('an unknown value'));
 
 export const nullable = <T>(codec: Codec<T>): Codec<T | null> => ({
   encode: (value) => (value === null ? null : codec.encode(value)),

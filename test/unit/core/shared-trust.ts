@@ -47,7 +47,7 @@ async function trustsAfterAsking(t: Test, situation: Situation): Promise<boolean
     },
     async request(method: string, params: unknown): Promise<unknown> {
       if (situation.ownerRefusesMeanwhile) await laptop.lans.decide('refused');
-      const reply = await handlers.get(method)?.(params, { peer: LAPTOP } as RequestContext);
+      const reply = await handlers.get(method)?.handler(params, { peer: LAPTOP } as RequestContext);
       return reply?.kind === 'value' && reply.value;
     },
   } as unknown as Connection;

@@ -34,7 +34,10 @@ function abroad(other: Link, overrides: Partial<ReachabilityOptions> = {}) {
     isLinked: (peer) => world.links.some((one) => one.peer === peer),
     ask: async (_peer, method) => {
       world.asked += 1;
-      const answer = await attic.handlers().get(method)?.(null, {} as Parameters<Handler>[1]);
+      const answer = await attic
+        .handlers()
+        .get(method)
+        ?.handler(null, {} as Parameters<Handler>[1]);
       return answer?.kind === 'value' ? answer.value : undefined;
     },
   };

@@ -26,7 +26,7 @@ async function house(t: Test, options: InternetOptions = {}) {
   function computer(name: string) {
     const self = name as PeerId;
     async function ask(peer: PeerId, method: string, params: unknown): Promise<unknown> {
-      const handler = online.get(peer)?.handlers().get(method);
+      const handler = online.get(peer)?.handlers().get(method)?.handler;
       if (!handler || !online.has(self)) throw new Error('refused');
       const reply = await handler(params, { peer: self } as RequestContext);
       return reply.kind === 'value' && reply.value;

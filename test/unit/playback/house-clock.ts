@@ -101,7 +101,10 @@ class World {
     if (to === undefined) throw new PeerError('CONNECTION_LOST', 'it left');
     to.asked += 1;
     if (to.isOld) throw new PeerError('UNSUPPORTED', 'an earlier version');
-    const answer = await to.house.handlers().get(method)?.(null, {} as never);
+    const answer = await to.house
+      .handlers()
+      .get(method)
+      ?.handler(null, {} as never);
     await travel();
     return answer?.kind === 'value' && answer.value;
   }

@@ -132,7 +132,7 @@ t.test('every method that a peer answers, and no other, is a request of PROTOCOL
   const documented = rowsOf(section(protocol, 'Requests'), 'method').map(([method]) => (method as string).replaceAll('`', ''));
   const named = sources.flatMap(({ path, text }) => {
     if (!path.startsWith('peer')) return [];
-    return [...text.matchAll(/^(?:export )?const [A-Z_]+_METHOD = '([^']+)'/gm), ...text.matchAll(/^ {2}'?([a-z.-]+)'?: \{\n +audience: '(?:house|connected)'/gm), ...text.matchAll(/^ *handle\('(sync\.\w+)',/gm)].map((match) => match[1] as string);
+    return [...text.matchAll(/^(?:export )?const [A-Z_]+_METHOD = '([^']+)'/gm), ...text.matchAll(/^ {2}'?([a-z.-]+)'?: \{\s+audience: '(?:house|connected)'/gm), ...text.matchAll(/^ *handle\('(sync\.\w+)',/gm)].map((match) => match[1] as string);
   });
   t.same([...documented].sort(), [...new Set(named)].sort());
 });

@@ -5,6 +5,7 @@ import { encode } from '../../../lib/codec.ts';
 import type { FileId, PeerId, SongId } from '../../../lib/ids.ts';
 import { done } from '../../../peer/recovery/outcome.ts';
 import type { Paths } from '../../../peer/transport/paths.ts';
+import { guarded, type Method } from '../../../peer/transport/requests/declared.ts';
 import type { Handler } from '../../../peer/transport/stream/connection.ts';
 import { handlersOf, type Receiver, remoteReceiver } from '../../../peer/uploads/requests.ts';
 
@@ -80,10 +81,10 @@ function connect({ call: [name, ...args], result }: Exchange, { isApart = false 
     calls.push([name, ...received]);
     return result;
   };
-  const handlers = handlersOf({ [name]: receive } as unknown as Receiver, async () => isApart);
+  const handlers = handlersOf({ [name]: receive } as unknown as Receiver);
   const send = async (method: string, params: unknown) => {
     wire.push(encode([method, params]));
-    return (handlers.get(method) as Handler)(params, { peer: PEER } as Parameters<Handler>[1]);
+    return guarded(handlers.get(method) as Method, () => isApart)(params, { peer: PEER } as Parameters<Handler>[1]);
   };
   const link = {
     async requestBytes(method: string, params: unknown) {

@@ -237,6 +237,11 @@ export class Core {
       ready: () => music.firstScan,
       isOn: () => this.#verifies,
       busyWith: () => (music.scanning() ? 'scan' : music.isPlaying() ? 'music' : undefined),
+      isCopying: async () => {
+        const { backupDisks, copies } = await session();
+        const isSending = music.sent.at(clock.now()).some(({ isCopy }) => isCopy);
+        return isSending || copies.isWorking || backupDisks.connected.some(({ state }) => state === 'copying');
+      },
       isOnBattery: options.isOnBattery,
       onError: (error) => log('trouble', { what: 'cannot verify the music files', why: messageOf(error) }),
       audio: new StoredAudio({

@@ -18,17 +18,23 @@ export const BYTES_PER_MS = 8_000;
 const BATTERY_MS: Millis = 60_000;
 /** A disk that is away gets an hour to return. Then its files are skipped, so that the others are still checked. */
 const AWAY_WAITS_MAX = 3;
+/** For this long, a first scan counts as the check of the originals. Nothing else reads copies back, so they get one. */
+export const FIRST_SCAN_COUNTS_MS: Millis = 7 * 86_400_000;
 
 export type PauseReason = 'music' | 'scan' | 'battery';
+/** `waiting` is for a disk that is away or busy with copying, and is reported as idle. */
+type Pause = PauseReason | 'waiting';
 
 export interface MonthlyCheckOptions {
   readonly clock: Clock;
   readonly tasks: Tasks;
-  readonly audio: Pick<StoredAudio, 'after' | 'verify'>;
+  readonly audio: Pick<StoredAudio, 'after' | 'hasOriginals' | 'verify'>;
   readonly store: Pick<ProgressStore, 'load' | 'save'>;
   readonly isOn: () => boolean;
   /** Asked before each file and after each block. */
   readonly busyWith: () => Exclude<PauseReason, 'battery'> | undefined;
+  /** Whether songs are being backed up or copied. Asked before each file. */
+  readonly isCopying: () => Promise<boolean>;
   readonly isOnBattery: () => Promise<boolean>;
   readonly onError: (error: unknown) => void;
 }
@@ -57,8 +63,12 @@ export class MonthlyCheck {
     return this.#progress.finished;
   }
 
+  /** Call this before the scanner starts. */
   async load(): Promise<void> {
-    this.#progress = await this.#options.store.load();
+    const { audio, clock, store } = this.#options;
+    this.#progress = await store.load();
+    if (!this.finished && !(await audio.hasOriginals()))
+      await this.#save({ ...this.#progress, firstScanAtMs: Math.round(clock.wall()) });
   }
 
   /** Does nothing while the check is turned off. */
@@ -79,14 +89,14 @@ export class MonthlyCheck {
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    let pause: PauseReason | 'away' | undefined;
+    let pause: Pause | undefined;
     try {
       if (!this.#isDue) return;
       this.#state = 'running';
       pause = await this.#pass(signal);
       if (pause && !signal.aborted) this.#task.runWithin(DELAY_MS);
     } finally {
-      this.#state = pause === undefined || pause === 'away' || signal.aborted ? 'idle' : pause;
+      this.#state = pause === undefined || pause === 'waiting' || signal.aborted ? 'idle' : pause;
     }
   }
 
@@ -98,17 +108,22 @@ export class MonthlyCheck {
   }
 
   /** @returns why it was paused; undefined if it has reached the end */
-  async #pass(signal: AbortSignal): Promise<PauseReason | 'away' | undefined> {
-    const { audio, busyWith } = this.#options;
+  async #pass(signal: AbortSignal): Promise<Pause | undefined> {
+    const { audio, busyWith, clock, isCopying } = this.#options;
+    const { firstScanAtMs = -Infinity } = this.#progress;
+    const isJustScanned = Math.abs(clock.wall() - firstScanAtMs) < FIRST_SCAN_COUNTS_MS;
     let skipped = this.#progress.current?.skipped ?? 0;
-    // During a scan, the list of files may still be incomplete.
+    // During a scan or a backup, the list of files may still be incomplete.
     const busy = busyWith();
     if (busy) return busy;
+    if (await isCopying()) return 'waiting';
     for await (const item of audio.after(this.#progress.current?.last)) {
       signal.throwIfAborted();
+      if (isJustScanned && item.kind === 'original') continue;
+      if (await isCopying()) return 'waiting';
       const verdict = (await this.#pauseReason()) ?? (await this.#verify(item, signal));
       if (verdict === 'music' || verdict === 'scan' || verdict === 'battery') return verdict;
-      if (verdict === 'away' && this.#awayWaits++ < AWAY_WAITS_MAX) return verdict;
+      if (verdict === 'away' && this.#awayWaits++ < AWAY_WAITS_MAX) return 'waiting';
       if (verdict !== 'read') skipped += 1;
       await this.#save({ ...this.#progress, current: { last: item, skipped } });
     }

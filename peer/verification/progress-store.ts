@@ -1,6 +1,7 @@
 // When this computer's files were last verified, and how far the current pass has come.
 //
-//     verification   'progress' -> [[time, files skipped] or null, [kind, path or payload, files skipped] or null]
+//     verification   'progress' -> [[time, files skipped] or null, [kind, path or payload, files skipped] or null,
+//                                   time of the first scan, until the first pass has finished]
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { codeOf } from '../../lib/errors.ts';
@@ -17,6 +18,8 @@ const check = checker('BAD_FILE');
 export interface Progress {
   readonly finished?: { readonly atMs: WallClock; readonly skipped: number } | undefined;
   readonly current?: { readonly last: Item; readonly skipped: number } | undefined;
+  /** When this computer had no originals yet. Scans have hashed all of them since. */
+  readonly firstScanAtMs?: WallClock;
 }
 
 export class ProgressStore {
@@ -40,10 +43,11 @@ export class ProgressStore {
   }
 
   /** Not synced: after a power cut, a few files are verified twice. */
-  save({ finished, current }: Progress): Promise<void> {
+  save({ finished, current, firstScanAtMs }: Progress): Promise<void> {
     const row = encode([
       finished ? [finished.atMs, finished.skipped] : null,
       current ? [...encodeItem(current.last), current.skipped] : null,
+      ...(firstScanAtMs === undefined ? [] : [firstScanAtMs]),
     ]);
     return written(this.#database, () => this.#rows.put(KEY, row));
   }
@@ -52,10 +56,11 @@ export class ProgressStore {
 export const decodeRow = (row: Uint8Array): unknown => decode(row, { bytesMax: 4 * VALUE_BYTES_MAX, code: 'BAD_FILE' });
 
 function decodeProgress(row: Uint8Array): Progress {
-  const [finished, current] = check.list(decodeRow(row), 2);
+  const [finished, current, firstScanAtMs] = check.list(decodeRow(row), 2);
   return {
     finished: finished === null ? undefined : decodeFinished(check.list(finished, 2)),
     current: current === null ? undefined : decodeCurrent(check.list(current, 3)),
+    ...(firstScanAtMs !== undefined && { firstScanAtMs: check.count(firstScanAtMs) }),
   };
 }
 

@@ -55,6 +55,10 @@ export class StoredAudio {
     }
   }
 
+  async hasOriginals(): Promise<boolean> {
+    return (await this.#options.files.pathsAfter('', 1)).length > 0;
+  }
+
   /** The originals that are known to be damaged. */
   async damaged(): Promise<Item[]> {
     return (await this.#options.originals.damaged(Infinity)).files.map(({ path }) => ({ kind: 'original', path }));

@@ -32,6 +32,7 @@ t.test('the check continues where it was, finds a damaged copy, and status remem
   for (const path of [hail, ...(await cacheFiles(here, '.chunks'))]) damage(path);
   const database = await openDatabase(here.data);
   const store = new ProgressStore(database);
+  t.type((await store.load()).firstScanAtMs, 'number', 'the first scan was noted');
   const atCopy: Progress = {
     finished: { atMs: 5, skipped: 1 },
     current: { last: { kind: 'copy', payload: 'a' as PayloadId }, skipped: 2 },

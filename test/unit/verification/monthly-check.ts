@@ -1,6 +1,13 @@
 // When the background check runs, pauses and continues.
 import t from 'tap';
-import { DELAY_MS, IDLE_MS, MonthlyCheck, PERIOD_MS } from '../../../peer/verification/monthly-check.ts';
+import type { PayloadId } from '../../../lib/ids.ts';
+import {
+  DELAY_MS,
+  FIRST_SCAN_COUNTS_MS,
+  IDLE_MS,
+  MonthlyCheck,
+  PERIOD_MS,
+} from '../../../peer/verification/monthly-check.ts';
 import type { Progress } from '../../../peer/verification/progress-store.ts';
 import type { Item } from '../../../peer/verification/stored-audio.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
@@ -21,17 +28,23 @@ class Computer {
   busyWith: 'music' | 'scan' | undefined;
   unreadable = '';
   away = '';
+  hasOriginals = true;
+  hasCopy = false;
+  isCopying = false;
 
   async start(): Promise<MonthlyCheck> {
+    const { hasCopy } = this;
     const check = new MonthlyCheck({
       clock: this.clock,
       tasks: testTasks({ clock: this.clock }),
       audio: {
         async *after(last?: Item): AsyncGenerator<Item> {
           for (const path of PATHS) if (last?.kind !== 'original' || path > last.path) yield { kind: 'original', path };
+          if (hasCopy) yield { kind: 'copy', payload: 'copy' as PayloadId };
         },
+        hasOriginals: async () => this.hasOriginals,
         verify: async (item, pace) => {
-          const path = item.kind === 'original' ? item.path : '';
+          const path = item.kind === 'original' ? item.path : item.payload;
           if (path === this.unreadable) return 'unreadable';
           if (path === this.away) return 'away';
           await pace(BLOCK_BYTES);
@@ -43,6 +56,7 @@ class Computer {
       store: { load: async () => this.saved, save: async (progress) => void (this.saved = progress) },
       isOn: () => this.isOn,
       busyWith: () => this.busyWith,
+      isCopying: async () => this.isCopying,
       isOnBattery: async () => this.isOnBattery,
       onError: (error) => t.fail(String(error)),
     });
@@ -116,6 +130,33 @@ t.test('it sets no timer while it is off, and ignores a date far in the future',
   it.isOn = true;
   it.saved = { finished: { atMs: 100 * PERIOD_MS, skipped: 0 } };
   await it.start();
+  await it.clock.advance(2 * DELAY_MS);
+  t.strictSame(it.read, PATHS);
+});
+
+t.test('a first scan counts as the check of the originals, also after a restart, unless it is old', async (t) => {
+  for (const offMs of [0, FIRST_SCAN_COUNTS_MS]) {
+    const it = new Computer();
+    [it.hasOriginals, it.hasCopy] = [false, true];
+    await (await it.start()).stop();
+    it.hasOriginals = true;
+    await it.clock.advance(offMs);
+    await it.start();
+    await it.clock.advance(2 * DELAY_MS);
+    t.strictSame(it.read.splice(0), offMs === 0 ? ['copy'] : [...PATHS, 'copy']);
+    await it.clock.advance(PERIOD_MS + IDLE_MS);
+    t.strictSame(it.read, [...PATHS, 'copy'], 'the next check reads everything');
+  }
+});
+
+t.test('it starts no file while songs are being backed up or copied', async (t) => {
+  const it = new Computer();
+  const check = await it.start();
+  await it.clock.advance(DELAY_MS + 1);
+  it.isCopying = true;
+  await it.clock.advance(IDLE_MS);
+  t.strictSame([it.read, check.state, check.finished], [['a'], 'idle', undefined]);
+  it.isCopying = false;
   await it.clock.advance(2 * DELAY_MS);
   t.strictSame(it.read, PATHS);
 });

@@ -22,6 +22,16 @@ import { hereOrFetched, unlessAborted } from './waiting.ts';
 const PATIENCE_MS: Millis = 300;
 /** Companions that were read stay in memory for so long: others ask for them piece by piece. */
 const KEPT_MS: Millis = 30_000;
+/** Backups, copies and restores pass through every cover, but only need that of the current album again. */
+export const READ_KEPT_MAX = 8;
+/** Another computer may be fetching a whole page of covers at once. */
+const SERVED_KEPT_MAX = 64;
+const IN_MEMORY = {
+  maxSize: PICTURE_BYTES_MAX + 1,
+  sizeCalculation: (bytes: Uint8Array): number => bytes.byteLength + 1,
+  ttl: KEPT_MS,
+  ttlAutopurge: true,
+};
 
 export interface CompanionReaderOptions {
   readonly files: Pick<CompanionFiles, 'read'>;
@@ -36,12 +46,8 @@ export interface CompanionReaderOptions {
 
 export class CompanionReader {
   readonly #options: CompanionReaderOptions;
-  readonly #lately = new LRUCache<string, Uint8Array>({
-    maxSize: PICTURE_BYTES_MAX + 1,
-    sizeCalculation: (bytes) => bytes.byteLength + 1,
-    ttl: KEPT_MS,
-    ttlAutopurge: true,
-  });
+  readonly #lately = new LRUCache<string, Uint8Array>({ ...IN_MEMORY, max: READ_KEPT_MAX });
+  readonly #served = new LRUCache<string, Uint8Array>({ ...IN_MEMORY, max: SERVED_KEPT_MAX });
 
   constructor(options: CompanionReaderOptions) {
     this.#options = options;
@@ -89,7 +95,8 @@ export class CompanionReader {
   async #readHere(id: string, file: FileId, outer?: Race): Promise<Uint8Array | null> {
     const { files, store, storeFolder } = this.#options;
     const stored = diskSource(storeFolder, () => store.read(id));
-    return this.#lately.get(id) ?? firstToRead([(race) => files.read(id, file, race), stored], outer);
+    const kept = this.#lately.get(id) ?? this.#served.get(id);
+    return kept ?? firstToRead([(race) => files.read(id, file, race), stored], outer);
   }
 
   async #fetch(id: string, file: FileId, signal: AbortSignal, reach: Reach): Promise<Uint8Array> {
@@ -114,7 +121,7 @@ export class CompanionReader {
     const { companion, file, offset } = parseCompanionParams(params);
     const whole = await unlessAborted(this.#readHere(companion, file), signal);
     if (whole === null) throw new PeerError('NOT_FOUND', 'that cover or lyrics file is not on this computer');
-    this.#lately.set(companion, whole);
+    this.#served.set(companion, whole);
     const bytes = whole.subarray(offset, offset + PIECE_BYTES_MAX);
     return { bytes, sent: (failure) => void (failure || this.#options.onSent(bytes.byteLength)) };
   };

@@ -6,7 +6,7 @@ import t from 'tap';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../../lib/limits.ts';
 import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
-import { CompanionReader, type CompanionReaderOptions } from '../../../peer/sharing/companion-reader.ts';
+import { CompanionReader, type CompanionReaderOptions, READ_KEPT_MAX } from '../../../peer/sharing/companion-reader.ts';
 import { COMPANION_METHOD } from '../../../peer/sharing/requests.ts';
 import type { ByteHandler } from '../../../peer/sharing/server.ts';
 import type { ChunkLink } from '../../../peer/transport/paths.ts';
@@ -98,3 +98,15 @@ t.test(
     t.equal(await files.read(coverId(cover), file.file), null);
   },
 );
+
+t.test('of many covers that are read in a row, only the last few stay in memory', async (t) => {
+  const fromDisk: string[] = [];
+  const read = async (id: string): Promise<Uint8Array> => {
+    fromDisk.push(id);
+    return randomBytes(10);
+  };
+  const companions = reader({ files: { read } });
+  const ids = Array.from({ length: 20 }, (_, i) => `cover ${i}`);
+  for (const id of [...ids, ...ids.toReversed()]) await companions.read(id, file, never);
+  t.strictSame(fromDisk, [...ids, ...ids.toReversed().slice(READ_KEPT_MAX)]);
+});

@@ -11,7 +11,8 @@ import type { Pieces } from '../../storage/backup-disk/writer.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { eachOf } from '../../storage/cache/folder.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { blocksOf } from '../../storage/gate/fs.ts';
+import { inTurn } from '../../storage/files/in-turn.ts';
+import { BLOCK_BYTES_MAX, blocksOf } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Copies } from '../copies/copies.ts';
 import { withFolder } from '../recovery/destinations.ts';
@@ -22,8 +23,6 @@ import type { Reach } from '../sharing/reach.ts';
 import { liveFilesOf } from './deletions.ts';
 import type { KnownNames } from './known-names.ts';
 import { hasSidecars, pathsAmong, type Placement, type Supply, type Workbench } from './placer.ts';
-
-const READ_BYTES = 1024 * 1024;
 
 export interface LibrarySourceOptions {
   readonly self: PeerId;
@@ -145,7 +144,7 @@ export class LibrarySource {
 /** Large reads are much quicker than the chunks that players get. The writer verifies the result. */
 async function* readOriginal(path: string, bytes: number, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   try {
-    for await (const block of blocksOf(pathOnDisk(path), Math.min(bytes + 1, READ_BYTES))) {
+    for await (const block of inTurn(path, bytes, blocksOf(pathOnDisk(path), BLOCK_BYTES_MAX))) {
       signal.throwIfAborted();
       yield block;
     }

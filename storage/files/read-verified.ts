@@ -3,10 +3,11 @@ import { createHash } from 'node:crypto';
 import { PeerError } from '../../lib/errors.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
-import type { FileDescription } from '../../lib/music/song.ts';
+import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { DiskAway, readFromDisk } from '../disks/away.ts';
 import { lstat, open, readFile } from '../gate/fs.ts';
+import { inTurn } from './in-turn.ts';
 
 export type StoredLayout = Pick<FileDescription, 'file' | 'payload' | 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>;
 
@@ -69,11 +70,11 @@ async function* readPart(
  * after the last piece, so that no stored hashes are needed. Discard everything if this throws.
  * @throws PeerError SONG_UNAVAILABLE, DiskAway
  */
-export async function* readVerified(
-  parts: SongParts,
-  layout: StoredLayout,
-  signal?: AbortSignal,
-): AsyncGenerator<Uint8Array> {
+export function readVerified(parts: SongParts, layout: StoredLayout, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
+  return inTurn(parts.audio[0], sizeOf(layout), readParts(parts, layout, signal));
+}
+
+async function* readParts(parts: SongParts, layout: StoredLayout, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
   const { payload, file } = layout;
   const [prefix, suffix] = [createHash('sha256'), createHash('sha256')];
   const hashes: Buffer[] = [];
@@ -89,8 +90,8 @@ export async function layoutAsItIs(path: string, signal?: AbortSignal): Promise<
   const { size } = await statRegular(path);
   const hashes: Buffer[] = [];
   let payloadBytes = 0;
-  for await (const piece of readPart([path, 0], size, (chunk) => hashes.push(sha256(chunk)), signal))
-    payloadBytes += piece.byteLength;
+  const pieces = readPart([path, 0], size, (chunk) => hashes.push(sha256(chunk)), signal);
+  for await (const piece of inTurn(path, size, pieces)) payloadBytes += piece.byteLength;
   const [payload, empty] = [payloadIdOf(Buffer.concat(hashes)), sha256(Buffer.alloc(0))];
   const file = fileIdOf({ payload, prefixHash: empty, suffixHash: empty });
   return { file, payload, prefixBytes: 0, payloadBytes, suffixBytes: 0 };

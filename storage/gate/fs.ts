@@ -18,6 +18,10 @@ type Path = string | Buffer;
 type Piece = string | Uint8Array;
 
 const BLOCK_BYTES = 256 * 1024;
+export const BLOCK_BYTES_MAX = 1024 * 1024;
+const SPARE_BUFFERS_MAX = 4;
+/** A new buffer for each block would cause a full garbage collection every few megabytes. */
+const spareBuffers: Buffer[] = [];
 
 let routeOf: (path: PathLike) => Pick<Gate, 'run'> | undefined = gateOf;
 
@@ -73,16 +77,18 @@ async function openAtOnce(path: PathLike, flags: string | number = 'r', mode = 0
   return new GatedFile(gate, (await gate.run({ name: 'open', args: [path, flags, mode] })) as number);
 }
 
-/** Reads a whole file in blocks. */
+/** Reads a whole file in blocks. Each is only valid until the next is requested, so copy any that you keep. */
 export async function* blocksOf(path: Path, blockBytes = BLOCK_BYTES): AsyncGenerator<Buffer> {
   const file = await open(path);
   try {
+    const buffer = spareBuffers.pop() ?? Buffer.allocUnsafe(BLOCK_BYTES_MAX);
     for (;;) {
-      const block = Buffer.allocUnsafe(blockBytes);
-      const { bytesRead } = await file.read(block, 0, blockBytes, null);
-      if (bytesRead === 0) return;
-      yield block.subarray(0, bytesRead);
+      const { bytesRead } = await file.read(buffer, 0, blockBytes, null);
+      if (bytesRead === 0) break;
+      yield buffer.subarray(0, bytesRead);
     }
+    // A failure skips this, because a read or write that timed out may still be using the buffer.
+    if (spareBuffers.length < SPARE_BUFFERS_MAX) spareBuffers.push(buffer);
   } finally {
     await file.close();
   }

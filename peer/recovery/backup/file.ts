@@ -108,7 +108,8 @@ export function encodeBackup(
 
 async function* bytesOf(file: BackupFile): AsyncGenerator<Buffer> {
   if (typeof file === 'string') {
-    for await (const block of blocksOf(file)) yield* bytesOf(block);
+    // Streams read ahead, so they need a copy of each block.
+    for await (const block of blocksOf(file)) yield* bytesOf(Buffer.from(block));
     return;
   }
   for (let at = 0; at < file.byteLength; at += PIECE_BYTES) {

@@ -1,4 +1,6 @@
 // The writer and the reader of backups follow the same limits.
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
@@ -15,7 +17,7 @@ const playlist = { type: 'playlist', id, profile: 'anna', name: 'Marsh', created
 
 const write = (...records: readonly object[]): Promise<Buffer> => buffer(encodeBackup(Readable.from(records), 1));
 
-async function read(file: Buffer): Promise<BackupRecord[]> {
+async function read(file: Buffer | string): Promise<BackupRecord[]> {
   const records: BackupRecord[] = [];
   for await (const record of decodeBackup(file))
     if (record.type !== 'header' && record.type !== 'unknown') records.push(record);
@@ -28,6 +30,13 @@ t.test('a playlist that three computers have each filled can be read again', asy
   );
   t.ok(restored?.type === 'playlist' && restored.items.length === 3 * PLAYLIST_ITEMS_MAX);
   t.strictSame(restored?.type === 'playlist' && restored.items.at(-1)?.tags, tags);
+});
+
+t.test('a file of several blocks is read whole from a disk', async (t) => {
+  const title = (): string => randomBytes(90).toString('hex');
+  const songs = Array.from({ length: 8_000 }, () => ({ type: 'song', id, ...tags, title: title() }));
+  const folder = t.testdir({ backup: await write(...songs) });
+  t.equal((await read(join(folder, 'backup'))).length, songs.length);
 });
 
 t.test("a list of artists that is longer than a tag doesn't make a backup invalid", async (t) => {

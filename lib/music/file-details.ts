@@ -8,7 +8,8 @@
 // 2        [sample rate, channels, bits per sample, leading silent samples, trailing silent samples]
 // 3        [track loudness, album loudness], each null or [gain in units of 0.01 dB, peak in units of 0.0001]
 // 4        [cover 16 or null, 1 if the cover is a separate file, 1 if there are lyrics, id 16 of a lyrics file or null,
-//          id 16 of an artist picture, its place, id 16 of another artist's picture, that artist's name]
+//          id 16 of an artist picture, its place, id 16 of another artist's picture, that artist's name,
+//          id 16 of a cover file that isn't shown]
 // 5, 6, 9  artists, album artists, composers
 // 7        MusicBrainz ids: [recording, track, release, release group, [artists], [album artists]]
 // 8        sort names: [title, artist, album, album artist]
@@ -94,6 +95,8 @@ export interface FileDetails extends ExtendedTags {
   readonly trackLoudness: Loudness | null;
   readonly albumLoudness: Loudness | null;
   readonly cover: Cover | null;
+  /** The id of the folder's cover, if the one in the tags is shown instead. It is still copied and restored. */
+  readonly unusedCover?: string;
   readonly artistPicture: ArtistPicture | null;
   readonly guestPicture?: GuestPicture;
   readonly hasLyrics: boolean;
@@ -158,12 +161,23 @@ const encodeLoudness = (loudness: Loudness | null): unknown =>
   loudness && [Math.round(loudness.gainDb * STEPS_PER_DB), Math.round(loudness.peak * STEPS_OF_PEAK)];
 const encodeId = (id: string): unknown => (id === '' ? null : idToBytes(id));
 
+/** Empty fields at the end are omitted, so that a new field doesn't change the registers of files that lack it. */
+function encodeSidecarIds({ lyricsFile, artistPicture, guestPicture, unusedCover = '' }: FileDetails): unknown[] {
+  const fields = [
+    [encodeId(lyricsFile)],
+    artistPicture ? [idToBytes(artistPicture.id), ARTIST_PICTURE_PLACES.indexOf(artistPicture.place)] : [null, 0],
+    guestPicture ? [idToBytes(guestPicture.id), guestPicture.artist] : [null, ''],
+    [encodeId(unusedCover)],
+  ];
+  return fields.slice(0, fields.findLastIndex(([id]) => id !== null) + 1).flat();
+}
+
 /**
  * Encodes a tuple that can be truncated: the least important and potentially longest elements come last.
  * @returns an empty tuple for NO_DETAILS
  */
 export function encodeDetails(details: FileDetails): unknown[] {
-  const { guessed, cover, artistPicture, guestPicture, musicBrainz: ids, sort } = details;
+  const { guessed, cover, musicBrainz: ids, sort } = details;
   const groups: unknown[][] = [
     [
       GUESSABLE.reduce((bits, field, i) => bits + (guessed.includes(field) ? 2 ** i : 0), 0),
@@ -173,15 +187,11 @@ export function encodeDetails(details: FileDetails): unknown[] {
     [details.compilation ? 1 : 0, details.tracks, details.discs],
     [details.samplesPerSecond, details.channels, details.bitsPerSample, details.encoderDelay, details.encoderPadding],
     [encodeLoudness(details.trackLoudness), encodeLoudness(details.albumLoudness)],
-    // A file without sidecar lyrics or an artist picture is encoded as it always was, so its register doesn't change.
     [
       cover && idToBytes(cover.id),
       cover?.place === 'folder' ? 1 : 0,
       details.hasLyrics ? 1 : 0,
-      ...(details.lyricsFile === '' && !artistPicture && !guestPicture ? [] : [encodeId(details.lyricsFile)]),
-      ...(artistPicture ? [idToBytes(artistPicture.id), ARTIST_PICTURE_PLACES.indexOf(artistPicture.place)] : []),
-      ...(guestPicture && !artistPicture ? [null, 0] : []),
-      ...(guestPicture ? [idToBytes(guestPicture.id), guestPicture.artist] : []),
+      ...encodeSidecarIds(details),
     ],
     [...details.artists],
     [...details.albumArtists],
@@ -239,7 +249,7 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
   const [compilation, tracks, discs] = group(1).map(count);
   const [samplesPerSecond, channels, bitsPerSample, encoderDelay, encoderPadding] = group(2).map(count);
   const [trackLoudness, albumLoudness] = group(3);
-  const [cover, isBeside, hasLyrics, lyricsFile, artistPicture, artistPlace, guestPicture, guest] = group(4);
+  const [cover, isBeside, hasLyrics, lyricsFile, artistPicture, artistPlace, guestPicture, guest, unused] = group(4);
   const place = ARTIST_PICTURE_PLACES[count(artistPlace)];
   const [recording, track, release, releaseGroup, artists, albumArtists] = group(7);
   const [title, artist, album, albumArtist] = group(8).map(text);
@@ -259,6 +269,7 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
     trackLoudness: loudness(trackLoudness),
     albumLoudness: loudness(albumLoudness),
     cover: cover === undefined || cover === null ? null : { id: id(cover), place: isBeside === 1 ? 'folder' : 'tags' },
+    ...(id(unused) !== '' && { unusedCover: id(unused) }),
     artistPicture: id(artistPicture) === '' || !place ? null : { id: id(artistPicture), place },
     ...(id(guestPicture) !== '' && { guestPicture: { id: id(guestPicture), artist: text(guest) } }),
     hasLyrics: hasLyrics === 1,

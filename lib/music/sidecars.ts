@@ -13,9 +13,17 @@ export const artistPictureId = (picture: Uint8Array): string => contentId<string
 export const isCompanion = (id: string, bytes: Uint8Array): boolean =>
   [coverId, lyricsId, artistPictureId].some((idOf) => idOf(bytes) === id);
 
-/** Ids of everything that lies beside a file and belongs to it. */
-export function companionsOf(details: Pick<FileDetails, 'artistPicture' | 'cover' | 'lyricsFile'>): string[] {
-  const { artistPicture, cover, lyricsFile } = details;
-  const pictures = [cover, artistPicture].flatMap((picture) => (picture && picture.place !== 'tags' ? picture.id : []));
-  return lyricsFile === '' ? pictures : [...pictures, lyricsFile];
+type SidecarDetails = Pick<FileDetails, 'artistPicture' | 'cover' | 'lyricsFile' | 'unusedCover'>;
+
+/** The ids of the files beside a song that belong to it. Each is empty if there is no such file. */
+export function sidecarIdsOf(details: SidecarDetails): Record<'artistPicture' | 'cover' | 'lyrics', string> {
+  const { artistPicture, cover, lyricsFile, unusedCover = '' } = details;
+  return {
+    cover: cover?.place === 'folder' ? cover.id : unusedCover,
+    artistPicture: artistPicture && artistPicture.place !== 'tags' ? artistPicture.id : '',
+    lyrics: lyricsFile,
+  };
 }
+
+export const companionsOf = (details: SidecarDetails): string[] =>
+  Object.values(sidecarIdsOf(details)).filter((id) => id !== '');

@@ -2,7 +2,7 @@
 // ones are kept.
 import { basename, extname } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
-import { lyricsId as textId } from '../../lib/music/sidecars.ts';
+import { sidecarIdsOf, lyricsId as textId } from '../../lib/music/sidecars.ts';
 import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
 import type { ArtistPicture } from '../../lib/music/file-details.ts';
 import type { FileName, SidecarName } from '../../storage/cache/file-name.ts';
@@ -39,8 +39,8 @@ interface Target {
 type ReadCompanion = (id: string) => Promise<Uint8Array>;
 
 export function sidecarFactsOf({ planned, cueTracks }: Pick<Source, 'planned' | 'cueTracks'>): SidecarFacts {
-  const { cover, artistPicture, lyricsFile } = planned.details;
-  return { coverId: cover?.place === 'folder' ? cover.id : '', lyricsId: lyricsFile, artistPicture, cueTracks };
+  const { cover, lyrics } = sidecarIdsOf(planned.details);
+  return { coverId: cover, lyricsId: lyrics, artistPicture: planned.details.artistPicture, cueTracks };
 }
 
 const stemOf = (path: string): string => path.slice(0, -extname(path).length);

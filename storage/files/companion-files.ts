@@ -33,7 +33,7 @@ export class CompanionFiles {
 }
 
 /** The artist pictures that a song may name. Folders outside the music folders have no deadlines, and are skipped. */
-export async function* artistFilesOf(song: string): AsyncGenerator<Pick<ArtistFile, 'path'>> {
+async function* artistFilesOf(song: string): AsyncGenerator<Pick<ArtistFile, 'path'>> {
   const isShared = (folder: string): boolean => !gateOf(song) || gateOf(folder) !== undefined;
   yield* artistFilesNear(song, isShared);
   yield* namedFilesNear(song, isShared);

@@ -35,7 +35,8 @@ export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefine
     if (!isFileError(error)) throw error;
   }
   const { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, readAs } = after;
-  return { ...before, sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, readAs, isDamaged: true };
+  const stamps = { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, readAs };
+  return { ...before, ...stamps, sidecars: { ...before.sidecars, ...after.sidecars }, isDamaged: true };
 }
 
 /** Whether the file has changed again, or was repaired, since this scan. The next scan decides then. */

@@ -4,6 +4,12 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import type { Problem } from './folders/folder.ts';
 
+/** The position in this list is what the database stores. */
+export const SIDECAR_KINDS = ['cover', 'artistPicture', 'lyrics', 'sheet'] as const;
+
+/** The files that go with a song, relative to its folder. */
+export type SidecarPaths = { readonly [Kind in (typeof SIDECAR_KINDS)[number]]?: string | undefined };
+
 export interface KnownFile {
   readonly path: string;
   readonly sizeBytes: number;
@@ -26,6 +32,8 @@ export interface KnownFile {
   readonly guestStamp?: number;
   /** The pictures that were passed over, with paths relative to the file's folder. */
   readonly refusedPictures?: readonly Problem[];
+  /** Missing in records of release 0.6 and earlier, until their tags have been read again. */
+  readonly sidecars?: SidecarPaths;
   readonly cue?: CueTracks;
   /** The file no longer has the bytes that `description` and `cue` describe. Its size and times are the current ones. */
   readonly isDamaged?: boolean;

@@ -90,6 +90,13 @@ function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
 /** Identifies a file across a rename. An inode alone may be reused as soon as its file is deleted. */
 const identityOf = ({ inode, description }: KnownFile): string => `${inode} ${description?.details.addedMs}`;
 
+/** If an earlier release didn't record a song's sidecars, its tags are read again. That hashes no audio. */
+function companionStampOf({ companionStamp, sidecars, cue }: KnownFile, { details }: FileDescription): number {
+  const mayHaveSidecars = Boolean(companionStamp) || cue !== undefined || companionsOf(details).length > 0;
+  if (!mayHaveSidecars) return NO_COMPANIONS;
+  return sidecars && companionStamp !== undefined ? companionStamp : UNKNOWN_COMPANIONS;
+}
+
 const NO_CHANGE: Plan = { writes: [] };
 
 export class KnownFiles {
@@ -167,7 +174,8 @@ export class KnownFiles {
 
   /** Keeps the description of a song whose tags can no longer be read, and doesn't retry them. */
   leave(before: KnownFile, { ctimeMs, disk, sheetStamp, companionStamp = NO_COMPANIONS }: SeenFile): void {
-    this.#keep({ ...before, ctimeMs, disk, sheetStamp, companionStamp, readAs: this.#options.readAs }, null);
+    const { readAs } = this.#options;
+    this.#keep({ sidecars: {}, ...before, ctimeMs, disk, sheetStamp, companionStamp, readAs }, null);
   }
 
   /** Records the result of verifying a file, unless it has been scanned again meanwhile. */
@@ -233,7 +241,8 @@ export class KnownFiles {
     if (stamp !== undefined) this.index.set(path, { ...stamp, disk });
     const plan = (before: KnownFile | undefined): Plan => {
       if (before === undefined) return NO_CHANGE;
-      const after = { ...before, path, disk };
+      // Sidecars usually move with their song. The stamp makes sure that this is checked, even after a restart.
+      const after = { ...before, path, disk, companionStamp: UNKNOWN_COMPANIONS };
       return {
         writes: [{ path, file: after }, { path: from }],
         announce: () => (before.description ? this.#options.listener.onChanged(before, after, null) : undefined),
@@ -297,10 +306,7 @@ export class KnownFiles {
     const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
     const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
     const song = description !== null;
-    const usesCompanions = song && companionsOf(description.details).length > 0;
-    const companionStamp = song
-      ? (file.companionStamp ?? (usesCompanions ? UNKNOWN_COMPANIONS : NO_COMPANIONS))
-      : undefined;
+    const companionStamp = song ? companionStampOf(file, description) : undefined;
     const guestStamp = song && otherArtists(description).length > 0 ? (file.guestStamp ?? NO_COMPANIONS) : undefined;
     this.index.set(path, { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, guestStamp, song });
     if (file.refusedPictures) this.#refusedPictures.set(path, file.refusedPictures);

@@ -5,7 +5,7 @@ import { basename, dirname, relative } from 'node:path';
 import { fileIdOf } from '../../lib/music/content.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
-import { DURATION_MS_MAX, REFUSED_PICTURES_MAX } from '../../lib/limits.ts';
+import { DURATION_MS_MAX, REFUSED_PICTURES_MAX, STORED_SHEET_BYTES_MAX } from '../../lib/limits.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type ByteSource, FileSource } from './byte-source.ts';
@@ -17,6 +17,7 @@ import type { CodePage } from './tags/code-page.ts';
 import type { ArtistFile, GuestFiles } from './folders/artist-files.ts';
 import type { Problem } from './folders/folder.ts';
 import type { KnownFile } from './known-file.ts';
+import { readUpTo } from './tags/beside-music.ts';
 import { artistPicturesIn, coversIn, detailsOf } from './tags/details.ts';
 import { FolderFacts, FolderFactsCache } from './tags/folder-facts.ts';
 import { readId3v2 } from './tags/id3v2.ts';
@@ -36,7 +37,7 @@ import { lyricsInTags } from './tags/tag-lyrics.ts';
 import { saySomething, tagsOf, TagTexts } from './tags/tags.ts';
 import { dolbyChannels } from './formats/layout-mp4.ts';
 
-export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp' | 'refusedPictures'> {
+export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp' | 'refusedPictures' | 'sidecars'> {
   readonly description: FileDescription;
   /** Null where it is that of the description that was known. */
   readonly manifest: Uint8Array | null;
@@ -125,7 +126,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   const texts = new TagTexts(parsed, decode);
   const { tags, guessed } = tagsOf(parsed, texts, { name, folder: facts });
   const refused: Problem[] = [];
-  const cover = await facts.covers.coverOf(path, coversIn(parsed), refused);
+  const { shown: cover, file: coverFile } = await facts.covers.coversOf(path, coversIn(parsed), refused);
   const beside = { cover, lyricsFile: await facts.lyricsFor(path) };
   const { codec, extensions: [suffix] } = formatOf(layout.container, file.stream?.codec ?? codecOf(parsed));
   const blankFrame = layout.container === 'mp3' && blankFrameAt(source, start);
@@ -154,6 +155,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
         guessed,
         ...detailsOf(parsed, { texts, silence: silenceOf(file, parsed), shown: tags, beside, hasLyrics: lyricsInTags(parsed, id3v2) !== undefined }),
         ...(layout.container === 'mp4' && /^[ae]c-3$/.test(codec) && { channels: dolbyChannels(source) ?? 0 }),
+        ...(cover?.place === 'tags' && coverFile && { unusedCover: coverFile.id }),
         addedMs: cameMs(before),
         folder: albumFolderId(path),
         formerAlbums: [],
@@ -177,7 +179,8 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   const { artistFiles = [], guestFiles } = options;
   const songs = [first, ...rest] as const;
   const pictures = { path, name, songs, artistFiles, guestFiles, embedded: artistPicturesIn(parsed) };
-  const artistPicture = await facts.artistPictures.of(pictures, refused);
+  const portrait = await facts.artistPictures.of(pictures, refused);
+  const artistPicture = portrait && { id: portrait.id, place: portrait.place };
   const guestPicture = await facts.artistPictures.ofGuest(pictures, refused);
   const found = { artistPicture, ...(guestPicture && { guestPicture }) };
   const pictured = (song: FileDescription): FileDescription =>
@@ -185,10 +188,19 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   const refusedPictures = refused
     .slice(0, REFUSED_PICTURES_MAX)
     .map((picture) => ({ ...picture, path: relative(dirname(path), picture.path) }));
+  const sheet = cue?.tracks.length ? sheets.matches.get(basename(path))?.[0] : undefined;
+  const sheetBytes = sheet && (await readUpTo(sheet.path, STORED_SHEET_BYTES_MAX));
+  const fromFolder = (sidecar: string | undefined): string | undefined => sidecar && relative(dirname(path), sidecar);
   return {
     ...scanned,
+    sidecars: {
+      ...(coverFile && { cover: fromFolder(coverFile.path) }),
+      ...(portrait && portrait.place !== 'tags' && { artistPicture: fromFolder(portrait.path) }),
+      ...(beside.lyricsFile !== '' && { lyrics: fromFolder(facts.lyricsPathOf(path)) }),
+      ...(sheetBytes && { sheet: fromFolder(sheet.path) }),
+    },
     description: pictured(scanned.description),
-    ...(cue && { cue: { ...cue, tracks: cue.tracks.map(pictured) } }),
+    ...(cue && { cue: { ...cue, tracks: cue.tracks.map(pictured), ...(sheetBytes && { sheetBytes }) } }),
     ...(guestFiles && { guestStamp: guestFiles.stamp }),
     ...(refused.length > 0 && { refusedPictures }),
     ...(!sheets.isComplete && { hasUnreadSheets: true }),

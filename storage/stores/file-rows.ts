@@ -7,7 +7,7 @@ import { CUE_SHEETS_PER_FOLDER_MAX, CUE_TRACKS_MAX, VALUE_BYTES_MAX } from '../.
 import { decodeHolding, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import type { CueTracks } from '../scanner/cue/cue-tracks.ts';
 import type { Problem } from '../scanner/folders/folder.ts';
-import type { KnownFile } from '../scanner/known-file.ts';
+import { type KnownFile, SIDECAR_KINDS, type SidecarPaths } from '../scanner/known-file.ts';
 
 const check = checker('BAD_FILE');
 const ROW_BYTES_MAX = VALUE_BYTES_MAX + 8_192;
@@ -16,13 +16,22 @@ const CUE_ROW_BYTES_MAX = (CUE_TRACKS_MAX + CUE_SHEETS_PER_FOLDER_MAX) * ROW_BYT
 type PictureNotes = Pick<KnownFile, 'guestStamp' | 'refusedPictures'>;
 
 // UTF-16 preserves the lone surrogates that stand for the bytes of a name that is not UTF-8.
-const encodeProblem = ({ path, reason }: Problem): unknown => [Buffer.from(path, 'utf16le'), reason];
+const encodePath = (path: string): Buffer => Buffer.from(path, 'utf16le');
+const decodePath = (path: unknown): string =>
+  Buffer.from(check.bytes(path, { atMost: ROW_BYTES_MAX })).toString('utf16le');
+
+const encodeProblem = ({ path, reason }: Problem): unknown => [encodePath(path), reason];
 
 function decodeProblem(problem: unknown): Problem {
   const [path, reason] = check.list(problem, 2);
-  const name = Buffer.from(check.bytes(path, { atMost: ROW_BYTES_MAX })).toString('utf16le');
-  return { path: name, reason: String(reason) };
+  return { path: decodePath(path), reason: String(reason) };
 }
+
+const encodeSidecars = (paths: SidecarPaths): unknown =>
+  SIDECAR_KINDS.map((kind) => (paths[kind] ? encodePath(paths[kind]) : null));
+
+const decodeSidecars = (paths: readonly unknown[]): SidecarPaths =>
+  Object.fromEntries(SIDECAR_KINDS.flatMap((kind, i) => (paths[i] ? [[kind, decodePath(paths[i])]] : [])));
 
 /** A song's row has these in place of a problem, where earlier releases ignore them. */
 const encodePictureNotes = ({ guestStamp, refusedPictures = [] }: PictureNotes): unknown =>
@@ -45,7 +54,8 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
       idToBytes(description.song),
       idToBytes(description.file),
       encodeHolding(description),
-      ...(file.blankFrame ? [file.blankFrame] : []),
+      file.blankFrame ?? null,
+      file.sidecars ? encodeSidecars(file.sidecars) : null,
     ],
     ctimeMs,
     file.readAs,
@@ -57,14 +67,15 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
     ...(file.audioHash ? [idToBytes(file.audioHash)] : []),
   ]);
 
-export const encodeCue = ({ tracks, problems }: CueTracks): Buffer =>
-  encode([tracks.map(encodeHolding), problems.map(encodeProblem)]);
+export const encodeCue = ({ tracks, problems, sheetBytes }: CueTracks): Buffer =>
+  encode([tracks.map(encodeHolding), problems.map(encodeProblem), sheetBytes ?? null]);
 
 export function decodeCue(whole: FileDescription, row: Uint8Array): CueTracks {
-  const [tracks, problems] = check.list(decode(row, { bytesMax: CUE_ROW_BYTES_MAX, code: 'BAD_FILE' }), 2);
+  const [tracks, problems, sheetBytes] = check.list(decode(row, { bytesMax: CUE_ROW_BYTES_MAX, code: 'BAD_FILE' }), 2);
   return {
     tracks: check.list(tracks).map((value) => decodeHolding(whole, check.bytes(value, { atMost: VALUE_BYTES_MAX }))),
     problems: check.list(problems).map(decodeProblem),
+    ...(sheetBytes instanceof Uint8Array && { sheetBytes }),
   };
 }
 
@@ -80,7 +91,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
   );
   const [sheetStamp, hasCue, isDamaged, companionStamp, audioHash] = later;
   const description = described === null ? null : decodeDescription(described);
-  const blankFrame = description && check.list(described)[3];
+  const [blankFrame, sidecars] = description ? check.list(described).slice(3) : [];
   const file = {
     path,
     sizeBytes: check.count(sizeBytes),
@@ -97,6 +108,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
     ...(isDamaged === true && { isDamaged }),
     ...(audioHash !== undefined && { audioHash: check.id<string>(audioHash) }),
     ...(blankFrame instanceof Uint8Array && { blankFrame }),
+    ...(Array.isArray(sidecars) && { sidecars: decodeSidecars(sidecars) }),
   };
   return { file, hasCue: hasCue === true };
 }

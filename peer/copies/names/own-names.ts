@@ -1,29 +1,11 @@
-// Looks up the names of this computer's files and of their sidecars.
-import { basename, dirname, sep } from 'node:path';
-import { LRUCache } from 'lru-cache';
+// Looks up the names of this computer's files and of their sidecars in the database, without touching the music's disk.
+import { basename, dirname, join, sep } from 'node:path';
 import { contentId, type FileId, type PeerId } from '../../../lib/ids.ts';
-import { STORED_SHEET_BYTES_MAX } from '../../../lib/limits.ts';
-import { artistPictureId } from '../../../lib/music/sidecars.ts';
-import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { NO_DETAILS } from '../../../lib/music/file-details.ts';
+import { sidecarIdsOf } from '../../../lib/music/sidecars.ts';
 import { type FileName, parseFileNames } from '../../../storage/cache/file-name.ts';
-import { artistFilesOf } from '../../../storage/files/companion-files.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
-import { stat } from '../../../storage/gate/fs.ts';
-import { PictureFiles } from '../../../storage/scanner/covers/choice.ts';
-import { FolderCovers } from '../../../storage/scanner/covers/folder-covers.ts';
-import { SheetReader } from '../../../storage/scanner/cue/folder-sheets.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
-import { namesIn, readUpTo } from '../../../storage/scanner/tags/beside-music.ts';
-import { lyricsAmong, lyricsPath } from '../../../storage/scanner/tags/companion-names.ts';
-
-const LISTINGS_KEPT = 64;
-
-interface Listing {
-  readonly covers: FolderCovers;
-  readonly lyrics: ReadonlyMap<string, string>;
-  /** The paths that were found so far, by the picture's id. */
-  readonly artistPictures: Map<string, string>;
-}
 
 export interface MusicFolders {
   readonly files: Pick<FileStore, 'all' | 'copiesOf' | 'onChange'>;
@@ -45,12 +27,24 @@ function folderNameOf(root: string, roots: readonly string[]): string {
   return position === 0 ? nameOf(root) : `${nameOf(root)} (${position + 1})`;
 }
 
+/** A sidecar that the scanner hasn't recorded yet gets no path, and so counts as unknown. */
+function sidecarNamesOf({ path, description, sidecars = {}, cue, sheetStamp }: KnownFile, root: string): object {
+  const ids = sidecarIdsOf(description?.details ?? NO_DETAILS);
+  const named = (found: string | undefined, content: string | undefined): object | null =>
+    content === '' ? null : { path: found && below(root, join(dirname(path), found)), content };
+  // In a folder without sheets, cue tracks come from an embedded one.
+  const hasSheet = sheetStamp !== undefined && Boolean(cue?.tracks.length);
+  return {
+    cover: named(sidecars.cover, ids.cover),
+    artistPicture: named(sidecars.artistPicture, ids.artistPicture),
+    lyrics: named(sidecars.lyrics, ids.lyrics),
+    sheet: hasSheet ? named(sidecars.sheet, cue?.sheetBytes && Buffer.from(cue.sheetBytes).toString('base64')) : null,
+  };
+}
+
 export class OwnFileNames {
   readonly #self: PeerId;
   readonly #music: MusicFolders;
-  readonly #listings = new LRUCache<string, Listing>({ max: LISTINGS_KEPT });
-  readonly #artistFiles = new PictureFiles(artistPictureId);
-  readonly #sheets = new SheetReader();
 
   constructor(self: PeerId, music: MusicFolders) {
     this.#self = self;
@@ -63,7 +57,7 @@ export class OwnFileNames {
     return parseFileNames(names);
   }
 
-  /** Like `of` for every file, but much quicker, because it goes folder by folder. */
+  /** Like `of` for every file, but much quicker, because it reads the database in order. */
   async all(signal: AbortSignal): Promise<Map<FileId, FileName[]>> {
     const names = new Map<FileId, FileName[]>();
     for await (const known of this.#music.files.all()) {
@@ -84,50 +78,7 @@ export class OwnFileNames {
       folderId: folderIdOf(root),
       folder: folderNameOf(root, roots),
       changedMs: Math.round(known.mtimeMs),
-      ...(await this.#sidecarsOf(known, root).catch(() => ({}))),
+      ...sidecarNamesOf(known, root),
     };
-  }
-
-  /** A sidecar that isn't found gets no path, and so counts as unknown. @throws if the folder is missing */
-  async #sidecarsOf(known: KnownFile, root: string): Promise<object> {
-    const { path, description, cue } = known;
-    const { cover, artistPicture, lyricsFile } = description?.details ?? {};
-    const listing = (): Promise<Listing> => this.#listingOf(dirname(path));
-    const named = (found: string | undefined, content: string): object => ({ path: below(root, found), content });
-    const pictureId = artistPicture?.place === 'tags' ? undefined : artistPicture?.id;
-    return {
-      cover: cover?.place === 'folder' ? named(await (await listing()).covers.pathOf(path), cover.id) : null,
-      artistPicture: pictureId ? named(await this.#artistPictureOf(path, pictureId), pictureId) : null,
-      lyrics: lyricsFile ? named(lyricsPath(path, (await listing()).lyrics), lyricsFile) : null,
-      sheet: cue?.tracks.length ? await this.#sheetOf(known, root) : null,
-    };
-  }
-
-  async #artistPictureOf(song: string, id: string): Promise<string | undefined> {
-    const { artistPictures } = await this.#listingOf(dirname(song));
-    if (artistPictures.has(id)) return artistPictures.get(id);
-    for await (const file of artistFilesOf(song))
-      if ((await this.#artistFiles.examine(file.path)).id === id) return artistPictures.set(id, file.path).get(id);
-    return undefined;
-  }
-
-  async #sheetOf({ path, sheetStamp }: KnownFile, root: string): Promise<object | null> {
-    // The folder has no sheets, so this one is embedded.
-    if (sheetStamp === undefined) return null;
-    const { matches } = await this.#sheets.read(dirname(path), { sheetStamp });
-    const [sheet] = matches.get(basename(path)) ?? [];
-    const bytes = sheet && (await readUpTo(sheet.path, STORED_SHEET_BYTES_MAX));
-    return { path: below(root, sheet?.path), content: bytes?.toString('base64') };
-  }
-
-  async #listingOf(folder: string): Promise<Listing> {
-    const key = `${(await stat(pathOnDisk(folder))).ctimeMs} ${folder}`;
-    const known = this.#listings.get(key);
-    if (known) return known;
-    const names = await namesIn(folder);
-    const listing = { covers: new FolderCovers(folder, names), lyrics: lyricsAmong(names), artistPictures: new Map() };
-    // A folder with a song in it only lists as empty when its disk is away.
-    if (names.length > 0) this.#listings.set(key, listing);
-    return listing;
   }
 }

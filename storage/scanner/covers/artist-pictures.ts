@@ -87,9 +87,8 @@ export class ArtistPictures {
     }
   }
 
-  async of(file: PicturedFile, refused: Problem[]): Promise<ArtistPicture | null> {
-    const chosen = await choosePicture(this.#examined(file), refused);
-    return chosen && { id: chosen.id, place: chosen.place };
+  of(file: PicturedFile, refused: Problem[]): Promise<(ArtistPicture & Examined) | null> {
+    return choosePicture(this.#examined(file), refused);
   }
 
   /** The picture of the first of the song's other artists who has one. */

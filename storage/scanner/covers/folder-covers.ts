@@ -105,6 +105,12 @@ class Pictures {
   }
 }
 
+interface SongCovers {
+  readonly shown: Cover | null;
+  /** The cover in the folder, even if the one in the tags is shown. */
+  readonly file: { readonly id: string; readonly path: string } | null;
+}
+
 export class FolderCovers {
   readonly #folder: string;
   readonly #pictures: Pictures;
@@ -126,14 +132,10 @@ export class FolderCovers {
   }
 
   /** @param song the path of a music file in this folder @param embedded the covers in its tags, best first */
-  async coverOf(song: string, embedded: readonly Uint8Array[], refused: Problem[]): Promise<Cover | null> {
+  async coversOf(song: string, embedded: readonly Uint8Array[], refused: Problem[]): Promise<SongCovers> {
     const chosen = await choosePicture(this.#examined(song, embedded), refused);
-    return chosen && { id: chosen.id, place: chosen.path === song ? 'tags' : 'folder' };
-  }
-
-  /** The file that `coverOf` chooses. */
-  async pathOf(song: string): Promise<string | undefined> {
-    return (await choosePicture(this.#examined(song, [])))?.path;
+    if (chosen?.path !== song) return { shown: chosen && { id: chosen.id, place: 'folder' }, file: chosen };
+    return { shown: { id: chosen.id, place: 'tags' }, file: await choosePicture(this.#examined(song, [])) };
   }
 
   async *#examined(song: string, embedded: readonly Uint8Array[]): AsyncGenerator<Examined> {

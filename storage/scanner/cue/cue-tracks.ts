@@ -14,6 +14,8 @@ export interface CueTracks {
   readonly tracks: readonly FileDescription[];
   /** Includes the folder's sheets that match no file, so that they are reported while any of its songs exists. */
   readonly problems: readonly Problem[];
+  /** The contents of the sheet beside the file, which are stored with its copies. */
+  readonly sheetBytes?: Uint8Array;
 }
 
 export interface SheetSources {

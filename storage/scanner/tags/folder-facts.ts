@@ -11,7 +11,7 @@ import { PictureFiles } from '../covers/choice.ts';
 import { FolderCovers } from '../covers/folder-covers.ts';
 import { lyricsFor, namesIn } from './beside-music.ts';
 import { type CodePage, codePageOf, decodeText } from './code-page.ts';
-import { lyricsAmong } from './companion-names.ts';
+import { lyricsAmong, lyricsPath } from './companion-names.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { type FolderNames, folderNamesOf } from './guess-tags.ts';
 import { type Id3v2, readId3v2 } from './id3v2.ts';
@@ -49,6 +49,10 @@ export class FolderFacts {
 
   get #audioFiles(): string[] {
     return this.#names.filter((name) => !name.startsWith('.') && isAudioExtension(extname(name).slice(1)));
+  }
+
+  lyricsPathOf(song: string): string | undefined {
+    return lyricsPath(song, this.#lyrics);
   }
 
   /** The id of a file's sidecar lyrics; empty when there are none. */

@@ -335,12 +335,17 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/trash/empty');
   const backup = await buffer(await peer.core.backups.create());
   await api('POST /api/backup/restore', { body: { file: backup.toString('base64') } });
-  for (const path of ['upload', 'upload/preview', `upload/part?only=${profile}`])
-    await fetch(`${peer.httpUrl}/api/backup/${path}`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/octet-stream', authorization: `Bearer ${peer.core.token}` },
-      body: backup,
-    });
+  for (const path of ['upload', 'upload/preview', `upload/part?only=${profile}`]) {
+    const send = () =>
+      fetch(`${peer.httpUrl}/api/backup/${path}`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/octet-stream', authorization: `Bearer ${peer.core.token}` },
+        body: backup,
+      });
+    // The calls so far may have used up this address's allowance of changes.
+    const response = await until('the upload is accepted', SOON_MS, send, ({ status }) => status !== 429);
+    t.equal(response.value.status, 200, await response.value.text());
+  }
   await peer.core.backups.automatic.saveToday();
   const automatic = (await api('GET /api/backups'))[0]?.name as string;
   await api('POST /api/backups/preview', { body: { automatic } });

@@ -19,6 +19,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import {
   decodeHolding,
   encodeHolding,
+  type FileDescription,
   GONE_SUFFIX,
   isGoneKey,
   parseDescriptionKey,
@@ -26,7 +27,6 @@ import {
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
-import { readable } from '../user-data/base/merge.ts';
 import type { Change } from './transaction.ts';
 
 /** Withdraws a description and keeps a record of it. Withdrawing it with `null` leaves no record. */
@@ -52,9 +52,14 @@ export function recordOf(
   wallMs: number,
   { isLeftOut = false, isKept = false } = {},
 ): Value | undefined {
+  const file = descriptionIn(key, value);
+  return file && encodeHolding({ ...file, goneAtMs: Math.round(wallMs), isLeftOut, isKept });
+}
+
+function descriptionIn(key: string, value: Value): FileDescription | undefined {
   const ids = parseDescriptionKey(key);
   try {
-    return ids && encodeHolding({ ...decodeHolding(ids, value), goneAtMs: Math.round(wallMs), isLeftOut, isKept });
+    return ids && decodeHolding(ids, value);
   } catch (error) {
     // A description that cannot be decoded must still be withdrawn.
     if (error instanceof PeerError) return undefined;
@@ -69,8 +74,7 @@ async function cancellationOf(key: string, description: Value, store: OperationS
   const times: number[] = [];
   for await (const operations of store.registers(`holding/${kept.song}/`)) {
     for (const operation of operations) {
-      const ids = parseDescriptionKey(operation.key);
-      const file = ids && operation.value && readable(operation.value, (value) => decodeHolding(ids, value));
+      const file = operation.value && descriptionIn(operation.key, operation.value);
       if (file?.goneAtMs !== undefined && !file.excerpt && !file.hasGrown) times.push(file.goneAtMs);
     }
   }
